@@ -63,14 +63,14 @@ public final class Explained {
                 new KubernetesClientBuilder().withConfig(config(expected)).build()) {
             PodExplainer explainer = new PodExplainer(
                     client, expected.namespace(), 500, id -> front(expected), (id, text) -> text, Clock.systemUTC());
-            List<Cause> causes = explainer.causes(InstanceId.first(expected.service(), 1), "");
+            List<Cause> causes = explainer.causes(InstanceId.firstCopy(expected.service(), 1), "");
             String codes = causes.isEmpty()
                     ? "-"
-                    : String.join(",", causes.stream().map(cause -> cause.code().text()).toList());
+                    : String.join(",", causes.stream().map(cause -> cause.code().apiName()).toList());
             if (codes.equals(expected.code())
-                    && causes.stream().allMatch(cause -> cause.what().contains(expected.says()))) {
+                    && causes.stream().allMatch(cause -> cause.problem().contains(expected.says()))) {
                 long after = Duration.ofNanos(System.nanoTime() - began).toSeconds();
-                causes.forEach(cause -> System.out.println("  " + after + " s  " + codes + "  " + cause.what()));
+                causes.forEach(cause -> System.out.println("  " + after + " s  " + codes + "  " + cause.problem()));
                 return true;
             }
             wrong.add("expected " + expected + ", got " + causes);

@@ -21,7 +21,7 @@ final class BrokerHealth implements HealthIndicator {
 
     @Override
     public Health health() {
-        if (!leadership.acts()) {
+        if (!leadership.isLeader()) {
             String leader = leadership.leader();
             return leader.isEmpty()
                     ? Health.down()
@@ -29,7 +29,7 @@ final class BrokerHealth implements HealthIndicator {
                             .build()
                     : Health.up().withDetail("standsByFor", leader).build();
         }
-        if (!topology.reachable()) {
+        if (!topology.isReachable()) {
             return Health.down()
                     .withDetail("reason", topology.status().trouble())
                     .build();

@@ -21,45 +21,45 @@ final class BrokerMeters implements MeterSource {
 
     private final InstanceReconciler reconciler;
     private final MeterRegistry registry;
-    private final BoundedMeters<Instance> instances;
+    private final BoundedMeters<Instance> instanceMeters;
     private volatile Map<Instance, InstanceSample> samples = Map.of();
-    private volatile Map<String, Long> states = Map.of();
+    private volatile Map<String, Long> countByState = Map.of();
 
     BrokerMeters(TopologyReconciler topology, InstanceReconciler reconciler, MeterRegistry registry, int maxInstances) {
         this.reconciler = reconciler;
         this.registry = registry;
-        this.instances = new BoundedMeters<>(registry, "broker", maxInstances, this::createMeters);
-        STATES.forEach(state -> AionMeter.INSTANCES.gauge(registry, () -> states.getOrDefault(state, 0L), state));
-        AionMeter.REACHABLE.gauge(registry, () -> topology.reachable() ? 1 : 0);
+        this.instanceMeters = new BoundedMeters<>(registry, "broker", maxInstances, this::createMeters);
+        STATES.forEach(state -> AionMeter.INSTANCES.gauge(registry, () -> countByState.getOrDefault(state, 0L), state));
+        AionMeter.REACHABLE.gauge(registry, () -> topology.isReachable() ? 1 : 0);
         AionMeter.REFUSED.gauge(registry, () -> topology.status().refused().size());
-        topology.onPass(AionMeter.RESYNC.timer(registry, "topology")::record);
-        reconciler.onPass(AionMeter.RESYNC.timer(registry, "instances")::record);
+        topology.setPassListener(AionMeter.RESYNC.timer(registry, "topology")::record);
+        reconciler.setPassListener(AionMeter.RESYNC.timer(registry, "instances")::record);
     }
 
     @Override
     public void refresh() {
         List<InstanceView> views = reconciler.instances();
-        states = views.stream().collect(Collectors.groupingBy(InstanceView::state, Collectors.counting()));
+        countByState = views.stream().collect(Collectors.groupingBy(InstanceView::state, Collectors.counting()));
         // With `multiple: yes`, an instance runs as several copies. They share one time series.
         samples = views.stream()
                 .collect(Collectors.toUnmodifiableMap(
-                        BrokerMeters::instance, InstanceSample::of, InstanceSample::merge));
-        instances.update(views.stream().map(BrokerMeters::instance).distinct().toList());
+                        BrokerMeters::instanceOf, InstanceSample::of, InstanceSample::merge));
+        instanceMeters.update(views.stream().map(BrokerMeters::instanceOf).distinct().toList());
     }
 
     private List<Meter> createMeters(Instance instance) {
         String number = Integer.toString(instance.number());
         return List.of(
-                AionMeter.RUNNING.gauge(registry, () -> sample(instance).running() ? 1 : 0, instance.service(), number),
+                AionMeter.RUNNING.gauge(registry, () -> sampleOf(instance).running() ? 1 : 0, instance.service(), number),
                 AionMeter.RESTARTS.counter(
-                        registry, this, meters -> meters.sample(instance).restarts(), instance.service(), number));
+                        registry, this, meters -> meters.sampleOf(instance).restarts(), instance.service(), number));
     }
 
-    private InstanceSample sample(Instance instance) {
+    private InstanceSample sampleOf(Instance instance) {
         return samples.getOrDefault(instance, new InstanceSample(false, 0));
     }
 
-    private static Instance instance(InstanceView view) {
+    private static Instance instanceOf(InstanceView view) {
         return new Instance(view.name(), view.number());
     }
 

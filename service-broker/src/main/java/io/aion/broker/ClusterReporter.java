@@ -56,46 +56,46 @@ final class ClusterReporter implements AutoCloseable {
      */
     private static final Duration RESTART_WINDOW = Duration.ofMinutes(20);
 
-    private final TroubleReader reader;
-    private final Consumer<DueEvent> events;
+    private final TroubleReader troubleReader;
+    private final Consumer<DueEvent> eventWriter;
     private final KubernetesSupport kubernetes;
     private final Notices notices;
-    private final AtomicFile lastNode;
+    private final AtomicFile lastNodeFile;
     private final String node;
     private final Clock clock;
     private final AlertNotifications notifications;
-    private final DesiredFile file;
+    private final DesiredFile servicesFile;
     private final Leadership leadership;
-    private final EventPlanner plan = new EventPlanner();
+    private final EventPlanner eventPlan = new EventPlanner();
     private final long startNanos = System.nanoTime();
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofVirtual().name("cluster-reporter").factory());
-    private String lastReported = "";
-    private boolean failing;
+    private String lastReportedRevision = "";
+    private boolean failureLogged;
 
     ClusterReporter(
             ServiceBrokerProperties properties,
             AionProperties aion,
             BrokerAddress address,
             KubernetesSupport kubernetes,
-            DesiredFile file,
+            DesiredFile servicesFile,
             Leadership leadership,
             Clock clock) {
-        this.file = file;
+        this.servicesFile = servicesFile;
         this.leadership = leadership;
         this.kubernetes = kubernetes;
         this.clock = clock;
         notices = new Notices(new AionHome(aion.home()));
-        lastNode = new AtomicFile(new AionHome(aion.home()).root().resolve("last-node"));
+        lastNodeFile = new AtomicFile(new AionHome(aion.home()).root().resolve("last-node"));
         node = properties.kubernetes().node();
-        URI health = URI.create(properties.healthUrl());
-        reader = new TroubleReader(() -> Optional.of(health));
-        events = new EventWriter(clock);
+        URI healthUrl = URI.create(properties.healthUrl());
+        troubleReader = new TroubleReader(() -> Optional.of(healthUrl));
+        eventWriter = new EventWriter(clock);
         notifications = new AlertNotifications(
                 new AionHome(aion.home()).devices().resolve("help-of-broker.json"),
-                () -> file.current().deviceName().isEmpty()
+                () -> servicesFile.current().deviceName().isEmpty()
                         ? aion.deviceName()
-                        : file.current().deviceName(),
+                        : servicesFile.current().deviceName(),
                 new AlertPublisher(address, new ManagementQueues(aion.rabbitmq().managementUrl(), address), clock),
                 clock);
     }
@@ -110,11 +110,11 @@ final class ClusterReporter implements AutoCloseable {
      * the error and the device is unchanged.
      */
     @EventListener
-    void refused(FileController.Refused refused) {
+    void refused(FileController.FileRefusedEvent refused) {
         DueEvent event = new DueEvent(true, "RefusedFile", "A new services.yml was refused. " + refused.firstError());
         scheduler.execute(() -> {
             try {
-                events.accept(event);
+                eventWriter.accept(event);
             } catch (UncheckedIOException e) {
                 LOG.warn("Kubernetes gets no Event about a refused file: {}", e.getMessage());
             }
@@ -122,37 +122,37 @@ final class ClusterReporter implements AutoCloseable {
     }
 
     private void report() {
-        if (!leadership.acts()) {
+        if (!leadership.isLeader()) {
             return;
         }
         try {
-            long now = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
-            List<DeviceTrouble> troubles = reader.read();
-            String onCall = file.current().trouble().to();
-            if (!onCall.isEmpty()) {
+            long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+            List<DeviceTrouble> troubles = troubleReader.read();
+            String onCallRecipient = servicesFile.current().trouble().to();
+            if (!onCallRecipient.isEmpty()) {
                 notifications.sendDue(
-                        onCall,
+                        onCallRecipient,
                         troubles.stream()
                                 .filter(alert -> alert.reportsUnresponsive("send-anything"))
                                 .toList(),
-                        now);
+                        elapsedMillis);
             }
             reportRevisions();
-            plan.update(troubles, now, events);
-            noteRestarts();
-            noteMove();
-            failing = false;
+            eventPlan.update(troubles, elapsedMillis, eventWriter);
+            writeRestartNotices();
+            writeMoveNotice();
+            failureLogged = false;
         } catch (IOException | RuntimeException e) {
-            if (!failing) {
+            if (!failureLogged) {
                 LOG.warn("Kubernetes gets no Events for now: {}", e.getMessage());
             }
-            failing = true;
+            failureLogged = true;
         }
     }
 
-    private void noteRestarts() {
-        kubernetes.livenessRestarts(clock.instant().minus(RESTART_WINDOW)).forEach((name, at) -> {
-            String text = name + " failed its liveness probe, so Kubernetes restarted it at " + at + ".";
+    private void writeRestartNotices() {
+        kubernetes.livenessRestarts(clock.instant().minus(RESTART_WINDOW)).forEach((name, restartedAt) -> {
+            String text = name + " failed its liveness probe, so Kubernetes restarted it at " + restartedAt + ".";
             if (notices.readAll().stream().noneMatch(notice -> notice.text().equals(text))) {
                 notices.write("restarted." + name, text);
             }
@@ -160,26 +160,26 @@ final class ClusterReporter implements AutoCloseable {
     }
 
     /** Writes a notice if AION now runs on another node than before, as after a node drain or a failover. */
-    private void noteMove() throws IOException {
-        String before = lastNode.read();
-        if (!before.equals(node)) {
-            if (!before.isEmpty()) {
-                notices.write("restarted.AION", "It has moved from node " + before + " to node " + node + ".");
+    private void writeMoveNotice() throws IOException {
+        String previousNode = lastNodeFile.read();
+        if (!previousNode.equals(node)) {
+            if (!previousNode.isEmpty()) {
+                notices.write("restarted.AION", "It has moved from node " + previousNode + " to node " + node + ".");
             }
-            lastNode.write(node);
+            lastNodeFile.write(node);
         }
     }
 
     /** Reports new revisions as Events. After a restart, only the current revision is reported. */
     private void reportRevisions() throws IOException {
-        List<Revision> newer = file.revisions().stream()
-                .takeWhile(stored -> !stored.id().equals(lastReported))
-                .limit(lastReported.isEmpty() ? 1 : Long.MAX_VALUE)
+        List<Revision> newRevisions = servicesFile.revisions().stream()
+                .takeWhile(stored -> !stored.id().equals(lastReportedRevision))
+                .limit(lastReportedRevision.isEmpty() ? 1 : Long.MAX_VALUE)
                 .toList();
-        for (Revision revision : newer.reversed()) {
-            events.accept(
+        for (Revision revision : newRevisions.reversed()) {
+            eventWriter.accept(
                     new DueEvent(false, "Applied", "Revision " + revision.id() + " of services.yml is in effect"));
-            lastReported = revision.id();
+            lastReportedRevision = revision.id();
         }
     }
 

@@ -24,23 +24,23 @@ import java.util.function.Function;
  * forwards each message to its real queue and to the kanban log. The start waits until the intermediate queues exist,
  * because RabbitMQ drops messages to a missing queue.
  *
- * @param notYet returns why the intermediate queues are not ready, or empty if they are
+ * @param bridgeWaitReason returns why the intermediate queues are not ready, or empty if they are
  */
 record DelayingLaunchResolver(
-        LaunchResolver launches, OwnRabbit own, Function<Bridges, Optional<String>> notYet, BatchGates batches)
+        LaunchResolver delegate, OwnRabbit ownRabbit, Function<Bridges, Optional<String>> bridgeWaitReason, BatchGates batchGates)
         implements LaunchResolver {
 
     @Override
     public ResolvedLaunch resolve(ServicesFile file, Microservice service, int number) {
-        ResolvedLaunch resolved = launches.resolve(file, service, number);
+        ResolvedLaunch resolved = delegate.resolve(file, service, number);
         if (resolved.launch().isPresent() && service.hasQueue() && !service.acceptsBatches()) {
             // Empty until AION has read the queues from RabbitMQ.
-            Optional<Set<String>> marked = batches.marked();
-            if (marked.isEmpty()) {
+            Optional<Set<String>> queuesWithBatches = batchGates.queuesWithBatches();
+            if (queuesWithBatches.isEmpty()) {
                 return ResolvedLaunch.notReady(
                         new Launchable.NotYet("AION has not read RabbitMQ's queues yet"), resolved.queue());
             }
-            if (marked.get().contains(Variables.queue(service, number))) {
+            if (queuesWithBatches.get().contains(Variables.inputQueue(service, number))) {
                 return ResolvedLaunch.notReady(Launchable.NotYet.UNPACKING, resolved.queue());
             }
         }
@@ -48,12 +48,12 @@ record DelayingLaunchResolver(
             return resolved;
         }
         try {
-            return notYet.apply(Bridges.of(
-                            own,
+            return bridgeWaitReason.apply(Bridges.of(
+                            ownRabbit,
                             service,
                             number,
-                            variables(file, service, number).all()))
-                    .map(why -> ResolvedLaunch.notReady(new Launchable.NotYet(why), resolved.queue()))
+                            variables(file, service, number).values()))
+                    .map(reason -> ResolvedLaunch.notReady(new Launchable.NotYet(reason), resolved.queue()))
                     .orElse(resolved);
         } catch (IOException e) {
             return ResolvedLaunch.notReady(new Launchable.Invalid(String.valueOf(e.getMessage())), resolved.queue());
@@ -62,6 +62,6 @@ record DelayingLaunchResolver(
 
     @Override
     public Variables variables(ServicesFile file, Microservice service, int number) throws IOException {
-        return launches.variables(file, service, number);
+        return delegate.variables(file, service, number);
     }
 }

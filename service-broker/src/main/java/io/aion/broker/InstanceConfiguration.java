@@ -3,23 +3,23 @@ package io.aion.broker;
 import io.aion.broker.api.ShownInstances;
 import io.aion.broker.explain.CauseSource;
 import io.aion.broker.explain.Explainer;
-import io.aion.broker.explain.QueueTroubles;
+import io.aion.broker.explain.FullQueueEffects;
 import io.aion.broker.explain.RabbitFacts;
 import io.aion.broker.instances.InstanceState;
-import io.aion.broker.instances.Limits;
+import io.aion.broker.instances.InstanceLimits;
 import io.aion.broker.leadership.Leadership;
 import io.aion.broker.named.Bridges;
 import io.aion.broker.named.InstanceEnv;
 import io.aion.broker.named.OwnRabbit;
-import io.aion.broker.rabbit.NamedQueueWatch;
+import io.aion.broker.rabbit.NamedQueueMonitor;
 import io.aion.broker.rabbit.NamedQueuesReconciler;
-import io.aion.broker.rabbit.NamedSettings;
+import io.aion.broker.rabbit.NamedQueueSettings;
 import io.aion.broker.rabbit.QueueState;
 import io.aion.broker.rabbit.SpillReport;
 import io.aion.broker.rabbit.TopologyReconciler;
 import io.aion.broker.rabbit.TopologyStatus;
 import io.aion.broker.reconciler.InstanceReconciler;
-import io.aion.broker.reconciler.RabbitQueues;
+import io.aion.broker.reconciler.RabbitInstanceQueues;
 import io.aion.broker.reconciler.ReconcilerSettings;
 import io.aion.broker.reconciler.StateHandover;
 import io.aion.broker.reconciler.StuckQueuePoller;
@@ -78,7 +78,7 @@ class InstanceConfiguration {
             throws IOException {
         Optional<Path> javaHome = Optional.of(Path.of(System.getProperty("java.home")));
         return switch (properties.runtime()) {
-            case LOCAL -> LocalRuntime.open(LocalRuntimeSettings.in(home.root(), javaHome), clock);
+            case LOCAL -> LocalRuntime.open(LocalRuntimeSettings.defaults(home.root(), javaHome), clock);
             case KUBERNETES -> kubernetes.getObject().runtime(leadership);
         };
     }
@@ -95,18 +95,18 @@ class InstanceConfiguration {
             DeliveredFiles delivered,
             ObjectProvider<KubernetesSupport> kubernetes)
             throws IOException {
-        OwnRabbit rabbit = NamedQueuesReconciler.own(address);
+        OwnRabbit rabbit = NamedQueuesReconciler.ownRabbitAt(address);
         LaunchSettings settings = new LaunchSettings(
                 home.root(),
                 servicesDir.folder(),
                 aion.deviceName(),
                 topology::microserviceUrl,
                 AddressVariables.of(aion, properties.kanbanAddr(), properties.kanbanUrl(), System.getenv()),
-                (service, number, all) -> {
+                (service, number, variables) -> {
                     // For a microservice with `traced: yes`, replace the names of its output queues with those of
                     // bridges. A bridge is an intermediate queue from which AION logs and forwards each message.
                     Map<String, String> overrides = new HashMap<>(
-                            Bridges.of(rabbit, service, number, all).names());
+                            Bridges.of(rabbit, service, number, variables).envOverrides());
                     // When the instance's files change, so does this variable. That restarts the instance, which then
                     // reads the new files.
                     delivered.versionOf(NamedFiles.of(service)).ifPresent(id -> overrides.put("AION_FILES_VERSION", id));
@@ -127,9 +127,9 @@ class InstanceConfiguration {
             LaunchResolver launches,
             DesiredFile file,
             Leadership leadership) {
-        NamedQueuesReconciler owner = NamedQueuesReconciler.open(
+        NamedQueuesReconciler reconciler = NamedQueuesReconciler.open(
                 address,
-                new NamedSettings(
+                new NamedQueueSettings(
                         aion.rabbitmq().managementUrl(),
                         properties.limits(),
                         properties.namedQueuesResync(),
@@ -137,13 +137,13 @@ class InstanceConfiguration {
                         properties.requestTimeout()),
                 services -> (service, number) -> environmentOf(launches, services, service, number),
                 leadership::term);
-        file.onChange(owner::setDesired);
-        owner.setDesired(file.current());
-        return owner;
+        file.onChange(reconciler::setDesired);
+        reconciler.setDesired(file.current());
+        return reconciler;
     }
 
     @Bean(initMethod = "start")
-    NamedQueueWatch namedQueueWatch(
+    NamedQueueMonitor namedQueueWatch(
             NamedQueuesReconciler owner,
             BrokerAddress address,
             AionHome home,
@@ -157,14 +157,14 @@ class InstanceConfiguration {
                         new Instance(facts.id().service(), facts.id().number())))
                 .map(facts -> facts.status().state())
                 .anyMatch(state -> state.runs() || state instanceof InstanceState.NoCommand);
-        return new NamedQueueWatch(owner, address, home, topology.spills()::shareBudget, isRunning, clock);
+        return new NamedQueueMonitor(owner, address, home, topology.spills()::shareBudget, isRunning, clock);
     }
 
     private static InstanceEnv environmentOf(
-            LaunchResolver launches, ServicesFile file, Microservice service, int number) {
+            LaunchResolver launchResolver, ServicesFile file, Microservice service, int number) {
         try {
-            return new InstanceEnv.Variables(
-                    launches.variables(file, service, number).all());
+            return new InstanceEnv.Resolved(
+                    launchResolver.variables(file, service, number).values());
         } catch (IOException e) {
             return new InstanceEnv.Unknown(String.valueOf(e.getMessage()));
         }
@@ -184,34 +184,34 @@ class InstanceConfiguration {
             Clock clock) {
         // RabbitQueues must wake the reconciler, but is created before the reconciler. The callback is therefore set
         // afterwards.
-        AtomicReference<Runnable> wake = new AtomicReference<>(() -> {});
+        AtomicReference<Runnable> wakeReconciler = new AtomicReference<>(() -> {});
         InstanceReconciler reconciler = new InstanceReconciler(
                 () -> file.isLoaded() ? Optional.of(file.current()) : Optional.empty(),
                 new DelayingLaunchResolver(
                         launches,
-                        NamedQueuesReconciler.own(address),
+                        NamedQueuesReconciler.ownRabbitAt(address),
                         namedQueues::bridgeWaitReason,
-                        topology.batches()),
+                        topology.batchGates()),
                 runtime,
-                new RabbitQueues(
+                new RabbitInstanceQueues(
                         address,
                         clock,
-                        notYetReadable(properties, topology),
+                        isQueueNotReady(properties, topology),
                         // -1 stands for an unknown queue length.
                         queue -> topology.queue(queue).map(QueueState::messages).orElse(-1L),
-                        () -> Objects.requireNonNull(wake.get()).run()),
+                        () -> Objects.requireNonNull(wakeReconciler.get()).run()),
                 new StateHandover(home.data()),
                 new ReconcilerSettings(
                         properties.resync(),
-                        ReconcilerSettings.DEFAULT.hintPause(),
+                        ReconcilerSettings.DEFAULT.hintHoldTime(),
                         properties.hintFor(),
-                        Limits.DEFAULT),
+                        InstanceLimits.DEFAULT),
                 leadership::term,
                 clock);
-        wake.set(reconciler::wake);
-        topology.onChange(reconciler::wake);
-        namedQueues.onChange(reconciler::wake);
-        reconciler.onLongRunning(topology::setRunning);
+        wakeReconciler.set(reconciler::wake);
+        topology.setChangeListener(reconciler::wake);
+        namedQueues.setChangeListener(reconciler::wake);
+        reconciler.setLongRunningListener(topology::setRunning);
         file.onChange(changed -> reconciler.wake());
         return reconciler;
     }
@@ -221,7 +221,7 @@ class InstanceConfiguration {
      * declared. A local process also waits while its queue is new, because a crash of RabbitMQ can empty a queue that
      * was just declared. A pod needs no such delay, because it starts slowly anyway.
      */
-    private static Predicate<String> notYetReadable(ServiceBrokerProperties properties, TopologyReconciler topology) {
+    private static Predicate<String> isQueueNotReady(ServiceBrokerProperties properties, TopologyReconciler topology) {
         return switch (properties.runtime()) {
             case LOCAL -> queue -> topology.isUndeclared(queue) || topology.isNew(queue);
             case KUBERNETES -> topology::isUndeclared;
@@ -232,7 +232,7 @@ class InstanceConfiguration {
     CauseSource causeSource(
             ServiceBrokerProperties properties, InstanceRuntime runtime, ObjectProvider<KubernetesSupport> kubernetes) {
         return switch (properties.runtime()) {
-            case LOCAL -> CauseSource.PROCESSES;
+            case LOCAL -> CauseSource.LOCAL_PROCESSES;
             case KUBERNETES -> kubernetes.getObject().causeSource(runtime);
         };
     }
@@ -245,10 +245,10 @@ class InstanceConfiguration {
     @Bean(initMethod = "start")
     StuckQueuePoller stuckQueuePoller(
             ServiceBrokerProperties properties, InstanceReconciler reconciler, TopologyReconciler topology) {
-        return new StuckQueuePoller(properties.kanbanUrl(), stuck -> {
-            reconciler.setStuck(stuck);
-            topology.spills().setStuck(stuck);
-            topology.bypassed().setStuck(stuck);
+        return new StuckQueuePoller(properties.kanbanUrl(), stuckQueues -> {
+            reconciler.setStuckQueues(stuckQueues);
+            topology.spills().setStuckQueues(stuckQueues);
+            topology.bypassedBacklogs().setStuckQueues(stuckQueues);
         });
     }
 
@@ -264,7 +264,7 @@ class InstanceConfiguration {
                 instances::facts,
                 queue -> {
                     TopologyStatus status = topology.status();
-                    List<String> full = topology.spills().report().full().stream()
+                    List<String> fullQueues = topology.spills().report().fullQueues().stream()
                             .map(SpillReport.FullQueue::queue)
                             .toList();
                     return new RabbitFacts(
@@ -273,7 +273,7 @@ class InstanceConfiguration {
                             topology.isNew(queue),
                             status.refused(),
                             status.alarm(),
-                            QueueTroubles.fullDownstream(file.current(), queue, full));
+                            FullQueueEffects.fullDownstreamReceivers(file.current(), queue, fullQueues));
                 },
                 place,
                 () -> ReadOnlyDisk.findProblem(home.root()),

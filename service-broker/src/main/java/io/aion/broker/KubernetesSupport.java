@@ -50,7 +50,7 @@ public interface KubernetesSupport extends AutoCloseable {
     InstanceRuntime runtime(Leadership leadership) throws IOException;
 
     /** Creates a resolver that builds pod definitions for the given {@link #runtime}. */
-    LaunchResolver resolver(LaunchSettings launches, InstanceRuntime runtime) throws IOException;
+    LaunchResolver resolver(LaunchSettings settings, InstanceRuntime runtime) throws IOException;
 
     /** Creates a source that asks the cluster why a pod of the given {@link #runtime} is not running. */
     CauseSource causeSource(InstanceRuntime runtime);

@@ -21,9 +21,9 @@ final class LeaderLifecycle implements SmartLifecycle {
     private final InstanceRuntime runtime;
     private final TopologyReconciler topology;
     private final NamedQueuesReconciler namedQueues;
-    private final DesiredFile file;
+    private final DesiredFile servicesFile;
     private final DeadLetters deadLetters;
-    private final boolean stopInstances;
+    private final boolean shouldStopInstances;
     private volatile boolean running;
 
     LeaderLifecycle(
@@ -32,17 +32,17 @@ final class LeaderLifecycle implements SmartLifecycle {
             InstanceRuntime runtime,
             TopologyReconciler topology,
             NamedQueuesReconciler namedQueues,
-            DesiredFile file,
+            DesiredFile servicesFile,
             DeadLetters deadLetters,
-            boolean stopInstances) {
+            boolean shouldStopInstances) {
         this.leadership = leadership;
         this.instances = instances;
         this.runtime = runtime;
         this.topology = topology;
         this.namedQueues = namedQueues;
-        this.file = file;
+        this.servicesFile = servicesFile;
         this.deadLetters = deadLetters;
-        this.stopInstances = stopInstances;
+        this.shouldStopInstances = shouldStopInstances;
     }
 
     @Override
@@ -57,8 +57,8 @@ final class LeaderLifecycle implements SmartLifecycle {
         namedQueues.wake();
         instances.wake();
         // acts() is true while this service broker is the leader.
-        if (leadership.acts()) {
-            file.storeRevision();
+        if (leadership.isLeader()) {
+            servicesFile.storeRevision();
         } else {
             // The new leader can't list dead letters while this process holds them unacknowledged.
             deadLetters.release();
@@ -69,7 +69,7 @@ final class LeaderLifecycle implements SmartLifecycle {
     public void stop() {
         running = false;
         instances.close();
-        if (stopInstances && leadership.acts()) {
+        if (shouldStopInstances && leadership.isLeader()) {
             Threads.runUntilInterrupted(runtime::stopAll);
         }
         namedQueues.stop();

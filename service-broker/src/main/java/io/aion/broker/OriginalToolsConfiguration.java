@@ -36,16 +36,16 @@ class OriginalToolsConfiguration {
             OriginalWorkers workers,
             ShownInstances instances,
             Leadership leadership) {
-        ServiceBrokerProperties.Original port = properties.original();
-        if (port.address().isEmpty()) {
+        ServiceBrokerProperties.Original settings = properties.original();
+        if (settings.address().isEmpty()) {
             return () -> {};
         }
         return new OriginalServer(
-                new InetSocketAddress(port.address(), port.port()),
+                new InetSocketAddress(settings.address(), settings.port()),
                 file,
                 apply,
                 workers,
                 instances::facts,
-                leadership::acts);
+                leadership::isLeader);
     }
 }

@@ -23,13 +23,13 @@ final class QueueMeters implements MeterSource {
 
     private final NamedQueuesReconciler reconciler;
     private final MeterRegistry registry;
-    private final BoundedMeters<QueueId> queues;
+    private final BoundedMeters<QueueId> queueMeters;
     private volatile Map<QueueId, NamedQueueView> views = Map.of();
 
     QueueMeters(NamedQueuesReconciler reconciler, MeterRegistry registry, int maxQueues) {
         this.reconciler = reconciler;
         this.registry = registry;
-        this.queues = new BoundedMeters<>(registry, "queues", maxQueues, this::createMeters);
+        this.queueMeters = new BoundedMeters<>(registry, "queues", maxQueues, this::createMeters);
     }
 
     /** Reads the queue statistics. While RabbitMQ is unreachable, the meters stay registered and report NaN. */
@@ -40,13 +40,13 @@ final class QueueMeters implements MeterSource {
             views = ids.isEmpty()
                     ? Map.of()
                     : reconciler.queues().stream()
-                            .collect(Collectors.toMap(QueueMeters::id, view -> view, (one, two) -> one));
+                            .collect(Collectors.toMap(QueueMeters::idOf, view -> view, (first, duplicate) -> first));
         } catch (IOException e) {
             views = Map.of();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        queues.update(ids);
+        queueMeters.update(ids);
     }
 
     private List<Meter> createMeters(QueueId id) {
@@ -57,19 +57,19 @@ final class QueueMeters implements MeterSource {
                 gauge(AionMeter.QUEUE_OUT, id, NamedQueueView::deliverRate));
     }
 
-    private Meter gauge(AionMeter meter, QueueId id, Function<NamedQueueView, @Nullable Number> value) {
+    private Meter gauge(AionMeter meter, QueueId id, Function<NamedQueueView, @Nullable Number> valueOf) {
         return meter.gauge(
                 registry,
                 () -> {
                     NamedQueueView view = views.get(id);
-                    Number current = view == null ? null : value.apply(view);
+                    Number current = view == null ? null : valueOf.apply(view);
                     return current == null ? Double.NaN : current;
                 },
                 id.virtualHost(),
                 id.name());
     }
 
-    private static QueueId id(NamedQueueView view) {
+    private static QueueId idOf(NamedQueueView view) {
         return new QueueId(view.virtualHost(), view.queue());
     }
 }

@@ -35,7 +35,7 @@ import io.aion.broker.reconciler.AwaitedRestart;
 import io.aion.broker.reconciler.InstanceReconciler;
 import io.aion.broker.runtime.InstanceRuntime;
 import io.aion.broker.runtime.LaunchResolver;
-import io.aion.broker.topology.Capacity;
+import io.aion.broker.topology.DiskCapacityCheck;
 import io.aion.broker.topology.StrandedKanbanCheck;
 import io.aion.fleet.desired.DeliveringSource;
 import io.aion.fleet.desired.DesiredFile;
@@ -133,7 +133,7 @@ public class ServiceBrokerConfiguration {
 
     @Bean
     Leadership leadership(ServiceBrokerProperties properties, ObjectProvider<KubernetesSupport> kubernetes) {
-        return properties.leaderElection().enabled() ? kubernetes.getObject().leadership() : Leadership.always();
+        return properties.leaderElection().enabled() ? kubernetes.getObject().leadership() : Leadership.alwaysLeader();
     }
 
     @Bean
@@ -193,7 +193,7 @@ public class ServiceBrokerConfiguration {
 
     @Bean(initMethod = "start")
     ProgramSweeper programSweeper(DesiredFile file, FleetStore store, Leadership leadership, Clock clock) {
-        return new ProgramSweeper(file, store, leadership::acts, clock);
+        return new ProgramSweeper(file, store, leadership::isLeader, clock);
     }
 
     @Bean
@@ -218,8 +218,8 @@ public class ServiceBrokerConfiguration {
                                 kubernetes.getObject().configMapSource(configMap), place, delivered, fleet),
                 settings,
                 fleet,
-                split -> warnings(split, properties, topology, launches),
-                leadership::acts,
+                split -> collectWarnings(split, properties, topology, launches),
+                leadership::isLeader,
                 clock);
         // A new services.yml that reroutes messages takes effect only once the queues of the old route are empty.
         topology.watchPendingFile(file, () -> RulesRevision.isInEffect(properties.kanbanUrl(), home));
@@ -228,7 +228,7 @@ public class ServiceBrokerConfiguration {
             topology.setDesired(file.current());
         } else {
             // Until there is a valid services.yml, declare only the objects that AION always needs.
-            topology.desireCommon();
+            topology.setBaselineDesired();
         }
         return file;
     }
@@ -308,7 +308,7 @@ public class ServiceBrokerConfiguration {
     QueueEmptier queueEmptier(TopologyReconciler topology, InstanceReconciler instances, Clock clock) {
         QueueEmptier emptier = new QueueEmptier(
                 topology, topology.mover(), service -> AwaitedRestart.restart(instances, service, clock), clock);
-        topology.bypassed().setEmptier(emptier::bypass);
+        topology.bypassedBacklogs().setBacklogMover(emptier::bypass);
         return emptier;
     }
 
@@ -325,17 +325,17 @@ public class ServiceBrokerConfiguration {
      * Returns the warnings that a valid services.yml causes in the current state. They concern the free disk space,
      * messages that would be left without a consumer, and the runtime.
      */
-    private static List<Fault> warnings(
-            SplitFile split, ServiceBrokerProperties properties, TopologyReconciler topology, LaunchResolver launches) {
+    private static List<Fault> collectWarnings(
+            SplitFile split, ServiceBrokerProperties properties, TopologyReconciler topology, LaunchResolver launchResolver) {
         ServicesFile services = split.masterFile().orElseThrow();
-        Map<String, Long> unread = topology.queues().stream()
+        Map<String, Long> unconsumedCounts = topology.queues().stream()
                 .filter(queue -> queue.consumers() == 0)
                 .collect(Collectors.toMap(QueueState::name, QueueState::messages));
         try {
             return Stream.of(
-                            Capacity.warnings(services, properties.limits(), topology.diskFree()),
-                            StrandedKanbanCheck.warnings(services, unread),
-                            launches.warnings(split))
+                            DiskCapacityCheck.warnings(services, properties.limits(), topology.freeDiskBytes()),
+                            StrandedKanbanCheck.warnings(services, unconsumedCounts),
+                            launchResolver.warnings(split))
                     .flatMap(List::stream)
                     .toList();
         } catch (InterruptedException e) {

@@ -134,8 +134,8 @@ public record ServiceBrokerProperties(
         return new TopologyLimits(queueLimit.toBytes(), parkedLimit.toBytes(), logLimit.toBytes(), logAge);
     }
 
-    private static void requirePositive(String name, boolean valid) {
-        Assert.isTrue(valid, "aion.service-broker." + name + " must be more than 0");
+    private static void requirePositive(String propertyName, boolean isPositive) {
+        Assert.isTrue(isPositive, "aion.service-broker." + propertyName + " must be more than 0");
     }
 
     /**

@@ -41,7 +41,7 @@ final class JobCreator {
         String requestId = brokerId + "/" + request.epoch();
         int run = runByEpoch.computeIfAbsent(
                 request.epoch(),
-                epoch -> Jobs.nextRun(cluster.jobs(), request.id().numbered()));
+                epoch -> Jobs.nextRun(cluster.jobs(), request.id().withoutCopy()));
         while (true) {
             Job desired = new JobBuilder(Workloads.job(launch, request.id(), run, request.waiting(), namespace))
                     .editMetadata()

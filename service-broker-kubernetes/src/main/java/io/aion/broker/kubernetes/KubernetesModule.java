@@ -59,7 +59,7 @@ public final class KubernetesModule implements KubernetesSupport {
 
     @Override
     public InstanceRuntime runtime(Leadership leadership) throws IOException {
-        return new KubernetesRuntime(access, settings, podSettings, leadership::acts, clock);
+        return new KubernetesRuntime(access, settings, podSettings, leadership::isLeader, clock);
     }
 
     @Override
@@ -84,7 +84,7 @@ public final class KubernetesModule implements KubernetesSupport {
 
     @Override
     public PublishedPorts publish(DesiredState file, Leadership leadership) {
-        return PageServices.start(access.client(), endpoints, file, leadership::acts);
+        return PageServices.start(access.client(), endpoints, file, leadership::isLeader);
     }
 
     @Override

@@ -116,12 +116,12 @@ public final class KubernetesRuntime implements InstanceRuntime {
     private Set<InstanceNumber> running() {
         Set<InstanceNumber> running = new HashSet<>();
         observed().stream()
-                .filter(found -> found.run().alive())
-                .forEach(found -> running.add(found.run().id().numbered()));
+                .filter(found -> found.run().isAlive())
+                .forEach(found -> running.add(found.run().id().withoutCopy()));
         cluster.deployments()
                 .forEach(deployment ->
                         Labels.number(deployment.getMetadata().getLabels()).ifPresent(running::add));
-        pending.keySet().forEach(id -> running.add(id.numbered()));
+        pending.keySet().forEach(id -> running.add(id.withoutCopy()));
         return running;
     }
 
@@ -157,7 +157,7 @@ public final class KubernetesRuntime implements InstanceRuntime {
         PodLaunch pod = asPod(launch);
         Optional<ObservedRun> before = observed(id);
         if (pending.containsKey(id)
-                || before.filter(found -> found.run().alive()).isPresent()) {
+                || before.filter(found -> found.run().isAlive()).isPresent()) {
             throw new IllegalStateException(id + " runs already");
         }
         String endedRunId = before.map(found -> found.run().runId()).orElse("");
@@ -224,7 +224,7 @@ public final class KubernetesRuntime implements InstanceRuntime {
     @Override
     public void forget(InstanceId id) {
         observed(id)
-                .filter(found -> !found.run().alive() && !pending.containsKey(id))
+                .filter(found -> !found.run().isAlive() && !pending.containsKey(id))
                 .ifPresent(found -> {
                     requestStop(found);
                     requests.deleteFinishedJobs(id);
@@ -247,7 +247,7 @@ public final class KubernetesRuntime implements InstanceRuntime {
 
     /** Returns the desired Service of an instance, or empty if it has no ports or is not in services.yml. */
     public Optional<Service> desiredService(InstanceId id) {
-        return Optional.ofNullable(desired.get(id.numbered())).flatMap(PodLaunch::front);
+        return Optional.ofNullable(desired.get(id.withoutCopy())).flatMap(PodLaunch::front);
     }
 
     /** Returns the text with the secrets of the instance masked. */
@@ -256,7 +256,7 @@ public final class KubernetesRuntime implements InstanceRuntime {
     }
 
     private List<String> secrets(InstanceId id) {
-        PodLaunch launch = desired.get(id.numbered());
+        PodLaunch launch = desired.get(id.withoutCopy());
         return launch == null ? List.of() : launch.secrets();
     }
 

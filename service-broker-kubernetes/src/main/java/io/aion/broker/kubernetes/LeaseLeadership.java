@@ -40,7 +40,7 @@ public final class LeaseLeadership implements Leadership {
     private volatile HeldLease heldLease;
     private volatile String leader = "";
     /** The last term for which {@link #labelPod} has finished. Requests reach this process only after that. */
-    private volatile long labelledTerm = NONE;
+    private volatile long labelledTerm = NO_TERM;
 
     private volatile String lastError = "";
     private volatile boolean closed;
@@ -52,7 +52,7 @@ public final class LeaseLeadership implements Leadership {
         this.clock = clock;
         this.client = access.client(settings.requestTimeout());
         this.label = new LeaderLabel(client, access.namespace(), settings.name());
-        this.heldLease = HeldLease.none(now());
+        this.heldLease = HeldLease.initial(now());
         this.lease = new BrokerLease(
                 access.namespace(), settings.lease(), settings.name(), this::onRenewed, this::onFailure, this::now);
     }
@@ -75,7 +75,7 @@ public final class LeaseLeadership implements Leadership {
     /** Returns the leader's name, or an empty string if this process has lost the lease and no successor is known. */
     @Override
     public String leader() {
-        return !leader.equals(name()) || acts() ? leader : "";
+        return !leader.equals(name()) || isLeader() ? leader : "";
     }
 
     @Override
@@ -137,7 +137,7 @@ public final class LeaseLeadership implements Leadership {
              */
             @Override
             public Duration getRetryPeriod() {
-                return acts() ? settings.renewEvery() : settings.lookEvery();
+                return isLeader() ? settings.renewEvery() : settings.lookEvery();
             }
         };
     }
@@ -155,7 +155,7 @@ public final class LeaseLeadership implements Leadership {
         }
         lastError = "";
         long before = heldLease.term();
-        heldLease = heldLease.renewed(sentAt, now(), settings.renewDeadline());
+        heldLease = heldLease.afterRenewal(sentAt, now(), settings.renewDeadline());
         leader = name();
         long term = heldLease.term();
         if (term != before) {
@@ -166,8 +166,8 @@ public final class LeaseLeadership implements Leadership {
     }
 
     private synchronized void stepDown(String reason) {
-        if (heldLease.held()) {
-            heldLease = heldLease.lost();
+        if (heldLease.isHeld()) {
+            heldLease = heldLease.afterLoss();
             LOG.warn("does not act any more: {}. Instances and kanban go on", reason);
             onChange.run();
         }
@@ -221,7 +221,7 @@ public final class LeaseLeadership implements Leadership {
     public void close() {
         synchronized (this) {
             closed = true;
-            heldLease = heldLease.lost();
+            heldLease = heldLease.afterLoss();
         }
         // Wait for a label request in flight. An interrupt would not cancel it, and it could take the label from the
         // next leader.

@@ -54,7 +54,7 @@ public final class PodLaunchResolver implements LaunchResolver {
 
     @Override
     public ResolvedLaunch resolve(ServicesFile file, Microservice service, int number) {
-        String queue = Variables.queue(service, number);
+        String queue = Variables.inputQueue(service, number);
         Optional<String> fault = PodCompiler.fault(service);
         if (fault.isPresent()) {
             return ResolvedLaunch.notReady(new Launchable.Invalid(fault.get()), queue);
@@ -81,7 +81,7 @@ public final class PodLaunchResolver implements LaunchResolver {
      */
     @Override
     public Variables variables(ServicesFile file, Microservice service, int number) throws IOException {
-        Map<String, String> all = new LinkedHashMap<>(settings.given());
+        Map<String, String> all = new LinkedHashMap<>(settings.baseVariables());
         all.put("AION_HOME", PodSettings.HOME);
         HostVariables.referencedBy(file, service)
                 .forEach(other -> all.put(HostVariables.nameFor(other.name()), ObjectNames.service(other.name(), 1)));
@@ -97,7 +97,7 @@ public final class PodLaunchResolver implements LaunchResolver {
                 number,
                 new Variables.SharedInputs(
                         all,
-                        settings.device(file),
+                        settings.effectiveDeviceName(file),
                         settings.rabbitmqUrl().get().orElse(""),
                         UnaryOperator.identity(),
                         settings.home().resolve("secrets")));

@@ -75,7 +75,7 @@ final class PodLog implements InstanceLog {
     }
 
     @Override
-    public InstanceLog.Follower follow(int lines) {
+    public InstanceLog.LogFollower follow(int lines) {
         try {
             return new Follower(lines);
         } catch (KubernetesClientException e) {
@@ -83,7 +83,7 @@ final class PodLog implements InstanceLog {
         }
     }
 
-    private final class Follower implements InstanceLog.Follower {
+    private final class Follower implements InstanceLog.LogFollower {
         private final LogBuffer incoming = new LogBuffer(timeout);
         private final LogWatch watch;
 

@@ -36,7 +36,7 @@ final class PodOutputReader implements OutputReader {
      *
      * @param name the name of the pod
      * @param timeout how long the stream blocks while the buffer is full
-     * @param position the position from {@link OutputChunk#reached}; if it belongs to another pod, the log is read from the
+     * @param position the position from {@link OutputChunk#endPosition}; if it belongs to another pod, the log is read from the
      *     start
      */
     PodOutputReader(String name, PodResource pod, List<String> secrets, Duration timeout, String position) {

@@ -200,7 +200,7 @@ final class RequestSender implements AutoCloseable {
         Job created = jobCreator.create(request, launch);
         LOG.info("{} was started as {}", request.id(), created.getMetadata().getName());
         // The new Job counts as one of the runs to keep.
-        for (Job old : Jobs.surplus(cluster.jobs(), request.id().numbered(), settings.runsKept() - 1)) {
+        for (Job old : Jobs.surplus(cluster.jobs(), request.id().withoutCopy(), settings.runsKept() - 1)) {
             cluster.delete(old);
         }
         return created.getMetadata().getUid();

@@ -30,7 +30,7 @@ class KubernetesRuntimeTest {
     private static final String JOBS = "/apis/batch/v1/namespaces/prj/jobs";
     private static final String PODS = "/api/v1/namespaces/prj/pods";
     private static final String SECRET = "/api/v1/namespaces/prj/secrets/aion-microservices";
-    private static final InstanceId CAMERA = InstanceId.first("camera", 1);
+    private static final InstanceId CAMERA = InstanceId.firstCopy("camera", 1);
     private static final PodLaunch LAUNCH = new PodLaunch(
             "camera",
             1,
@@ -101,7 +101,7 @@ class KubernetesRuntimeTest {
     }
 
     private boolean isMade(KubernetesRuntime runtime) {
-        runtime.setDesired(Map.of(CAMERA.numbered(), ResolvedLaunch.ready(LAUNCH)));
+        runtime.setDesired(Map.of(CAMERA.withoutCopy(), ResolvedLaunch.ready(LAUNCH)));
         return kubernetes.has(SECRET);
     }
 

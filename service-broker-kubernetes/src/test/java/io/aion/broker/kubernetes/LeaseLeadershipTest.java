@@ -31,14 +31,14 @@ class LeaseLeadershipTest {
     @Test
     void oneActsAndAnotherOneAtOnceWhenItLeavesInGoodOrder() throws Exception {
         LeaseLeadership first = broker("first", way());
-        await().until(() -> first.acts() && first.receivesRequests());
+        await().until(() -> first.isLeader() && first.receivesRequests());
         LeaseLeadership second = broker("second", way());
         await().until(() -> second.leader().equals("first"));
-        assertThat(second.acts()).isFalse();
+        assertThat(second.isLeader()).isFalse();
         assertThat(leases.labelled()).isEqualTo("first");
         first.close();
-        assertThat(first.acts()).isFalse();
-        await().until(second::acts);
+        assertThat(first.isLeader()).isFalse();
+        await().until(second::isLeader);
         await().until(() -> leases.labelled().equals("second"));
         assertThat(second.term()).isEqualTo(1);
     }
@@ -62,21 +62,21 @@ class LeaseLeadershipTest {
     void whoCanNotRenewStopsBeforeAnotherBeginsAndComesBack() throws Exception {
         FakeLeases.Way way = way();
         LeaseLeadership first = broker("first", way);
-        await().until(first::acts);
+        await().until(first::isLeader);
         LeaseLeadership second = broker("second", way());
         await().until(() -> second.leader().equals("first"));
         AtomicInteger together = new AtomicInteger();
         way.refuse(true);
         await().until(() -> {
-            boolean begun = second.acts();
-            together.addAndGet(begun && first.acts() ? 1 : 0);
+            boolean begun = second.isLeader();
+            together.addAndGet(begun && first.isLeader() ? 1 : 0);
             return begun;
         });
         assertThat(together).hasValue(0);
         way.refuse(false);
         await().until(() -> first.leader().equals("second"));
         second.close();
-        await().until(first::acts);
+        await().until(first::isLeader);
         // More than once if the machine was too slow to renew it in time.
         assertThat(first.term()).isGreaterThanOrEqualTo(2);
     }
@@ -91,8 +91,8 @@ class LeaseLeadershipTest {
         LeaseLeadership other = broker("other", way(), never);
         await().until(() -> other.leader().equals("first"));
         LeaseLeadership again = broker("first", way(), never);
-        await().until(again::acts);
-        assertThat(other.acts()).isFalse();
+        await().until(again::isLeader);
+        assertThat(other.isLeader()).isFalse();
     }
 
     @Test
@@ -100,7 +100,7 @@ class LeaseLeadershipTest {
         leases.put("""
                 {"apiVersion":"coordination.k8s.io/v1","kind":"Lease","metadata":{"name":"lease","uid":"1"}}""");
         LeaseLeadership only = broker("only", way());
-        await().until(only::acts);
+        await().until(only::isLeader);
         assertThat(leases.holder()).isEqualTo("only");
     }
 

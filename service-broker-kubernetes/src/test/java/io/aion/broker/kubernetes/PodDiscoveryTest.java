@@ -77,7 +77,7 @@ class PodDiscoveryTest {
             cluster.close();
             gone.stop(0);
 
-            assertThat(PodSurvey.of(services, discovery.find(), "aion-servicebroker-b"))
+            assertThat(PodSurvey.query(services, discovery.find(), "aion-servicebroker-b"))
                     .containsExactly(
                             new PodHealth("service-broker", "aion-servicebroker-a", "edge", "UP", "1.2", "", true),
                             new PodHealth("service-broker", "aion-servicebroker-b", "edge", "UP", "1.2", "", false),

@@ -54,7 +54,7 @@ class PodLogTest {
                         List.of("tiger-42"),
                         Duration.ofSeconds(5));
                 ByteArrayOutputStream out = new ByteArrayOutputStream();
-                try (InstanceLog.Follower follower = log.follow(10)) {
+                try (InstanceLog.LogFollower follower = log.follow(10)) {
                     await().until(() -> {
                         follower.copyTo(out);
                         return out.toString(StandardCharsets.UTF_8).equals("one\nthe key is ");

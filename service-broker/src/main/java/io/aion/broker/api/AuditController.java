@@ -48,18 +48,18 @@ public final class AuditController {
             throw new ResponseStatusException(
                     HttpStatus.FORBIDDEN, "the audit log needs an operator, or the token in AION_HOME/token");
         }
-        List<AuditEntry> found = new ArrayList<>();
+        List<AuditEntry> matches = new ArrayList<>();
         log.read(since, entry -> {
             if ((until == null || entry.at().isBefore(until))
                     && (action.isEmpty() || entry.action().equals(action))
                     && (person.isEmpty() || entry.person().equals(person))) {
-                if (found.size() == MAX_ENTRIES) {
+                if (matches.size() == MAX_ENTRIES) {
                     throw ProblemException.badRequest("more than " + MAX_ENTRIES + " entries match; ask until "
                             + entry.at() + ", and then since that time");
                 }
-                found.add(entry);
+                matches.add(entry);
             }
         });
-        return found;
+        return matches;
     }
 }

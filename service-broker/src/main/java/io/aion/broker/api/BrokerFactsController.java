@@ -1,9 +1,9 @@
 package io.aion.broker.api;
 
 import io.aion.broker.explain.Explainer;
-import io.aion.broker.explain.QueueTroubles;
-import io.aion.broker.rabbit.NamedQueueWatch;
-import io.aion.broker.rabbit.NamedSpace;
+import io.aion.broker.explain.FullQueueEffects;
+import io.aion.broker.rabbit.NamedQueueMonitor;
+import io.aion.broker.rabbit.NamedQueueUsage;
 import io.aion.broker.rabbit.SpillReport;
 import io.aion.broker.rabbit.TopologyReconciler;
 import io.aion.broker.runtime.pods.PublishedPorts;
@@ -37,7 +37,7 @@ public final class BrokerFactsController {
     private final WorkerController workers;
     private final RolloutController rollouts;
     private final PublishedPorts ports;
-    private final NamedSpace named;
+    private final NamedQueueUsage namedQueueSpace;
     private final Clock clock;
 
     public BrokerFactsController(
@@ -48,7 +48,7 @@ public final class BrokerFactsController {
             WorkerController workers,
             RolloutController rollouts,
             PublishedPorts ports,
-            NamedQueueWatch named,
+            NamedQueueMonitor namedQueueWatch,
             Clock clock) {
         this.instances = instances;
         this.conditions = new InstanceConditions(explainer);
@@ -57,7 +57,7 @@ public final class BrokerFactsController {
         this.workers = workers;
         this.rollouts = rollouts;
         this.ports = ports;
-        this.named = named.space();
+        this.namedQueueSpace = namedQueueWatch.usage();
         this.clock = clock;
     }
 
@@ -73,11 +73,11 @@ public final class BrokerFactsController {
                         instances.facts(), clock.instant(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime())),
                 topology.status().alarm(),
                 file.inEffect().isSourceRolledBack() ? "" : Applied.firstError(file.faults()),
-                rollout.state().equals("stopped") && rollout.endedAt() instanceof Instant at
-                        ? new HealthFacts.StoppedRollout(rollout.summary(), at)
+                rollout.state().equals("stopped") && rollout.endedAt() instanceof Instant endedAt
+                        ? new HealthFacts.StoppedRollout(rollout.summary(), endedAt)
                         : null,
-                workers.workers().stream().map(BrokerFactsController::worker).toList(),
-                diskSpace(topology.spills().report()),
+                workers.workers().stream().map(BrokerFactsController::workerFacts).toList(),
+                storageFacts(topology.spills().report()),
                 ports.refusedPages());
     }
 
@@ -85,18 +85,18 @@ public final class BrokerFactsController {
      * Collects the storage facts: spills (disk buffers for stalled receivers), queues that stay full, low disk space,
      * and the queue overflows of the last hour. Each full queue is listed with the alarm rules whose input it blocks.
      */
-    private HealthFacts.Room diskSpace(SpillReport report) {
-        Map<String, List<String>> full = new TreeMap<>();
-        report.full().stream()
-                .filter(SpillReport.FullQueue::lasts)
-                .forEach(entry -> full.put(
-                        QueueTroubles.receiver(entry.queue()),
-                        QueueTroubles.blindAlarms(file.current(), entry.queue())));
+    private HealthFacts.Room storageFacts(SpillReport report) {
+        Map<String, List<String>> blockedAlarmsByReceiver = new TreeMap<>();
+        report.fullQueues().stream()
+                .filter(SpillReport.FullQueue::staysFull)
+                .forEach(entry -> blockedAlarmsByReceiver.put(
+                        FullQueueEffects.receiverOf(entry.queue()),
+                        FullQueueEffects.blindAlarms(file.current(), entry.queue())));
         // List the backlogs of named queues, which microservices name in their `env`, together with the spills.
-        List<HealthFacts.Spilled> spills = new ArrayList<>(named.backlogs());
+        List<HealthFacts.Spilled> spills = new ArrayList<>(namedQueueSpace.backlogs());
         report.spills()
                 .forEach(entry -> spills.add(new HealthFacts.Spilled(
-                        QueueTroubles.receiver(entry.target()),
+                        FullQueueEffects.receiverOf(entry.target()),
                         entry.since(),
                         entry.totalKanban(),
                         entry.hoursLeft(),
@@ -105,14 +105,14 @@ public final class BrokerFactsController {
         Instant hourAgo = clock.instant().minus(Duration.ofHours(1));
         return new HealthFacts.Room(
                 spills,
-                full,
+                blockedAlarmsByReceiver,
                 report.diskSpace().warning(),
-                named.overflows().stream()
+                namedQueueSpace.overflows().stream()
                         .filter(entry -> entry.ended() == null || entry.ended().isAfter(hourAgo))
                         .toList());
     }
 
-    private static HealthFacts.Worker worker(WorkerStatus status) {
+    private static HealthFacts.Worker workerFacts(WorkerStatus status) {
         List<DeviceTrouble> troubles =
                 status.health() instanceof WorkerHealth health ? health.ownTroubles() : List.of();
         return new HealthFacts.Worker(

@@ -16,22 +16,22 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 public final class BrokerProblems {
 
     @ExceptionHandler
-    public ErrorResponse problem(ErrorResponseException problem) {
-        return problem;
+    public ErrorResponse problem(ErrorResponseException exception) {
+        return exception;
     }
 
     @ExceptionHandler({ApplyException.class, ResendException.class})
-    public ErrorResponse conflict(Exception conflict) {
-        return ProblemException.conflict(String.valueOf(conflict.getMessage()));
+    public ErrorResponse conflict(Exception exception) {
+        return ProblemException.conflict(String.valueOf(exception.getMessage()));
     }
 
     @ExceptionHandler
-    public ErrorResponse changed(ConcurrentChangeException changed) {
-        return ErrorResponse.create(changed, HttpStatus.PRECONDITION_FAILED, String.valueOf(changed.getMessage()));
+    public ErrorResponse changed(ConcurrentChangeException exception) {
+        return ErrorResponse.create(exception, HttpStatus.PRECONDITION_FAILED, String.valueOf(exception.getMessage()));
     }
 
     @ExceptionHandler
-    public ErrorResponse away(IOException away) {
-        return ProblemException.unavailable(away.getMessage() == null ? away.toString() : away.getMessage());
+    public ErrorResponse away(IOException exception) {
+        return ProblemException.unavailable(exception.getMessage() == null ? exception.toString() : exception.getMessage());
     }
 }

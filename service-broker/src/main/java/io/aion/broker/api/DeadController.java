@@ -46,7 +46,7 @@ public final class DeadController {
             throws IOException {
         List<Parked> parked = new ArrayList<>();
         for (String name : queue.split(",", 2)) {
-            parked.addAll(deadLetters.list(requireKnown(name)));
+            parked.addAll(deadLetters.list(requireParkingQueue(name)));
         }
         parked.removeIf(kanban -> !flow.isEmpty() && !kanban.trail().flow().equals(flow));
         return parked;
@@ -74,19 +74,19 @@ public final class DeadController {
      */
     @DeleteMapping
     public Dropped dropAll(@RequestParam(defaultValue = "") String queue) throws IOException {
-        return new Dropped(deadLetters.dropAll(requireKnown(queue)));
+        return new Dropped(deadLetters.dropAll(requireParkingQueue(queue)));
     }
 
     /** Returns one parked kanban and the reason why it was parked. */
     @GetMapping("/{id}")
     public Parked get(@PathVariable String id) throws IOException {
-        return deadLetters.get(id).orElseThrow(() -> missing(id));
+        return deadLetters.get(id).orElseThrow(() -> notFound(id));
     }
 
     /** Resends a parked kanban and returns its destination. */
     @PostMapping("/{id}/resend")
     public Resent resend(@PathVariable String id) throws IOException, ResendException {
-        return new Resent(id, deadLetters.resend(id).orElseThrow(() -> missing(id)));
+        return new Resent(id, deadLetters.resend(id).orElseThrow(() -> notFound(id)));
     }
 
     /** Deletes one parked kanban. */
@@ -94,18 +94,18 @@ public final class DeadController {
     @ResponseStatus(HttpStatus.NO_CONTENT)
     public void drop(@PathVariable String id) throws IOException {
         if (!deadLetters.drop(id)) {
-            throw missing(id);
+            throw notFound(id);
         }
     }
 
-    private String requireKnown(String queue) {
+    private String requireParkingQueue(String queue) {
         if (!deadLetters.isParkingQueue(queue)) {
             throw ProblemException.badRequest("queue must be 'dead' or 'unrouted', not '" + queue + "'");
         }
         return queue;
     }
 
-    private static ProblemException missing(String id) {
+    private static ProblemException notFound(String id) {
         return ProblemException.notFound(
                 "there is no parked kanban " + id + "; GET /api/dead?queue=dead and ?queue=unrouted list them");
     }

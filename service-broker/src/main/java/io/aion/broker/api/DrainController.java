@@ -46,28 +46,28 @@ public final class DrainController {
                     : ProblemException.notFound(
                             "there is no queue of " + name + " to drain; GET /api/topology lists the draining ones");
         }
-        Microservice target = to.isEmpty() ? null : target(to);
+        Microservice target = to.isEmpty() ? null : requireTarget(to);
         // An empty launch() means that the instance is no longer in services.yml.
-        List<InstanceNumber> running = instances.facts().stream()
+        List<InstanceNumber> removedInstances = instances.facts().stream()
                 .filter(facts ->
                         facts.id().service().equals(name) && facts.launch().isEmpty())
-                .map(facts -> facts.id().numbered())
+                .map(facts -> facts.id().withoutCopy())
                 .distinct()
                 .toList();
-        if (!running.isEmpty()) {
-            ServiceController.await(instances.intervene(running, Intervention.DRAIN));
+        if (!removedInstances.isEmpty()) {
+            ServiceController.awaitReconciler(instances.intervene(removedInstances, Intervention.DRAIN));
         }
         return new Answer(
-                target == null ? drain.toDead(name) : drain.toService(name, target),
-                running.stream().map(InstanceNumber::toString).toList());
+                target == null ? drain.drainToDeadLetters(name) : drain.drainToService(name, target),
+                removedInstances.stream().map(InstanceNumber::toString).toList());
     }
 
-    private Microservice target(String to) {
+    private Microservice requireTarget(String serviceName) {
         return file.current()
-                .microservice(to)
+                .microservice(serviceName)
                 .filter(Microservice::hasQueue)
                 .orElseThrow(() -> ProblemException.badRequest(
-                        "services.yml has no microservice " + to + " that receives kanban"));
+                        "services.yml has no microservice " + serviceName + " that receives kanban"));
     }
 
     /**

@@ -26,12 +26,12 @@ public final class EnvironmentController {
      */
     public record InstanceVariables(Map<String, String> variables, List<String> withheld) {}
 
-    private final DesiredFile desired;
-    private final LaunchResolver launches;
+    private final DesiredFile desiredFile;
+    private final LaunchResolver launchResolver;
 
-    public EnvironmentController(DesiredFile desired, LaunchResolver launches) {
-        this.desired = desired;
-        this.launches = launches;
+    public EnvironmentController(DesiredFile desiredFile, LaunchResolver launchResolver) {
+        this.desiredFile = desiredFile;
+        this.launchResolver = launchResolver;
     }
 
     /**
@@ -40,7 +40,7 @@ public final class EnvironmentController {
      */
     @PostMapping("/api/services/{name}/{number}/environment")
     public InstanceVariables environment(@PathVariable String name, @PathVariable int number) {
-        ServicesFile file = desired.current();
+        ServicesFile file = desiredFile.current();
         Microservice service = file.microservice(name)
                 .orElseThrow(() -> ProblemException.notFound(
                         "services.yml has no microservice " + name + file.suggestionFor(name)));
@@ -51,13 +51,13 @@ public final class EnvironmentController {
             throw ProblemException.notFound(name + " has the numbers 1 to " + service.scale() + ", not " + number);
         }
         try {
-            Variables resolved = launches.variables(file, service, number);
-            Map<String, String> visible = new TreeMap<>(resolved.all());
+            Variables resolved = launchResolver.variables(file, service, number);
+            Map<String, String> visible = new TreeMap<>(resolved.values());
             // Withhold all confidential values, except for the RabbitMQ URL, which the program needs. If the
             // microservice sets that URL in its own `env`, withhold it too.
-            List<String> withheld = resolved.hidden().stream()
-                    .filter(hidden -> !hidden.matches("AION_AMQP_URL|RABBITMQ_URL")
-                            || service.env().containsKey(hidden))
+            List<String> withheld = resolved.confidentialNames().stream()
+                    .filter(variable -> !variable.matches("AION_AMQP_URL|RABBITMQ_URL")
+                            || service.env().containsKey(variable))
                     .sorted()
                     .toList();
             withheld.forEach(visible::remove);

@@ -48,36 +48,36 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/file")
 public final class FileController {
 
-    private static final String YAML = "application/yaml;charset=UTF-8";
-    private static final String BEARER = "Bearer ";
-    private static final String ANY = "*";
+    private static final String YAML_MEDIA_TYPE = "application/yaml;charset=UTF-8";
+    private static final String BEARER_PREFIX = "Bearer ";
+    private static final String ANY_ETAG = "*";
 
     /**
      * How long a request waits for the new file to take effect. A file that reroutes messages takes effect only after
      * the old queues have drained. The change also completes without the request, so this limit stays below the
      * timeouts of clients.
      */
-    private static final Duration EFFECT_WAIT = Duration.ofSeconds(25);
+    private static final Duration TAKE_EFFECT_TIMEOUT = Duration.ofSeconds(25);
 
     private final DesiredFile file;
-    private final FolderApplier folder;
+    private final FolderApplier folderApply;
     private final PublishedPorts ports;
     private final ApiToken token;
     private final ServicesDir servicesDir;
     private final ApplicationEventPublisher publisher;
 
     /** The event that is published when an invalid file is rejected, except in a dry run. */
-    public record Refused(String firstError) {}
+    public record FileRefusedEvent(String firstError) {}
 
     public FileController(
             DesiredFile file,
-            FolderApplier folder,
+            FolderApplier folderApply,
             ApiToken token,
             ServicesDir servicesDir,
             PublishedPorts ports,
             ApplicationEventPublisher publisher) {
         this.file = file;
-        this.folder = folder;
+        this.folderApply = folderApply;
         this.ports = ports;
         this.token = token;
         this.servicesDir = servicesDir;
@@ -92,12 +92,12 @@ public final class FileController {
      *     can't be masked in an invalid file
      */
     @AllowedOnStandby
-    @GetMapping(produces = YAML)
+    @GetMapping(produces = YAML_MEDIA_TYPE)
     public ResponseEntity<byte[]> text(
             @RequestParam(defaultValue = "false") boolean written,
             @RequestHeader(name = "Authorization", required = false) @Nullable String authorization) {
         if (!hasToken(authorization)) {
-            return ResponseEntity.ok(masked(file.validText()));
+            return ResponseEntity.ok(maskSecrets(file.validText()));
         }
         byte[] text = written ? file.sourceText() : file.validText();
         return ResponseEntity.ok().eTag(ContentHash.of(ProgramPins.strip(text))).body(text);
@@ -124,30 +124,30 @@ public final class FileController {
             @RequestParam(defaultValue = "false") boolean dryRun,
             @RequestParam(defaultValue = "false") boolean rollback,
             @RequestParam(defaultValue = "") String upload,
-            @RequestHeader(name = "If-Match", defaultValue = ANY) String ifMatch,
+            @RequestHeader(name = "If-Match", defaultValue = ANY_ETAG) String ifMatch,
             HttpServletRequest request)
             throws ApplyException, IOException, InterruptedException {
         byte[] text = orEmpty(content);
         if (dryRun) {
             AuditFilter.skip(request);
-            return respond(folder.preview(text, validUpload(upload), rollback), text);
+            return toResponse(folderApply.preview(text, requireValidUploadId(upload), rollback), text);
         }
         AuditFilter.describe(request, (rollback ? "back to " : "") + "services.yml", AuditEntry.DONE);
-        Applied applied = folder.apply(
+        Applied applied = folderApply.apply(
                 text,
-                validUpload(upload),
+                requireValidUploadId(upload),
                 rollback,
                 current ->
-                        ifMatch.equals(ANY) || ifMatch.contains('"' + ContentHash.of(ProgramPins.strip(current)) + '"'),
+                        ifMatch.equals(ANY_ETAG) || ifMatch.contains('"' + ContentHash.of(ProgramPins.strip(current)) + '"'),
                 Author.of(CallerHeaders.user(request), CallerHeaders.client(request)));
         if (applied.wasRejected()) {
-            publisher.publishEvent(new Refused(Applied.firstError(applied.faults())));
-            return respond(applied, text);
+            publisher.publishEvent(new FileRefusedEvent(Applied.firstError(applied.faults())));
+            return toResponse(applied, text);
         }
         if (applied.changed()) {
-            file.awaitNoPendingFile(EFFECT_WAIT);
+            file.awaitNoPendingFile(TAKE_EFFECT_TIMEOUT);
         }
-        return respond(applied.withAddresses(ports.addresses()), text);
+        return toResponse(applied.withAddresses(ports.addresses()), text);
     }
 
     /** Returns what applying a file would change. */
@@ -159,7 +159,7 @@ public final class FileController {
             @RequestParam(defaultValue = "") String upload)
             throws IOException {
         byte[] text = orEmpty(content);
-        return respond(folder.preview(text, validUpload(upload), rollback), text);
+        return toResponse(folderApply.preview(text, requireValidUploadId(upload), rollback), text);
     }
 
     /** Returns the stored revisions of the file. */
@@ -171,7 +171,7 @@ public final class FileController {
 
     /** Returns the text of one revision. Secrets are masked unless the caller has the API token. */
     @AllowedOnStandby
-    @GetMapping(path = "/revisions/{id}", produces = YAML)
+    @GetMapping(path = "/revisions/{id}", produces = YAML_MEDIA_TYPE)
     public byte[] revision(
             @PathVariable String id,
             @RequestHeader(name = "Authorization", required = false) @Nullable String authorization)
@@ -179,7 +179,7 @@ public final class FileController {
         byte[] content = file.revisionText(id)
                 .orElseThrow(() -> ProblemException.notFound(
                         "there is no revision " + id + "; GET /api/file/revisions lists them"));
-        return hasToken(authorization) ? content : masked(content);
+        return hasToken(authorization) ? content : maskSecrets(content);
     }
 
     /** Returns what a revision changed, without secrets. */
@@ -193,11 +193,11 @@ public final class FileController {
 
     private boolean hasToken(@Nullable String authorization) {
         return authorization != null
-                && authorization.startsWith(BEARER)
-                && token.matches(authorization.substring(BEARER.length()));
+                && authorization.startsWith(BEARER_PREFIX)
+                && token.matches(authorization.substring(BEARER_PREFIX.length()));
     }
 
-    private static byte[] masked(byte[] content) {
+    private static byte[] maskSecrets(byte[] content) {
         try {
             // Remove the program IDs too, because an ID gives access to the program's files.
             return MaskedYaml.mask(ProgramPins.strip(content)).getBytes(StandardCharsets.UTF_8);
@@ -206,18 +206,18 @@ public final class FileController {
         }
     }
 
-    private static String validUpload(String upload) {
-        if (!upload.isEmpty() && !ProgramPins.VERSION_ID.matcher(upload).matches()) {
+    private static String requireValidUploadId(String uploadId) {
+        if (!uploadId.isEmpty() && !ProgramPins.VERSION_ID.matcher(uploadId).matches()) {
             throw ProblemException.badRequest("'upload' must be the SHA-256 of a list of files, in lower case");
         }
-        return upload;
+        return uploadId;
     }
 
     private static byte[] orEmpty(byte @Nullable [] content) {
         return content == null ? new byte[0] : content;
     }
 
-    private ResponseEntity<Applied> respond(Applied applied, byte[] text) {
+    private ResponseEntity<Applied> toResponse(Applied applied, byte[] text) {
         return applied.wasRejected()
                 ? ResponseEntity.status(HttpStatus.UNPROCESSABLE_CONTENT).body(applied)
                 : ResponseEntity.ok(applied.withServicesDir(servicesDir.pathsUsedBy(text)));

@@ -11,7 +11,7 @@ import io.aion.broker.instances.InstanceStall;
 import io.aion.broker.instances.InstanceState;
 import io.aion.broker.instances.InstanceStatus;
 import io.aion.broker.instances.Launchable;
-import io.aion.broker.instances.Mode;
+import io.aion.broker.instances.StartMode;
 import io.aion.spring.HealthFacts;
 import io.aion.spring.HealthFacts.Condition;
 import io.aion.topology.StuckQueue;
@@ -34,27 +34,27 @@ final class InstanceConditions {
      * The interval between diagnoses of an instance. Each diagnosis takes several requests to Kubernetes. Most pods are
      * running before their first diagnosis is due.
      */
-    private static final long DIAGNOSIS_INTERVAL_MS = 15_000;
+    private static final long DIAGNOSIS_INTERVAL_MILLIS = 15_000;
 
     /** How long a scheduled run may take to start and still count as on schedule. */
-    private static final long USUAL_START_MS = 30_000;
+    private static final long START_GRACE_MILLIS = 30_000;
 
     private static final Set<CauseCode> TRANSIENT_CAUSES =
             Set.of(CauseCode.STARTING, CauseCode.NOT_YET, CauseCode.ENDING, CauseCode.NOT_READY);
 
     private final Explainer explainer;
-    private final Map<InstanceId, Wait> waits = new HashMap<>();
+    private final Map<InstanceId, StartAttempt> attempts = new HashMap<>();
 
     /** The period during which an instance is trying to start or keeps failing. */
-    private static final class Wait {
+    private static final class StartAttempt {
 
-        private final long startedAt;
-        private long diagnosedAt;
-        private volatile List<Cause> runtimeCauses = List.of();
+        private final long startedAtMillis;
+        private long diagnosedAtMillis;
+        private volatile List<Cause> platformCauses = List.of();
 
-        private Wait(long startedAt) {
-            this.startedAt = startedAt;
-            diagnosedAt = startedAt;
+        private StartAttempt(long startedAtMillis) {
+            this.startedAtMillis = startedAtMillis;
+            diagnosedAtMillis = startedAtMillis;
         }
     }
 
@@ -65,60 +65,60 @@ final class InstanceConditions {
     /**
      * Returns the condition of each instance.
      *
-     * @param monotonicMs the current time on a monotonic clock
+     * @param nowMillis the current time on a monotonic clock
      */
-    synchronized List<HealthFacts.Instance> evaluate(List<InstanceFacts> all, Instant now, long monotonicMs) {
-        waits.keySet().retainAll(all.stream().map(InstanceFacts::id).collect(Collectors.toSet()));
-        return all.stream().map(facts -> instance(facts, now, monotonicMs)).toList();
+    synchronized List<HealthFacts.Instance> evaluate(List<InstanceFacts> instances, Instant now, long nowMillis) {
+        attempts.keySet().retainAll(instances.stream().map(InstanceFacts::id).collect(Collectors.toSet()));
+        return instances.stream().map(facts -> evaluateInstance(facts, now, nowMillis)).toList();
     }
 
-    private HealthFacts.Instance instance(InstanceFacts facts, Instant now, long monotonicMs) {
+    private HealthFacts.Instance evaluateInstance(InstanceFacts facts, Instant now, long nowMillis) {
         InstanceStatus status = facts.status();
-        Wait wait = waits.computeIfAbsent(facts.id(), _ -> new Wait(monotonicMs));
-        if (status.failures() == 0 && !shouldStart(facts)) {
-            waits.remove(facts.id());
-            wait.runtimeCauses = List.of();
-        } else if (monotonicMs - wait.diagnosedAt >= DIAGNOSIS_INTERVAL_MS) {
-            wait.diagnosedAt = monotonicMs;
-            Thread.startVirtualThread(() -> wait.runtimeCauses = explainer.platformCauses(facts));
+        StartAttempt attempt = attempts.computeIfAbsent(facts.id(), _ -> new StartAttempt(nowMillis));
+        if (status.failures() == 0 && !isTryingToStart(facts)) {
+            attempts.remove(facts.id());
+            attempt.platformCauses = List.of();
+        } else if (nowMillis - attempt.diagnosedAtMillis >= DIAGNOSIS_INTERVAL_MILLIS) {
+            attempt.diagnosedAtMillis = nowMillis;
+            Thread.startVirtualThread(() -> attempt.platformCauses = explainer.platformCauses(facts));
         }
         Optional<Cause> cause =
-                explainer.causes(facts, wait.runtimeCauses, now).stream().findFirst();
+                explainer.causes(facts, attempt.platformCauses, now).stream().findFirst();
         // Prefer the outage that a stalled instance reports itself, unless it is about a full queue downstream: only
         // the diagnosis can name that queue. The second choice is the diagnosed cause, and the third is the reason of
         // the state.
-        String reason = status.state() instanceof InstanceState.NotHandling(InstanceStall stuck)
-                        && !stuck.outage().isEmpty()
-                        && !stuck.outage().contains(StuckQueue.NEXT_QUEUE_FULL)
-                ? stuck.outage().replace(StuckQueue.CANNOT_JUDGE_PREFIX, "")
-                : cause.map(first -> first.what().replace(facts.id() + ": ", ""))
+        String reason = status.state() instanceof InstanceState.NotHandling(InstanceStall stall)
+                        && !stall.outage().isEmpty()
+                        && !stall.outage().contains(StuckQueue.NEXT_QUEUE_FULL)
+                ? stall.outage().replace(StuckQueue.CANNOT_JUDGE_PREFIX, "")
+                : cause.map(first -> first.problem().replace(facts.id() + ": ", ""))
                         .orElse(status.state().reason(now));
         // Count the wait from the last exit if that is later, because a job may have run and exited between two calls.
-        long waited =
-                Math.min(monotonicMs - wait.startedAt, age(status.lastExit().map(Exit::ended), now));
-        Condition condition = shouldStart(facts) ? starting(cause.orElseThrow().code()) : condition(status);
+        long waitedMillis =
+                Math.min(nowMillis - attempt.startedAtMillis, ageMillis(status.lastExit().map(Exit::endedAt), now));
+        Condition condition = isTryingToStart(facts) ? conditionWhileStarting(cause.orElseThrow().code()) : conditionOf(status);
         // Report a job that runs on schedule as RESTING, just as between its runs. Otherwise each run would look like a
         // retry.
-        boolean onSchedule = status.mode() == Mode.INTERVAL
+        boolean onSchedule = status.mode() == StartMode.INTERVAL
                 && (condition == Condition.RUNNING
-                        || (condition == Condition.STARTING && age(status.since(), now) < USUAL_START_MS));
+                        || (condition == Condition.STARTING && ageMillis(status.since(), now) < START_GRACE_MILLIS));
         return new HealthFacts.Instance(
                 facts.id().service(),
                 facts.id().number(),
-                status.state().text(),
+                status.state().apiName(),
                 onSchedule ? Condition.RESTING : condition,
-                status.state().runs() && status.since().isPresent() ? age(status.since(), now) : waited,
+                status.state().runs() && status.since().isPresent() ? ageMillis(status.since(), now) : waitedMillis,
                 status.failures(),
                 status.restarts(),
-                cause.map(first -> first.code().text()).orElse(""),
+                cause.map(first -> first.code().apiName()).orElse(""),
                 reason,
-                cause.map(Cause::todo).orElse(""));
+                cause.map(Cause::advice).orElse(""));
     }
 
     /**
      * Returns whether the instance is starting, or would start if its queue or another prerequisite were not missing.
      */
-    private static boolean shouldStart(InstanceFacts facts) {
+    private static boolean isTryingToStart(InstanceFacts facts) {
         InstanceState state = facts.status().state();
         boolean blocked =
                 facts.launch().orElse(null) instanceof Launchable.NotYet || facts.backlog() instanceof Backlog.Missing;
@@ -129,7 +129,7 @@ final class InstanceConditions {
      * Returns the condition of an instance that is trying to start. If RabbitMQ is unreachable, the instance counts as
      * {@code RESTING}, because that failure raises one health alert of its own.
      */
-    private static Condition starting(CauseCode cause) {
+    private static Condition conditionWhileStarting(CauseCode cause) {
         if (cause == CauseCode.BROKER_UNREACHABLE) {
             return Condition.RESTING;
         }
@@ -141,16 +141,16 @@ final class InstanceConditions {
      * that a rule cannot evaluate its input. A draining instance without a start time stands for a leftover queue that
      * has no consumer.
      */
-    private static Condition condition(InstanceStatus status) {
+    private static Condition conditionOf(InstanceStatus status) {
         return switch (status.state()) {
             case InstanceState.Running _, InstanceState.Crashing _ -> Condition.RUNNING;
             case InstanceState.Starting _ -> Condition.STARTING;
             case InstanceState.Failed _, InstanceState.NoCommand _ -> Condition.FAILED;
             case InstanceState.BackingOff _ -> Condition.BACKING_OFF;
-            case InstanceState.NotHandling(InstanceStall stuck)
-            when stuck.outage().isEmpty() -> Condition.NOT_HANDLING;
-            case InstanceState.NotHandling(InstanceStall stuck) ->
-                stuck.outage().startsWith(StuckQueue.CANNOT_JUDGE_PREFIX) ? Condition.CANT_JUDGE : Condition.OUTAGE;
+            case InstanceState.NotHandling(InstanceStall stall)
+            when stall.outage().isEmpty() -> Condition.NOT_HANDLING;
+            case InstanceState.NotHandling(InstanceStall stall) ->
+                stall.outage().startsWith(StuckQueue.CANNOT_JUDGE_PREFIX) ? Condition.CANT_JUDGE : Condition.OUTAGE;
             case InstanceState.NotConnected _ -> Condition.NOT_HANDLING;
             case InstanceState.Draining _ -> status.since().isEmpty() ? Condition.NOT_HANDLING : Condition.RESTING;
             case InstanceState.Waiting _, InstanceState.Stopping _, InstanceState.Stopped _ -> Condition.RESTING;
@@ -158,7 +158,7 @@ final class InstanceConditions {
     }
 
     /** Returns the milliseconds since the time, or {@link Long#MAX_VALUE} if there is none. */
-    private static long age(Optional<Instant> time, Instant now) {
+    private static long ageMillis(Optional<Instant> time, Instant now) {
         return time.map(then -> then.until(now, ChronoUnit.MILLIS)).orElse(Long.MAX_VALUE);
     }
 }

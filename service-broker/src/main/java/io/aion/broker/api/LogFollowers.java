@@ -12,23 +12,23 @@ import java.util.function.LongSupplier;
  */
 final class LogFollowers {
 
-    private final int limit;
-    private final LongSupplier nanos;
+    private final int maxFollowers;
+    private final LongSupplier nanoClock;
     private final List<Follower> followers = new ArrayList<>();
 
     /**
      * Creates an empty set of followers.
      *
-     * @param nanos a monotonic clock such as {@link System#nanoTime()}
+     * @param nanoClock a monotonic clock such as {@link System#nanoTime()}
      */
-    LogFollowers(int limit, LongSupplier nanos) {
-        this.limit = limit;
-        this.nanos = nanos;
+    LogFollowers(int maxFollowers, LongSupplier nanoClock) {
+        this.maxFollowers = maxFollowers;
+        this.nanoClock = nanoClock;
     }
 
     /** Registers a new follower, evicting another one if necessary. */
     synchronized Follower register() {
-        if (followers.size() >= limit) {
+        if (followers.size() >= maxFollowers) {
             followers.stream()
                     .max(Comparator.comparingLong(Follower::idleNanos))
                     .ifPresent(Follower::close);
@@ -44,17 +44,17 @@ final class LogFollowers {
 
     /** One client that follows a log. */
     final class Follower implements AutoCloseable {
-        private volatile long lastWrite = nanos.getAsLong();
+        private volatile long lastWriteNanos = nanoClock.getAsLong();
         private volatile boolean closed;
 
         /** Records a successful write to the client. */
         void markWritten() {
-            lastWrite = nanos.getAsLong();
+            lastWriteNanos = nanoClock.getAsLong();
         }
 
         /** Returns the nanoseconds since the last write. */
         long idleNanos() {
-            return nanos.getAsLong() - lastWrite;
+            return nanoClock.getAsLong() - lastWriteNanos;
         }
 
         /** Returns whether this follower has been closed or evicted. */

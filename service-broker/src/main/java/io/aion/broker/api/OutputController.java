@@ -29,16 +29,16 @@ public final class OutputController {
      */
     private static final int MAX_READERS = 4;
 
-    private static final long POLL_MILLIS = 50;
+    private static final long POLL_INTERVAL_MILLIS = 50;
     /** The poll interval while there is no output. Most microservices print little, and each poll costs CPU time. */
-    private static final long IDLE_POLL_MILLIS = 500;
+    private static final long IDLE_POLL_INTERVAL_MILLIS = 500;
     /** The interval of keep-alive lines, by which both sides detect a broken connection. */
-    private static final long KEEP_ALIVE_NANOS = 10_000_000_000L;
+    private static final long KEEP_ALIVE_INTERVAL_NANOS = 10_000_000_000L;
 
     private final InstanceReconciler instances;
     private final JsonMapper json;
-    private final Semaphore readers = new Semaphore(MAX_READERS);
-    private volatile boolean closing;
+    private final Semaphore readerPermits = new Semaphore(MAX_READERS);
+    private volatile boolean shuttingDown;
 
     public OutputController(InstanceReconciler instances, JsonMapper json) {
         this.instances = instances;
@@ -63,7 +63,7 @@ public final class OutputController {
      */
     public record Output(String instance, String service, int number, String reached, long at, String text) {
         static Output of(InstanceId id, OutputChunk chunk) {
-            return new Output(id.toString(), id.service(), id.number(), chunk.reached(), chunk.at(), chunk.text());
+            return new Output(id.toString(), id.service(), id.number(), chunk.endPosition(), chunk.printedAtMillis(), chunk.text());
         }
     }
 
@@ -74,39 +74,39 @@ public final class OutputController {
     @PostMapping("/api/output/lines")
     @ResponseType(mediaType = "application/x-ndjson")
     public void lines(@RequestBody Begin begin, HttpServletResponse response) throws IOException, InterruptedException {
-        if (!readers.tryAcquire()) {
+        if (!readerPermits.tryAcquire()) {
             throw ProblemException.unavailable(MAX_READERS + " readers take the output already; end one");
         }
-        try (OutputReaders sources =
+        try (OutputReaders outputReaders =
                 new OutputReaders(instances, Objects.requireNonNullElse(begin.reached(), Map.of()))) {
             response.setContentType("application/x-ndjson;charset=UTF-8");
             OutputStream out = response.getOutputStream();
             out.write('\n');
             out.flush();
-            long lastWrite = System.nanoTime();
-            while (!closing) {
-                boolean hadOutput = sources.poll(output -> {
+            long lastWriteNanos = System.nanoTime();
+            while (!shuttingDown) {
+                boolean hadOutput = outputReaders.poll(output -> {
                     out.write(json.writeValueAsString(output).getBytes(StandardCharsets.UTF_8));
                     out.write('\n');
                 });
-                boolean keepAliveDue = System.nanoTime() - lastWrite > KEEP_ALIVE_NANOS;
+                boolean keepAliveDue = System.nanoTime() - lastWriteNanos > KEEP_ALIVE_INTERVAL_NANOS;
                 if (keepAliveDue) {
                     out.write('\n');
                 }
                 if (hadOutput || keepAliveDue) {
                     out.flush();
-                    lastWrite = System.nanoTime();
+                    lastWriteNanos = System.nanoTime();
                 }
-                Thread.sleep(hadOutput ? POLL_MILLIS : IDLE_POLL_MILLIS);
+                Thread.sleep(hadOutput ? POLL_INTERVAL_MILLIS : IDLE_POLL_INTERVAL_MILLIS);
             }
         } finally {
-            readers.release();
+            readerPermits.release();
         }
     }
 
     /** Ends the streams, so that they do not delay the shutdown. */
     @EventListener
     public void closing(ContextClosedEvent event) {
-        closing = true;
+        shuttingDown = true;
     }
 }

@@ -28,23 +28,23 @@ final class OutputReaders implements AutoCloseable {
 
     /** The maximum number of chunks read from one instance before moving to the next. */
     private static final int CHUNKS_PER_TURN = 16;
-    private static final long REFRESH_NANOS = 1_000_000_000L;
+    private static final long REFRESH_INTERVAL_NANOS = 1_000_000_000L;
     /** The maximum backoff before a log that has ended is reopened, as a number of refreshes. */
-    private static final long MAX_BACKOFF = 64;
+    private static final long MAX_BACKOFF_REFRESHES = 64;
 
     /** Receives chunks of output. */
     interface Sink {
         void accept(Output output) throws IOException;
     }
 
-    private static final class Instance {
+    private static final class LogCursor {
         private String position;
         private String source = "";
         private @Nullable OutputReader reader;
-        private long backoff = 1;
-        private long countdown;
+        private long backoffRefreshes = 1;
+        private long refreshesUntilRetry;
 
-        Instance(String position) {
+        LogCursor(String position) {
             this.position = position;
         }
 
@@ -58,8 +58,8 @@ final class OutputReaders implements AutoCloseable {
 
     private final InstanceReconciler instances;
     private final Map<String, String> startPositions;
-    private final Map<InstanceId, Instance> byId = new HashMap<>();
-    private long refreshedAt = System.nanoTime() - REFRESH_NANOS;
+    private final Map<InstanceId, LogCursor> cursors = new HashMap<>();
+    private long refreshedAtNanos = System.nanoTime() - REFRESH_INTERVAL_NANOS;
 
     OutputReaders(InstanceReconciler instances, Map<String, String> startPositions) {
         this.instances = instances;
@@ -68,79 +68,79 @@ final class OutputReaders implements AutoCloseable {
 
     /** Passes new output to the sink and returns whether there was any. */
     boolean poll(Sink sink) throws IOException {
-        if (System.nanoTime() - refreshedAt >= REFRESH_NANOS) {
-            refresh();
-            refreshedAt = System.nanoTime();
+        if (System.nanoTime() - refreshedAtNanos >= REFRESH_INTERVAL_NANOS) {
+            refreshInstances();
+            refreshedAtNanos = System.nanoTime();
         }
         boolean hadOutput = false;
-        for (Map.Entry<InstanceId, Instance> entry : byId.entrySet()) {
+        for (Map.Entry<InstanceId, LogCursor> entry : cursors.entrySet()) {
             hadOutput |= poll(entry.getKey(), entry.getValue(), sink);
         }
         return hadOutput;
     }
 
-    private void refresh() {
-        Set<InstanceId> current = new HashSet<>();
+    private void refreshInstances() {
+        Set<InstanceId> currentIds = new HashSet<>();
         for (InstanceView view : instances.instances()) {
             InstanceId id = new InstanceId(view.name(), view.number(), view.copy());
-            current.add(id);
-            open(id, byId.computeIfAbsent(id, key -> new Instance(startPositions.getOrDefault(key.toString(), ""))));
+            currentIds.add(id);
+            openIfDue(id, cursors.computeIfAbsent(id, key -> new LogCursor(startPositions.getOrDefault(key.toString(), ""))));
         }
-        byId.forEach((id, instance) -> {
-            if (!current.contains(id)) {
-                instance.close();
+        cursors.forEach((id, cursor) -> {
+            if (!currentIds.contains(id)) {
+                cursor.close();
             }
         });
-        byId.keySet().retainAll(current);
+        cursors.keySet().retainAll(currentIds);
     }
 
     /**
      * Opens an instance's log unless it is being read. A new source, such as another pod, is opened at once. The same
      * source is reopened after a backoff, which doubles until there is output.
      */
-    private void open(InstanceId id, Instance instance) {
-        if (instance.reader != null && !instance.reader.ended()) {
+    private void openIfDue(InstanceId id, LogCursor cursor) {
+        if (cursor.reader != null && !cursor.reader.ended()) {
             return;
         }
         Optional<? extends InstanceLog> log = instances.log(id);
         String source = log.map(InstanceLog::source).orElse("");
-        if (!source.equals(instance.source)) {
-            instance.source = source;
-            instance.backoff = 1;
-            instance.countdown = 0;
+        if (!source.equals(cursor.source)) {
+            cursor.source = source;
+            cursor.backoffRefreshes = 1;
+            cursor.refreshesUntilRetry = 0;
         }
-        if (log.isEmpty() || --instance.countdown > 0) {
+        if (log.isEmpty() || --cursor.refreshesUntilRetry > 0) {
             return;
         }
-        instance.close();
-        instance.countdown = instance.backoff;
-        instance.backoff = Math.min(2 * instance.backoff, MAX_BACKOFF);
+        cursor.close();
+        cursor.refreshesUntilRetry = cursor.backoffRefreshes;
+        cursor.backoffRefreshes = Math.min(2 * cursor.backoffRefreshes, MAX_BACKOFF_REFRESHES);
         try {
-            instance.reader = log.get().read(instance.position);
+            cursor.reader = log.get().read(cursor.position);
         } catch (UncheckedIOException e) {
             LOG.debug("the output of {} can't be read yet", id, e);
         }
     }
 
-    private static boolean poll(InstanceId id, Instance instance, Sink sink) throws IOException {
-        if (instance.reader == null) {
+    private static boolean poll(InstanceId id, LogCursor cursor, Sink sink) throws IOException {
+        if (cursor.reader == null) {
             return false;
         }
         boolean hadOutput = false;
-        for (int piece = 0; piece < CHUNKS_PER_TURN; piece++) {
-            Optional<OutputChunk> chunk = read(id, instance.reader);
+        for (int i = 0; i < CHUNKS_PER_TURN; i++) {
+            Optional<OutputChunk> chunk = readChunk(id, cursor.reader);
             if (chunk.isEmpty()) {
                 break;
             }
             sink.accept(Output.of(id, chunk.get()));
-            instance.position = chunk.get().reached();
-            instance.backoff = 1;
+            cursor.position = chunk.get().endPosition();
+            cursor.backoffRefreshes = 1;
             hadOutput = true;
         }
         return hadOutput;
     }
 
-    private static Optional<OutputChunk> read(InstanceId id, OutputReader reader) {
+    private static Optional<OutputChunk> readChunk(InstanceId id, OutputReader reader) {
         try {
             return reader.next();
         } catch (IOException e) {
@@ -151,6 +151,6 @@ final class OutputReaders implements AutoCloseable {
 
     @Override
     public void close() {
-        byId.values().forEach(Instance::close);
+        cursors.values().forEach(LogCursor::close);
     }
 }

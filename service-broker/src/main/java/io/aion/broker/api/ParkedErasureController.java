@@ -34,21 +34,21 @@ public final class ParkedErasureController {
     public Erased erase(@RequestBody Wanted wanted) throws IOException {
         Wanted.ItemMatcher matcher = wanted.new ItemMatcher();
         Set<String> ids = new HashSet<>(wanted.kanban());
-        long erased = 0;
-        long before;
+        long erasedCount = 0;
+        long previousCount;
         do {
-            before = erased;
+            previousCount = erasedCount;
             for (String queue : List.of(Names.DEAD, Names.UNROUTED)) {
                 for (Parked parked : deadLetters.list(queue)) {
                     if (matches(matcher, ids, parked) && (wanted.dryRun() || deadLetters.erase(parked.id()))) {
-                        erased++;
+                        erasedCount++;
                     }
                 }
             }
             // list() shows only the first kanban of each queue, so erasing some of them may reveal more.
-        } while (erased > before && !wanted.dryRun());
+        } while (erasedCount > previousCount && !wanted.dryRun());
         return new Erased(
-                erased,
+                erasedCount,
                 deadLetters.hasMore()
                         ? "more kanban are parked than AION looks at; send or drop some of them ('aionctl dead')"
                         : "");

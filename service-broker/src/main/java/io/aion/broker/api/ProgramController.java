@@ -38,7 +38,7 @@ public final class ProgramController {
      */
     private static final int MAX_CHUNK_BYTES = 256 << 10;
 
-    private static final String DAMAGED =
+    private static final String MISSING_FILE_MESSAGE =
             "the master's AION_HOME/programs lacks a file of it; apply the file there again";
 
     private final Workers workers;
@@ -75,15 +75,15 @@ public final class ProgramController {
                     "'from' must not be negative, and 'bytes' must be 0 to " + MAX_CHUNK_BYTES);
         }
         ByteArrayOutputStream chunk = new ByteArrayOutputStream();
-        long skipped = from;
-        for (Path path : paths(id, files)) {
+        long bytesToSkip = from;
+        for (Path path : resolvePaths(id, files)) {
             try (InputStream in = Files.newInputStream(path)) {
-                in.skipNBytes(Math.min(skipped, Files.size(path)));
+                in.skipNBytes(Math.min(bytesToSkip, Files.size(path)));
                 chunk.writeBytes(in.readNBytes(bytes - chunk.size()));
             } catch (NoSuchFileException e) {
-                throw ProblemException.conflict(DAMAGED);
+                throw ProblemException.conflict(MISSING_FILE_MESSAGE);
             }
-            skipped = 0;
+            bytesToSkip = 0;
         }
         return chunk.toByteArray();
     }
@@ -97,18 +97,18 @@ public final class ProgramController {
         return servicesDir.missingPrograms(programs);
     }
 
-    private List<Path> paths(String id, List<Integer> numbers) throws IOException {
-        if (numbers.isEmpty()) {
+    private List<Path> resolvePaths(String id, List<Integer> indexes) throws IOException {
+        if (indexes.isEmpty()) {
             return List.of(store.manifestPath(id));
         }
-        List<ProgramFile> all = store.readManifest(id)
-                .orElseThrow(() -> ProblemException.conflict(DAMAGED))
+        List<ProgramFile> manifestFiles = store.readManifest(id)
+                .orElseThrow(() -> ProblemException.conflict(MISSING_FILE_MESSAGE))
                 .files();
-        if (numbers.stream().anyMatch(number -> number == null || number < 0 || number >= all.size())) {
-            throw ProblemException.badRequest("'files' must be numbers below " + all.size());
+        if (indexes.stream().anyMatch(index -> index == null || index < 0 || index >= manifestFiles.size())) {
+            throw ProblemException.badRequest("'files' must be numbers below " + manifestFiles.size());
         }
-        return numbers.stream()
-                .map(number -> store.contentPath(all.get(number).hash()))
+        return indexes.stream()
+                .map(index -> store.contentPath(manifestFiles.get(index).hash()))
                 .toList();
     }
 }

@@ -1,7 +1,7 @@
 package io.aion.broker.api;
 
 import io.aion.broker.named.NamedQueueView;
-import io.aion.broker.rabbit.NamedQueueWatch;
+import io.aion.broker.rabbit.NamedQueueMonitor;
 import io.aion.broker.rabbit.NamedQueuesReconciler;
 import java.io.IOException;
 import java.util.List;
@@ -13,9 +13,9 @@ import org.springframework.web.bind.annotation.RestController;
 public final class QueueController {
 
     private final NamedQueuesReconciler queues;
-    private final NamedQueueWatch watch;
+    private final NamedQueueMonitor watch;
 
-    public QueueController(NamedQueuesReconciler queues, NamedQueueWatch watch) {
+    public QueueController(NamedQueuesReconciler queues, NamedQueueMonitor watch) {
         this.watch = watch;
         this.queues = queues;
     }
@@ -28,11 +28,11 @@ public final class QueueController {
 
     /** Marks the queue as full if it is overflowing now. */
     private NamedQueueView withOverflow(NamedQueueView view) {
-        return watch.space().overflows().stream()
+        return watch.usage().overflows().stream()
                 .filter(overflow -> overflow.ended() == null
                         && overflow.virtualHost().equals(view.virtualHost())
                         && overflow.queue().equals(view.queue()))
-                .map(overflow -> view.full(overflow.describe()))
+                .map(overflow -> view.asFull(overflow.describe()))
                 .findAny()
                 .orElse(view);
     }

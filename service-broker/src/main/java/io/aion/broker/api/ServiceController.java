@@ -66,51 +66,51 @@ public final class ServiceController {
     private static final Duration RECONCILER_TIMEOUT = Duration.ofSeconds(8);
 
     private final DesiredFile file;
-    private final InstanceReconciler instances;
+    private final InstanceReconciler reconciler;
     private final InstanceRuntime runtime;
-    private final ShownInstances shown;
+    private final ShownInstances shownInstances;
     private final Explainer explainer;
     private final TopologyReconciler topology;
-    private final NamedQueuesReconciler named;
+    private final NamedQueuesReconciler namedQueues;
     private final LogFollowers followers = new LogFollowers(MAX_FOLLOWERS, System::nanoTime);
-    private volatile boolean closing;
+    private volatile boolean shuttingDown;
     private final AionHome home;
 
     public ServiceController(
             DesiredFile file,
-            InstanceReconciler instances,
+            InstanceReconciler reconciler,
             InstanceRuntime runtime,
-            ShownInstances shown,
+            ShownInstances shownInstances,
             Explainer explainer,
             TopologyReconciler topology,
-            NamedQueuesReconciler named,
+            NamedQueuesReconciler namedQueues,
             AionHome home) {
         this.home = home;
         this.file = file;
-        this.instances = instances;
+        this.reconciler = reconciler;
         this.runtime = runtime;
-        this.shown = shown;
+        this.shownInstances = shownInstances;
         this.explainer = explainer;
         this.topology = topology;
-        this.named = named;
+        this.namedQueues = namedQueues;
     }
 
     /** Returns all microservices with their instances. */
     @GetMapping
     public List<ServiceView> services() {
-        String readOnly = ReadOnlyDisk.findProblem(home.root());
-        String alarm = !readOnly.isEmpty() ? readOnly : topology.status().alarm();
+        String diskProblem = ReadOnlyDisk.findProblem(home.root());
+        String alarm = !diskProblem.isEmpty() ? diskProblem : topology.status().alarm();
         return ServiceView.of(
                 file.current(),
-                named::outputsOf,
-                shown.views().stream()
+                namedQueues::outputsOf,
+                shownInstances.views().stream()
                         .map(instance ->
-                                alarm.isEmpty() || !isAffected(instance) ? instance : instance.withReason(alarm))
+                                alarm.isEmpty() || !isAffectedByAlarm(instance) ? instance : instance.withReason(alarm))
                         .toList());
     }
 
     /** Returns whether a read-only disk or a RabbitMQ resource alarm would block the instance's kanban (messages). */
-    private boolean isAffected(InstanceView instance) {
+    private boolean isAffectedByAlarm(InstanceView instance) {
         return (instance.state().equals("running") || instance.state().equals("waiting"))
                 && file.current()
                         .microservice(instance.name())
@@ -152,15 +152,15 @@ public final class ServiceController {
             throw ProblemException.notFound(name + " has the numbers 1 to " + scale + ", not " + number);
         }
         List<InstanceNumber> numbers = IntStream.rangeClosed(1, scale)
-                .filter(each -> number == null || number == each)
-                .mapToObj(each -> new InstanceNumber(name, each))
+                .filter(candidate -> number == null || number == candidate)
+                .mapToObj(candidate -> new InstanceNumber(name, candidate))
                 .toList();
-        await(instances.intervene(numbers, Intervention.RESTART));
+        awaitReconciler(reconciler.intervene(numbers, Intervention.RESTART));
         return service(name);
     }
 
     /** Waits until the reconciler has carried a request out. */
-    static void await(Future<Void> request) throws InterruptedException {
+    static void awaitReconciler(Future<Void> request) throws InterruptedException {
         try {
             request.get(RECONCILER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
@@ -194,12 +194,12 @@ public final class ServiceController {
             @RequestParam(defaultValue = "false") boolean follow,
             HttpServletResponse response)
             throws IOException, InterruptedException {
-        check(number, lines);
+        validateLogRequest(number, lines);
         if (isRule(name)) {
             throw ProblemException.notFound(
                     name + " is a rule, and prints nothing; 'aionctl dead list' has what it gave up");
         }
-        Optional<? extends InstanceLog> log = instances.log(InstanceId.first(name, number));
+        Optional<? extends InstanceLog> log = reconciler.log(InstanceId.firstCopy(name, number));
         if (log.isEmpty() && !(follow && instanceExists(name, number))) {
             throw ProblemException.notFound("there is no output of " + name + " number " + number
                     + (instanceExists(name, number) ? ": it has not run yet" : ""));
@@ -210,10 +210,10 @@ public final class ServiceController {
             out.write(log.orElseThrow().last(lines).getBytes(StandardCharsets.UTF_8));
             return;
         }
-        try (LogFollowers.Follower caller = followers.register()) {
+        try (LogFollowers.Follower follower = followers.register()) {
             // Send the headers now, so that the client does not time out.
             out.flush();
-            follow(name, number, log.map(InstanceLog::source), lines, out, caller);
+            follow(name, number, log.map(InstanceLog::source), lines, out, follower);
         }
     }
 
@@ -226,14 +226,14 @@ public final class ServiceController {
             @RequestParam(defaultValue = "100") int lines,
             HttpServletResponse response)
             throws IOException {
-        check(number, lines);
-        String text = runtime.previousLog(InstanceId.first(name, number), lines)
+        validateLogRequest(number, lines);
+        String text = runtime.previousLog(InstanceId.firstCopy(name, number), lines)
                 .orElseThrow(() -> ProblemException.notFound("no run of " + name + " number " + number + " has ended"));
         response.setContentType("text/plain;charset=UTF-8");
         response.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void check(int number, int lines) {
+    private static void validateLogRequest(int number, int lines) {
         if (lines < 0 || lines > MAX_LINES) {
             throw ProblemException.badRequest("lines must be a number from 0 to " + MAX_LINES);
         }
@@ -246,7 +246,7 @@ public final class ServiceController {
         // Check services.yml too, because right after startup the instances are not known yet.
         return file.current()
                         .microservice(name)
-                        .filter(one -> number <= one.scale())
+                        .filter(microservice -> number <= microservice.scale())
                         .isPresent()
                 || services().stream()
                         .filter(service -> service.name().equals(name))
@@ -254,8 +254,8 @@ public final class ServiceController {
                         .anyMatch(instance -> instance.number() == number);
     }
 
-    private boolean keepFollowing(LogFollowers.Follower caller) {
-        return !closing && !caller.isClosed() && caller.idleNanos() < IDLE_TIMEOUT.toNanos();
+    private boolean shouldKeepFollowing(LogFollowers.Follower follower) {
+        return !shuttingDown && !follower.isClosed() && follower.idleNanos() < IDLE_TIMEOUT.toNanos();
     }
 
     /**
@@ -269,19 +269,19 @@ public final class ServiceController {
             Optional<String> initialSource,
             int lines,
             OutputStream out,
-            LogFollowers.Follower caller)
+            LogFollowers.Follower follower)
             throws IOException, InterruptedException {
         Optional<String> lastSource = Optional.empty();
-        while (keepFollowing(caller)) {
-            Optional<? extends InstanceLog> log = instances.log(InstanceId.first(name, number));
+        while (shouldKeepFollowing(follower)) {
+            Optional<? extends InstanceLog> log = reconciler.log(InstanceId.firstCopy(name, number));
             Optional<String> source = log.map(InstanceLog::source);
-            Duration pause = POLL_INTERVAL;
+            Duration delay = POLL_INTERVAL;
             if (log.isPresent() && !source.equals(lastSource)) {
-                boolean hadOutput = follow(log.get(), source.equals(initialSource) ? lines : MAX_LINES, out, caller);
+                boolean hadOutput = follow(log.get(), source.equals(initialSource) ? lines : MAX_LINES, out, follower);
                 lastSource = hadOutput ? source : lastSource;
-                pause = hadOutput ? POLL_INTERVAL : REOPEN_DELAY;
+                delay = hadOutput ? POLL_INTERVAL : REOPEN_DELAY;
             }
-            Thread.sleep(pause);
+            Thread.sleep(delay);
         }
     }
 
@@ -289,14 +289,14 @@ public final class ServiceController {
      * Follows one log until it ends, and returns whether it had any output. A log without output may belong to a
      * container that has not started yet.
      */
-    private boolean follow(InstanceLog log, int lines, OutputStream out, LogFollowers.Follower caller)
+    private boolean follow(InstanceLog log, int lines, OutputStream out, LogFollowers.Follower follower)
             throws IOException, InterruptedException {
         boolean hadOutput = false;
-        try (InstanceLog.Follower tail = log.follow(lines)) {
-            while (keepFollowing(caller) && !tail.ended()) {
+        try (InstanceLog.LogFollower tail = log.follow(lines)) {
+            while (shouldKeepFollowing(follower) && !tail.ended()) {
                 if (tail.copyTo(out)) {
                     out.flush();
-                    caller.markWritten();
+                    follower.markWritten();
                     hadOutput = true;
                 }
                 Thread.sleep(POLL_INTERVAL);
@@ -311,6 +311,6 @@ public final class ServiceController {
     /** Ends all followed logs, so that they do not delay the shutdown. */
     @EventListener
     public void closing(ContextClosedEvent event) {
-        closing = true;
+        shuttingDown = true;
     }
 }

@@ -38,9 +38,9 @@ public record ServiceView(
         instances.forEach(instance -> byName.computeIfAbsent(instance.name(), name -> new ArrayList<>())
                 .add(instance));
         List<ServiceView> views = new ArrayList<>();
-        byName.forEach((name, own) -> views.add(new ServiceView(
+        byName.forEach((name, ownInstances) -> views.add(new ServiceView(
                 name,
-                List.copyOf(own),
+                List.copyOf(ownInstances),
                 file.microservice(name).map(PipelineEntry::targetsOf).orElse(Map.of()),
                 nextByQueue.apply(name),
                 file.microservice(name).isEmpty(),

@@ -7,10 +7,10 @@ import io.aion.broker.instances.InstanceId.InstanceNumber;
 import io.aion.broker.instances.InstanceState;
 import io.aion.broker.instances.InstanceStatus;
 import io.aion.broker.instances.Launchable;
-import io.aion.broker.instances.Mode;
-import io.aion.broker.rabbit.NamedQueueWatch;
-import io.aion.broker.rabbit.NamedReaders;
-import io.aion.broker.rabbit.NamedReaders.ReaderState;
+import io.aion.broker.instances.StartMode;
+import io.aion.broker.rabbit.NamedQueueMonitor;
+import io.aion.broker.rabbit.NamedQueueReaders;
+import io.aion.broker.rabbit.NamedQueueReaders.ReaderState;
 import io.aion.broker.rabbit.QueueState;
 import io.aion.broker.rabbit.TopologyReconciler;
 import io.aion.broker.reconciler.InstanceReconciler;
@@ -45,7 +45,7 @@ public final class ShownInstances {
      */
     private static final Duration CONNECT_TIMEOUT = Duration.ofMinutes(1);
 
-    private final NamedReaders readers;
+    private final NamedQueueReaders readers;
     private final DesiredFile file;
     private final InstanceReconciler reconciler;
     private final TopologyReconciler topology;
@@ -55,9 +55,9 @@ public final class ShownInstances {
             DesiredFile file,
             InstanceReconciler reconciler,
             TopologyReconciler topology,
-            NamedQueueWatch named,
+            NamedQueueMonitor namedQueueWatch,
             Clock clock) {
-        this.readers = named.readers();
+        this.readers = namedQueueWatch.readers();
         this.file = file;
         this.reconciler = reconciler;
         this.topology = topology;
@@ -66,38 +66,38 @@ public final class ShownInstances {
 
     /** Returns all instances with the facts that explain their state. */
     public List<InstanceFacts> facts() {
-        List<InstanceFacts> known = reconciler.facts().stream()
+        List<InstanceFacts> instances = reconciler.facts().stream()
                 .map(facts -> readers.stateOf(
                                 new Instance(facts.id().service(), facts.id().number()))
-                        .map(reading -> withNamedQueue(facts, reading, clock.instant()))
+                        .map(readerState -> withNamedQueue(facts, readerState, clock.instant()))
                         .orElse(facts))
                 .toList();
-        return withLeftovers(known, topology.queues(), file.current());
+        return withLeftovers(instances, topology.queues(), file.current());
     }
 
     /**
      * Adds the backlog of the named queue that an instance reads, and marks the instance as not connected if that queue
      * lacks a consumer.
      */
-    static InstanceFacts withNamedQueue(InstanceFacts facts, ReaderState reading, Instant now) {
+    static InstanceFacts withNamedQueue(InstanceFacts facts, ReaderState readerState, Instant now) {
         InstanceStatus status = facts.status();
         // If several instances read the queue, only the first shows its backlog, so that it is counted once.
-        int waiting = status.waiting().orElse(0) + (reading.reader().first() ? (int) reading.waiting() : 0);
+        int waitingCount = status.waitingCount().orElse(0) + (readerState.reader().first() ? (int) readerState.messageCount() : 0);
         // The queue should have a consumer in two cases. Either the instance runs and has had time to connect. Or
         // messages wait, and the instance is neither running nor started by a schedule.
-        boolean shouldRead = switch (status.state()) {
+        boolean expectsConsumer = switch (status.state()) {
             case InstanceState.Running _, InstanceState.NotHandling _ -> status.hasRunFor(CONNECT_TIMEOUT, now);
             case InstanceState.Waiting _, InstanceState.Stopped _ ->
-                reading.waiting() > 0
-                        && status.mode() != Mode.INTERVAL
+                readerState.messageCount() > 0
+                        && status.mode() != StartMode.INTERVAL
                         && facts.launch().orElse(null) instanceof Launchable.Ready;
             case InstanceState _ -> false;
         };
-        InstanceState state = shouldRead && reading.unconnectedFor().compareTo(CONNECT_TIMEOUT) >= 0
-                ? new InstanceState.NotConnected(reading.reader().queue(), status.up())
+        InstanceState state = expectsConsumer && readerState.timeWithoutConsumer().compareTo(CONNECT_TIMEOUT) >= 0
+                ? new InstanceState.NotConnected(readerState.reader().queue(), status.isUp())
                 : status.state();
         return new InstanceFacts(
-                status.withState(state, waiting), facts.launch(), facts.queue(), facts.backlog(), facts.judging());
+                status.withState(state, waitingCount), facts.launch(), facts.queue(), facts.backlog(), facts.isEvaluating());
     }
 
     List<InstanceView> views() {
@@ -112,37 +112,37 @@ public final class ShownInstances {
      * queue if its instance is already listed, or if its microservice was only renamed.
      */
     static List<InstanceFacts> withLeftovers(
-            List<InstanceFacts> known, Collection<QueueState> queues, ServicesFile file) {
+            List<InstanceFacts> instances, Collection<QueueState> queues, ServicesFile file) {
         // Two kinds of instances need no placeholder: removed instances that still run (their launch is empty), and
         // instances that still have a queue in services.yml.
-        Set<InstanceNumber> represented = known.stream()
+        Set<InstanceNumber> alreadyListed = instances.stream()
                 .filter(facts -> facts.launch().isEmpty() || !facts.queue().isEmpty())
-                .map(facts -> facts.id().numbered())
+                .map(facts -> facts.id().withoutCopy())
                 .collect(Collectors.toSet());
         Set<String> renamed = file.servicesByFormerName().keySet();
-        Map<InstanceId, Long> leftovers = new TreeMap<>();
+        Map<InstanceId, Long> leftoverCounts = new TreeMap<>();
         for (QueueState queue : queues) {
             if (queue.draining() && queue.messages() > 0) {
                 // Use the name that `aionctl drain` accepts.
                 Ownership.serviceOf(queue.name())
                         .or(() -> Optional.of(queue.name()).filter(Ownership::isNamedDeviceQueue))
-                        .map(name -> InstanceId.first(name, Math.max(1, Ownership.instanceOf(queue.name()))))
-                        .filter(id -> !represented.contains(id.numbered()) && !renamed.contains(id.service()))
-                        .ifPresent(id -> leftovers.merge(id, queue.messages(), Long::sum));
+                        .map(name -> InstanceId.firstCopy(name, Math.max(1, Ownership.instanceNumberOf(queue.name()))))
+                        .filter(id -> !alreadyListed.contains(id.withoutCopy()) && !renamed.contains(id.service()))
+                        .ifPresent(id -> leftoverCounts.merge(id, queue.messages(), Long::sum));
             }
         }
         return Stream.concat(
-                        known.stream(),
-                        leftovers.entrySet().stream().map(entry -> leftover(entry.getKey(), entry.getValue())))
+                        instances.stream(),
+                        leftoverCounts.entrySet().stream().map(entry -> placeholder(entry.getKey(), entry.getValue())))
                 .toList();
     }
 
-    private static InstanceFacts leftover(InstanceId id, long kanban) {
+    private static InstanceFacts placeholder(InstanceId id, long kanbanCount) {
         // Nothing runs, so the status has no process ID, times or counters.
-        InstanceState state = new InstanceState.Draining("nothing handles the " + kanban + " kanban left in its queue");
+        InstanceState state = new InstanceState.Draining("nothing handles the " + kanbanCount + " kanban left in its queue");
         InstanceStatus status = new InstanceStatus(
                 id,
-                Mode.ON_DEMAND,
+                StartMode.ON_DEMAND,
                 state,
                 OptionalLong.empty(),
                 false,
@@ -151,7 +151,7 @@ public final class ShownInstances {
                 0,
                 0,
                 Optional.empty(),
-                OptionalInt.of((int) kanban));
+                OptionalInt.of((int) kanbanCount));
         return new InstanceFacts(status, Optional.empty(), "", new Backlog.None(), false);
     }
 }

@@ -34,13 +34,13 @@ public final class StandbyInterceptor implements WebMvcConfigurer, HandlerInterc
                 && method.getBeanType().getPackageName().equals(API_PACKAGE)
                 && !method.hasMethodAnnotation(AllowedOnStandby.class)
                 && !method.getBeanType().isAnnotationPresent(AllowedOnStandby.class)
-                && !leadership.acts()) {
-            throw refusal();
+                && !leadership.isLeader()) {
+            throw standbyException();
         }
         return true;
     }
 
-    private ProblemException refusal() {
+    private ProblemException standbyException() {
         String leader = leadership.leader();
         return ProblemException.unavailable(
                 leader.isEmpty()

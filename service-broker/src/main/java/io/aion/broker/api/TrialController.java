@@ -33,11 +33,11 @@ public final class TrialController {
      * How long to wait for another dry run to end. If the client of that run has disconnected, the run ends within this
      * time: the disconnect is noticed within two keep-alive lines.
      */
-    private static final long WAIT_SECONDS = 3;
+    private static final long PERMIT_TIMEOUT_SECONDS = 3;
 
     private final TrialRunner runner;
     private final Semaphore permit = new Semaphore(1);
-    private volatile boolean closing;
+    private volatile boolean shuttingDown;
 
     public TrialController(TrialRunner runner) {
         this.runner = runner;
@@ -68,7 +68,7 @@ public final class TrialController {
             options.add("--device=" + device);
         }
         run.forEach(name -> options.add("--run=" + name));
-        if (!permit.tryAcquire(WAIT_SECONDS, TimeUnit.SECONDS)) {
+        if (!permit.tryAcquire(PERMIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             throw ProblemException.conflict("another trial is running on this device; try again when it has ended");
         }
         try {
@@ -88,12 +88,12 @@ public final class TrialController {
     /** Cancels a running dry run before the graceful shutdown waits for it. */
     @EventListener
     public void closing(ContextClosedEvent event) {
-        closing = true;
+        shuttingDown = true;
     }
 
     /** Sends an event. Empty events are sent too, because only a write reveals that the client has disconnected. */
     private void send(String event, OutputStream out) throws IOException {
-        if (closing) {
+        if (shuttingDown) {
             throw new IOException("AION is stopping");
         }
         out.write((event + "\n").getBytes(StandardCharsets.UTF_8));

@@ -85,13 +85,13 @@ public final class UploadController {
             throw ProblemException.badRequest(String.valueOf(e.getMessage()));
         }
         store.add(manifest);
-        Set<String> missing = new LinkedHashSet<>();
+        Set<String> missingHashes = new LinkedHashSet<>();
         for (ProgramFile entry : manifest.files()) {
             if (!store.hasContent(entry)) {
-                missing.add(entry.hash());
+                missingHashes.add(entry.hash());
             }
         }
-        return List.copyOf(missing);
+        return List.copyOf(missingHashes);
     }
 
     /**
@@ -113,21 +113,21 @@ public final class UploadController {
             throw ProblemException.badRequest("a content is named by its SHA-256, in lower case");
         }
         store.requireSpace(size - from);
-        Path partial = ProgramStore.partialPath(store.contentPath(hash));
+        Path partialFile = ProgramStore.partialPath(store.contentPath(hash));
         if (from == 0) {
-            Files.deleteIfExists(partial);
+            Files.deleteIfExists(partialFile);
         }
-        Files.write(partial, decoded(piece), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        Files.write(partialFile, decodeBase64(piece), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         // After the last chunk, the store accepts the file only if its content matches the hash.
-        if (Files.size(partial) >= size && !store.verifyAndCommit(new ProgramFile("", hash, size, false))) {
+        if (Files.size(partialFile) >= size && !store.verifyAndCommit(new ProgramFile("", hash, size, false))) {
             throw ProblemException.conflict(
                     "a file changed while it was uploaded; nothing was applied, so apply it again");
         }
     }
 
-    private static byte[] decoded(byte @Nullable [] piece) {
+    private static byte[] decodeBase64(byte @Nullable [] chunk) {
         try {
-            return piece == null ? new byte[0] : Base64.getDecoder().decode(piece);
+            return chunk == null ? new byte[0] : Base64.getDecoder().decode(chunk);
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest("the body is not Base64");
         }

@@ -27,30 +27,30 @@ public final class WaitingController {
     @PostMapping("/api/services/{name}/waiting/set-aside")
     @ResponseStatus(HttpStatus.ACCEPTED)
     public void setAside(@PathVariable String name) {
-        begin(name, true);
+        startEmptying(name, true);
     }
 
     /** Starts deleting the kanban that wait for a microservice. */
     @PostMapping("/api/services/{name}/waiting/drop")
     @ResponseStatus(HttpStatus.ACCEPTED)
     public void drop(@PathVariable String name) {
-        begin(name, false);
+        startEmptying(name, false);
     }
 
     /** Returns the progress of the last request to set aside or drop waiting kanban. */
     @GetMapping("/api/services/{name}/waiting/emptying")
     public Emptying emptying(@PathVariable String name) {
-        return emptier.state(name)
+        return emptier.progress(name)
                 .orElseThrow(() -> ProblemException.notFound(
                         "nobody has emptied the queues of " + name + " since the broker started"));
     }
 
-    private void begin(String name, boolean keep) {
-        if (emptier.queues(name).isEmpty()) {
+    private void startEmptying(String name, boolean setAside) {
+        if (emptier.inputQueues(name).isEmpty()) {
             throw ProblemException.notFound(
                     "there is no queue of " + name + "; GET /api/services lists the microservices");
         }
-        if (!emptier.begin(name, keep)) {
+        if (!emptier.start(name, setAside)) {
             throw ProblemException.conflict(
                     "the queues of " + name + " are being emptied already; wait until that is done");
         }

@@ -35,7 +35,7 @@ import org.springframework.web.bind.annotation.RestController;
 public final class WorkerController {
 
     private final Workers workers;
-    private final OriginalWorkers original;
+    private final OriginalWorkers originalWorkers;
     private final DesiredFile file;
     private final ServicesDir servicesDir;
     private final SecretFiles secrets;
@@ -43,9 +43,9 @@ public final class WorkerController {
     private final String aionVersion = AionVersion.current();
 
     public WorkerController(
-            Workers workers, OriginalWorkers original, DesiredFile file, ServicesDir servicesDir, AionHome home) {
+            Workers workers, OriginalWorkers originalWorkers, DesiredFile file, ServicesDir servicesDir, AionHome home) {
         this.workers = workers;
-        this.original = original;
+        this.originalWorkers = originalWorkers;
         this.file = file;
         this.servicesDir = servicesDir;
         secrets = new SecretFiles(home.root().resolve("secrets"));
@@ -55,7 +55,7 @@ public final class WorkerController {
     /** Returns the status of each worker of this master, including whether the worker has its part of services.yml. */
     @GetMapping("/api/workers")
     public List<WorkerStatus> workers() {
-        return Stream.concat(workers.status().stream(), original.status().stream())
+        return Stream.concat(workers.status().stream(), originalWorkers.status().stream())
                 .sorted(Comparator.comparing(WorkerStatus::name))
                 .toList();
     }

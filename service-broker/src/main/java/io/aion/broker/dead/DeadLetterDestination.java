@@ -1,6 +1,6 @@
 package io.aion.broker.dead;
 
-import io.aion.broker.rabbit.KanbanMover.Destination;
+import io.aion.broker.rabbit.KanbanMover.MoveDestination;
 import io.aion.broker.topology.Ownership;
 import io.aion.messaging.message.DeadHeaders;
 import io.aion.messaging.message.DeadHeaders.FailureInfo;
@@ -12,7 +12,7 @@ import java.util.Map;
  * The destination for kanban that are moved out of a microservice's queue: the dead-letter queue {@code dead}. An
  * operator can resend them from there.
  */
-record DeadLetterDestination(String queue, String service, String reason, Clock clock) implements Destination {
+record DeadLetterDestination(String queue, String service, String reason, Clock clock) implements MoveDestination {
 
     @Override
     public String exchange() {
@@ -20,12 +20,12 @@ record DeadLetterDestination(String queue, String service, String reason, Clock 
     }
 
     @Override
-    public String key() {
+    public String routingKey() {
         return queue;
     }
 
     @Override
-    public Map<String, Object> headers(Map<String, Object> headers) {
-        return DeadHeaders.addTo(headers, new FailureInfo(reason, queue, service, Ownership.instanceOf(queue), clock.instant()));
+    public Map<String, Object> adaptHeaders(Map<String, Object> headers) {
+        return DeadHeaders.addTo(headers, new FailureInfo(reason, queue, service, Ownership.instanceNumberOf(queue), clock.instant()));
     }
 }

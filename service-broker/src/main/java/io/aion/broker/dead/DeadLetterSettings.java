@@ -5,9 +5,9 @@ import java.time.Duration;
 /**
  * Limits on the dead-lettered or unrouted kanban (messages) that are held in memory for inspection.
  *
- * @param held the maximum number of kanban per queue
- * @param heldBytes the maximum size of the kanban of all queues. Even when it is used up, each queue may hold an equal
+ * @param maxMessages the maximum number of kanban per queue
+ * @param maxTotalBytes the maximum size of the kanban of all queues. Even when it is used up, each queue may hold an equal
  *     share of this size, and at least one kanban
- * @param timeout the maximum wait for a publisher confirm
+ * @param confirmTimeout the maximum wait for a publisher confirm
  */
-public record DeadLetterSettings(int held, long heldBytes, Duration timeout) {}
+public record DeadLetterSettings(int maxMessages, long maxTotalBytes, Duration confirmTimeout) {}

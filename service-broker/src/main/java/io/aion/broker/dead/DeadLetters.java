@@ -34,28 +34,28 @@ public final class DeadLetters implements AutoCloseable {
     private final ParkedConnections connections;
     private final DeadLetterSettings settings;
     private final Clock clock;
-    private final String ownHost;
+    private final String ownVirtualHost;
     private final ManualActionLog actionLog;
     private final ParkedResender resender;
-    private final Supplier<Set<String>> otherHosts;
+    private final Supplier<Set<String>> otherVirtualHosts;
     private final Map<ParkedQueue, HeldQueue> queues = new LinkedHashMap<>();
 
     /**
      * Creates the service without connecting.
      *
-     * @param otherHosts supplies the other virtual hosts in which AION currently has a {@code dead} queue
+     * @param otherVirtualHosts supplies the other virtual hosts in which AION currently has a {@code dead} queue
      */
     public DeadLetters(
-            BrokerAddress address, DeadLetterSettings settings, Supplier<Set<String>> otherHosts, Clock clock) {
-        this.connections = new ParkedConnections(address, settings.timeout());
+            BrokerAddress address, DeadLetterSettings settings, Supplier<Set<String>> otherVirtualHosts, Clock clock) {
+        this.connections = new ParkedConnections(address, settings.confirmTimeout());
         this.settings = settings;
         this.clock = clock;
-        this.ownHost = address.virtualHost();
-        this.otherHosts = otherHosts;
-        this.resender = new ParkedResender(connections, settings.timeout(), ownHost);
-        this.actionLog = new ManualActionLog(connections, ownHost, clock);
-        add(new ParkedQueue(ownHost, Names.DEAD));
-        add(new ParkedQueue(ownHost, Names.UNROUTED));
+        this.ownVirtualHost = address.virtualHost();
+        this.otherVirtualHosts = otherVirtualHosts;
+        this.resender = new ParkedResender(connections, settings.confirmTimeout(), ownVirtualHost);
+        this.actionLog = new ManualActionLog(connections, ownVirtualHost, clock);
+        add(new ParkedQueue(ownVirtualHost, Names.DEAD));
+        add(new ParkedQueue(ownVirtualHost, Names.UNROUTED));
     }
 
     /** Returns whether the name is that of a queue for parked kanban. */
@@ -72,9 +72,9 @@ public final class DeadLetters implements AutoCloseable {
      */
     public synchronized List<Parked> list(String queue) throws IOException {
         List<Parked> parked = new ArrayList<>();
-        for (ParkedQueue source : currentQueues()) {
+        for (ParkedQueue source : refreshQueues()) {
             if (source.name().equals(queue)) {
-                fetch(source).forEach(held -> parked.add(ParkedReader.read(source.virtualHost(), queue, held, clock)));
+                fetch(source).forEach(heldMessage -> parked.add(ParkedReader.read(source.virtualHost(), queue, heldMessage, clock)));
             }
         }
         return parked;
@@ -87,8 +87,8 @@ public final class DeadLetters implements AutoCloseable {
 
     /** Finds a parked kanban in any of the queues. */
     public synchronized Optional<Parked> get(String id) throws IOException {
-        return find(id).map(found ->
-                ParkedReader.read(found.queue().virtualHost(), found.queue().name(), found.held(), clock));
+        return find(id).map(located ->
+                ParkedReader.read(located.queue().virtualHost(), located.queue().name(), located.heldMessage(), clock));
     }
 
     /**
@@ -100,20 +100,20 @@ public final class DeadLetters implements AutoCloseable {
      * @throws ResendException if the destination does not accept the kanban; it then stays parked
      */
     public synchronized Optional<String> resend(String id) throws IOException, ResendException {
-        Optional<LocatedMessage> found = find(id);
-        if (found.isEmpty()) {
+        Optional<LocatedMessage> located = find(id);
+        if (located.isEmpty()) {
             return Optional.empty();
         }
-        HeldQueue.HeldMessage held = found.get().held();
+        HeldQueue.HeldMessage heldMessage = located.get().heldMessage();
         Instant now = clock.instant();
-        String destination = resender.publish(found.get().queue(), held.message());
-        actionLog.write(ManualAction.SENT_AGAIN, held.message().getProps(), now);
-        held(found.get().queue()).acknowledge(held);
-        KanbanLogLine.withIds(log.atInfo(), held.message().getProps())
+        String destination = resender.publish(located.get().queue(), heldMessage.message());
+        actionLog.write(ManualAction.SENT_AGAIN, heldMessage.message().getProps(), now);
+        heldQueue(located.get().queue()).acknowledge(heldMessage);
+        KanbanLogLine.withIds(log.atInfo(), heldMessage.message().getProps())
                 .log(
                         "sent kanban {} of {} again to {}",
                         id,
-                        describe(found.get().queue()),
+                        describe(located.get().queue()),
                         destination);
         return Optional.of(destination);
     }
@@ -131,26 +131,26 @@ public final class DeadLetters implements AutoCloseable {
         return drop(id, false);
     }
 
-    private synchronized boolean drop(String id, boolean recorded) throws IOException {
-        Optional<LocatedMessage> found = find(id);
-        if (found.isEmpty()) {
+    private synchronized boolean drop(String id, boolean shouldRecord) throws IOException {
+        Optional<LocatedMessage> located = find(id);
+        if (located.isEmpty()) {
             return false;
         }
-        held(found.get().queue()).acknowledge(found.get().held());
-        if (recorded) {
-            actionLog.write(ManualAction.DROPPED, found.get().held().message().getProps(), clock.instant());
+        heldQueue(located.get().queue()).acknowledge(located.get().heldMessage());
+        if (shouldRecord) {
+            actionLog.write(ManualAction.DROPPED, located.get().heldMessage().message().getProps(), clock.instant());
         }
-        KanbanLogLine.withIds(log.atInfo(), found.get().held().message().getProps())
-                .log("dropped kanban {} of {}", id, describe(found.get().queue()));
+        KanbanLogLine.withIds(log.atInfo(), located.get().heldMessage().message().getProps())
+                .log("dropped kanban {} of {}", id, describe(located.get().queue()));
         return true;
     }
 
     /** Deletes all kanban of a queue, including those beyond the limits of {@link #list}, and returns their number. */
     public synchronized int dropAll(String queue) throws IOException {
         int count = 0;
-        for (ParkedQueue source : currentQueues()) {
+        for (ParkedQueue source : refreshQueues()) {
             count += source.name().equals(queue)
-                    ? held(source).dropAll(() -> connections.channel(source.virtualHost()))
+                    ? heldQueue(source).dropAll(() -> connections.openChannel(source.virtualHost()))
                     : 0;
         }
         log.info("dropped all {} kanban of {}", count, queue);
@@ -168,14 +168,14 @@ public final class DeadLetters implements AutoCloseable {
         connections.close();
     }
 
-    private record LocatedMessage(ParkedQueue queue, HeldQueue.HeldMessage held) {}
+    private record LocatedMessage(ParkedQueue queue, HeldQueue.HeldMessage heldMessage) {}
 
     private Optional<LocatedMessage> find(String id) throws IOException {
-        for (ParkedQueue source : currentQueues()) {
+        for (ParkedQueue source : refreshQueues()) {
             fetch(source);
-            HeldQueue.@Nullable HeldMessage held = held(source).find(id);
-            if (held != null) {
-                return Optional.of(new LocatedMessage(source, held));
+            HeldQueue.@Nullable HeldMessage heldMessage = heldQueue(source).find(id);
+            if (heldMessage != null) {
+                return Optional.of(new LocatedMessage(source, heldMessage));
             }
         }
         return Optional.empty();
@@ -185,16 +185,16 @@ public final class DeadLetters implements AutoCloseable {
      * Updates the set of queues and returns it, with AION's own queues first. Releases the queues of virtual hosts that
      * AION no longer manages.
      */
-    private List<ParkedQueue> currentQueues() {
-        Set<String> hosts = otherHosts.get();
+    private List<ParkedQueue> refreshQueues() {
+        Set<String> virtualHosts = otherVirtualHosts.get();
         for (ParkedQueue source : List.copyOf(queues.keySet())) {
-            if (!source.virtualHost().equals(ownHost) && !hosts.contains(source.virtualHost())) {
-                held(source).release();
+            if (!source.virtualHost().equals(ownVirtualHost) && !virtualHosts.contains(source.virtualHost())) {
+                heldQueue(source).release();
                 queues.remove(source);
                 connections.close(source.virtualHost());
             }
         }
-        hosts.stream().sorted().map(host -> new ParkedQueue(host, Names.DEAD)).forEach(this::add);
+        virtualHosts.stream().sorted().map(host -> new ParkedQueue(host, Names.DEAD)).forEach(this::add);
         return List.copyOf(queues.keySet());
     }
 
@@ -209,15 +209,15 @@ public final class DeadLetters implements AutoCloseable {
      * that a full queue can't hide the others.
      */
     private boolean hasCapacity(long bytes) {
-        return bytes < settings.heldBytes() / queues.size()
-                || queues.values().stream().mapToLong(HeldQueue::bytes).sum() < settings.heldBytes();
+        return bytes < settings.maxTotalBytes() / queues.size()
+                || queues.values().stream().mapToLong(HeldQueue::heldBytes).sum() < settings.maxTotalBytes();
     }
 
     private Collection<HeldQueue.HeldMessage> fetch(ParkedQueue queue) throws IOException {
         try {
-            return held(queue).fetch(() -> connections.channel(queue.virtualHost()));
+            return heldQueue(queue).fetch(() -> connections.openChannel(queue.virtualHost()));
         } catch (IOException e) {
-            if (queue.virtualHost().equals(ownHost)) {
+            if (queue.virtualHost().equals(ownVirtualHost)) {
                 throw e;
             }
             log.warn("{} is not shown: {}", describe(queue), e.getMessage());
@@ -226,7 +226,7 @@ public final class DeadLetters implements AutoCloseable {
     }
 
     private String describe(ParkedQueue queue) {
-        return queue.virtualHost().equals(ownHost)
+        return queue.virtualHost().equals(ownVirtualHost)
                 ? queue.name()
                 : queue.name() + " of the virtual host " + queue.virtualHost();
     }
@@ -237,7 +237,7 @@ public final class DeadLetters implements AutoCloseable {
                         !other.getKey().equals(queue) && other.getValue().find(id) != null);
     }
 
-    private HeldQueue held(ParkedQueue queue) {
+    private HeldQueue heldQueue(ParkedQueue queue) {
         return Objects.requireNonNull(queues.get(queue), () -> describe(queue));
     }
 }

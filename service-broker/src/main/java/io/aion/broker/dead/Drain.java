@@ -1,7 +1,7 @@
 package io.aion.broker.dead;
 
 import io.aion.broker.rabbit.KanbanMover;
-import io.aion.broker.rabbit.KanbanMover.Destination;
+import io.aion.broker.rabbit.KanbanMover.MoveDestination;
 import io.aion.broker.rabbit.KanbanMover.MoveResult;
 import io.aion.broker.rabbit.QueueState;
 import io.aion.broker.rabbit.TopologyReconciler;
@@ -62,7 +62,7 @@ public final class Drain {
      *
      * @param service a service that was removed or scaled down, or {@code device.<device>}
      */
-    public List<Drained> toDead(String service) throws IOException, InterruptedException {
+    public List<Drained> drainToDeadLetters(String service) throws IOException, InterruptedException {
         List<Drained> results = new ArrayList<>();
         for (QueueState queue : drainingQueues(service)) {
             results.add(drain(
@@ -74,38 +74,38 @@ public final class Drain {
     }
 
     /** Moves the remaining kanban to another service, keeping the instance number if the target has it. */
-    public List<Drained> toService(String service, Microservice target) throws IOException, InterruptedException {
+    public List<Drained> drainToService(String service, Microservice target) throws IOException, InterruptedException {
         List<Drained> results = new ArrayList<>();
         for (QueueState queue : drainingQueues(service)) {
-            int number = InstanceNumbers.sameOrWrapped(Math.max(1, Ownership.instanceOf(queue.name())), target.scale());
-            results.add(drain(queue.name(), new ToService(target.name(), number)));
+            int instanceNumber = InstanceNumbers.sameOrWrapped(Math.max(1, Ownership.instanceNumberOf(queue.name())), target.scale());
+            results.add(drain(queue.name(), new ServiceDestination(target.name(), instanceNumber)));
         }
         return results;
     }
 
-    private Drained drain(String queue, Destination to) throws IOException, InterruptedException {
-        MoveResult moved = move(queue, to);
-        String destination = to.exchange().equals(Names.DEAD) ? Names.DEAD : to.exchange() + " " + to.key();
-        if (moved.count() > 0) {
-            log.info("drained {} kanban of {} to {}", moved.count(), queue, destination);
+    private Drained drain(String queue, MoveDestination to) throws IOException, InterruptedException {
+        MoveResult result = move(queue, to);
+        String destination = to.exchange().equals(Names.DEAD) ? Names.DEAD : to.exchange() + " " + to.routingKey();
+        if (result.count() > 0) {
+            log.info("drained {} kanban of {} to {}", result.count(), queue, destination);
         }
-        return new Drained(queue, destination, moved.count(), moved.trouble());
+        return new Drained(queue, destination, result.count(), result.incompleteReason());
     }
 
     /**
      * Moves the kanban of a queue. Repeats the move as long as a spill (a disk buffer) refills the queue, up to
      * {@link #TIME_LIMIT}.
      */
-    private MoveResult move(String queue, Destination to) throws IOException, InterruptedException {
+    private MoveResult move(String queue, MoveDestination to) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
         int count = 0;
         do {
-            boolean spilled = topology.spills().holdsKanban(queue);
+            boolean hasSpill = topology.spills().hasSpilledKanban(queue);
             // With 'false', a queue that has a consumer is reported as a problem instead of being skipped silently.
-            MoveResult moved = mover.move(queue, to, false);
-            count += moved.count();
-            if (!spilled || !moved.trouble().isEmpty()) {
-                return new MoveResult(count, moved.trouble());
+            MoveResult result = mover.move(queue, to, false);
+            count += result.count();
+            if (!hasSpill || !result.incompleteReason().isEmpty()) {
+                return new MoveResult(count, result.incompleteReason());
             }
         } while (System.nanoTime() - deadline < 0);
         return new MoveResult(count, "more kanban for " + queue + " wait on disk; run the command again");
@@ -114,7 +114,7 @@ public final class Drain {
     private List<QueueState> drainingQueues(String service) {
         return topology.queues().stream()
                 .filter(queue -> queue.draining()
-                        && (isOfDevice(queue.name(), service)
+                        && (isDeviceQueueNamed(queue.name(), service)
                                 || Ownership.serviceOf(queue.name())
                                         .filter(service::equals)
                                         .isPresent()))
@@ -126,19 +126,19 @@ public final class Drain {
      * Returns whether the queue has the given name and is the general queue for another device. Such a queue belongs to
      * no service, so the operator identifies it by its name, {@code device.<device>}.
      */
-    private static boolean isOfDevice(String queue, String name) {
+    private static boolean isDeviceQueueNamed(String queue, String name) {
         return queue.equals(name) && Ownership.isNamedDeviceQueue(queue);
     }
 
-    private record ToService(String service, int number) implements Destination {
+    private record ServiceDestination(String service, int instanceNumber) implements MoveDestination {
         @Override
         public String exchange() {
             return Names.beforeExchange(service);
         }
 
         @Override
-        public String key() {
-            return Names.directKey(number);
+        public String routingKey() {
+            return Names.directKey(instanceNumber);
         }
     }
 }

@@ -27,23 +27,23 @@ final class HeldQueue {
     private final String name;
     private final DeadLetterSettings settings;
     private final LongPredicate hasCapacity;
-    private final Predicate<String> idInUse;
-    private final Map<String, HeldMessage> held = new LinkedHashMap<>();
+    private final Predicate<String> isIdInUse;
+    private final Map<String, HeldMessage> heldMessages = new LinkedHashMap<>();
     private @Nullable Channel channel;
-    private long bytes;
-    private int generatedIds;
+    private long heldBytes;
+    private int generatedIdCount;
 
     /**
      * Creates an empty holder.
      *
      * @param hasCapacity whether a queue that holds the given number of bytes may fetch another message
-     * @param idInUse whether a message of another queue already has the given ID
+     * @param isIdInUse whether a message of another queue already has the given ID
      */
-    HeldQueue(String name, DeadLetterSettings settings, LongPredicate hasCapacity, Predicate<String> idInUse) {
+    HeldQueue(String name, DeadLetterSettings settings, LongPredicate hasCapacity, Predicate<String> isIdInUse) {
         this.name = name;
         this.settings = settings;
         this.hasCapacity = hasCapacity;
-        this.idInUse = idInUse;
+        this.isIdInUse = isIdInUse;
     }
 
     /** An unacknowledged message with its ID in the API. */
@@ -51,9 +51,9 @@ final class HeldQueue {
 
     /** Fetches new messages within the limits and returns all held messages. */
     Collection<HeldMessage> fetch(ChannelSource source) throws IOException {
-        Channel current = open(source);
+        Channel openChannel = ensureChannel(source);
         try {
-            fill(current);
+            fill(openChannel);
         } catch (ShutdownSignalException e) {
             throw new IOException("the channel to " + name + " has ended: " + e.getMessage(), e);
         } catch (IOException e) {
@@ -62,55 +62,55 @@ final class HeldQueue {
                             + "; the service broker creates that queue when it next checks this virtual host",
                     e);
         }
-        return held.values();
+        return heldMessages.values();
     }
 
-    private void fill(Channel current) throws IOException {
+    private void fill(Channel openChannel) throws IOException {
         // Always fetch the first message, however large it is.
-        while (held.isEmpty() || !isFull()) {
-            GetResponse message = current.basicGet(name, false);
+        while (heldMessages.isEmpty() || !isFull()) {
+            GetResponse message = openChannel.basicGet(name, false);
             if (message == null) {
                 break;
             }
             String id = uniqueId(message);
-            held.put(id, new HeldMessage(id, message));
-            bytes += message.getBody().length;
+            heldMessages.put(id, new HeldMessage(id, message));
+            heldBytes += message.getBody().length;
         }
     }
 
     /** Returns whether a limit is reached, so that the queue may contain more messages than are held. */
     boolean isFull() {
-        return held.size() >= settings.held() || !hasCapacity.test(bytes);
+        return heldMessages.size() >= settings.maxMessages() || !hasCapacity.test(heldBytes);
     }
 
     /** Returns the total size of the held bodies. */
-    long bytes() {
-        return bytes;
+    long heldBytes() {
+        return heldBytes;
     }
 
     @Nullable
     HeldMessage find(String id) {
-        return held.get(id);
+        return heldMessages.get(id);
     }
 
     /** Acknowledges a message, which removes it from the queue. */
     void acknowledge(HeldMessage message) throws IOException {
-        Channel current = channel;
-        if (current == null || !current.isOpen()) {
+        Channel openChannel = channel;
+        if (openChannel == null || !openChannel.isOpen()) {
             throw new IOException("the channel that held it has ended");
         }
-        current.basicAck(message.message().getEnvelope().getDeliveryTag(), false);
-        held.remove(message.id());
-        bytes -= message.message().getBody().length;
+        openChannel.basicAck(message.message().getEnvelope().getDeliveryTag(), false);
+        heldMessages.remove(message.id());
+        heldBytes -= message.message().getBody().length;
     }
 
     /** Deletes all messages of the queue, held or not, and returns their number. */
     int dropAll(ChannelSource source) throws IOException {
-        Channel current = open(source);
+        Channel openChannel = ensureChannel(source);
         try {
             // A purge skips unacknowledged messages, so the held ones are counted and acknowledged separately.
-            int count = current.queuePurge(name).getMessageCount() + held.size();
-            for (HeldMessage message : List.copyOf(held.values())) {
+            int count = openChannel.queuePurge(name).getMessageCount() + heldMessages.size();
+            for (HeldMessage message : List.copyOf(heldMessages.values())) {
                 acknowledge(message);
             }
             return count;
@@ -126,13 +126,13 @@ final class HeldQueue {
      */
     void release() {
         try {
-            Channel current = channel;
-            if (current != null && current.isOpen()) {
-                if (majorVersion(current) >= 4) {
+            Channel openChannel = channel;
+            if (openChannel != null && openChannel.isOpen()) {
+                if (majorVersion(openChannel) >= 4) {
                     // Delivery tag 0 with `multiple` and `requeue` requeues all unacknowledged messages.
-                    current.basicNack(0, true, true);
+                    openChannel.basicNack(0, true, true);
                 }
-                current.close();
+                openChannel.close();
             }
         } catch (IOException | TimeoutException | ShutdownSignalException e) {
             // The connection is closing anyway, which requeues the messages.
@@ -148,33 +148,33 @@ final class HeldQueue {
         return dot == 1 ? Character.digit(text.charAt(0), 10) : 0;
     }
 
-    private Channel open(ChannelSource source) throws IOException {
-        Channel current = channel;
-        if (current == null || !current.isOpen()) {
+    private Channel ensureChannel(ChannelSource source) throws IOException {
+        Channel openChannel = channel;
+        if (openChannel == null || !openChannel.isOpen()) {
             // The messages of a lost channel have been requeued and will get new delivery tags.
             reset();
-            current = source.open();
-            channel = current;
+            openChannel = source.open();
+            channel = openChannel;
         }
-        return current;
+        return openChannel;
     }
 
     private void reset() {
         channel = null;
-        held.clear();
-        bytes = 0;
-        generatedIds = 0;
+        heldMessages.clear();
+        heldBytes = 0;
+        generatedIdCount = 0;
     }
 
     private String uniqueId(GetResponse message) {
         String messageId = message.getProps().getMessageId();
         // The ID must fit in one URL path segment, whatever a third-party sender has set.
-        String base = messageId == null || messageId.isBlank()
+        String baseId = messageId == null || messageId.isBlank()
                 ? generateId()
                 : messageId.replaceAll("[^A-Za-z0-9._:@+-]", "_");
-        String id = base;
-        for (int copy = 2; held.containsKey(id) || idInUse.test(id); copy++) {
-            id = base + "~" + copy;
+        String id = baseId;
+        for (int suffix = 2; heldMessages.containsKey(id) || isIdInUse.test(id); suffix++) {
+            id = baseId + "~" + suffix;
         }
         return id;
     }
@@ -184,7 +184,7 @@ final class HeldQueue {
      * that works through the queue would mistake a new message for one that it has handled.
      */
     private String generateId() {
-        return ++generatedIds == 1 ? "unnamed" : "unnamed~" + generatedIds;
+        return ++generatedIdCount == 1 ? "unnamed" : "unnamed~" + generatedIdCount;
     }
 
     /** Opens channels. */

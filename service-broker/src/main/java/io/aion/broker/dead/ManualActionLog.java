@@ -43,37 +43,37 @@ final class ManualActionLog {
     /**
      * Records an action on a best-effort basis, without waiting for a confirm, because the action has already happened.
      *
-     * @param parked the properties of the kanban; nothing is recorded if it has no ID
+     * @param properties the properties of the kanban; nothing is recorded if it has no ID
      * @param time the time of the action. Take it before resending, so that the history shows the action before the
      *     kanban's next delivery
      */
-    void write(String action, AMQP.BasicProperties parked, Instant time) {
+    void write(String action, AMQP.BasicProperties properties, Instant time) {
         try {
-            Channel open = channel != null && channel.isOpen() ? channel : connections.channel(virtualHost);
-            channel = open;
-            publish(open, action, parked, time, clock);
+            Channel openChannel = channel != null && channel.isOpen() ? channel : connections.openChannel(virtualHost);
+            channel = openChannel;
+            publish(openChannel, action, properties, time, clock);
         } catch (IOException | ShutdownSignalException e) {
-            KanbanLogLine.withIds(log.atWarn(), parked)
-                    .log("the trace of kanban {} lacks the step '{}': {}", parked.getMessageId(), action, e.toString());
+            KanbanLogLine.withIds(log.atWarn(), properties)
+                    .log("the trace of kanban {} lacks the step '{}': {}", properties.getMessageId(), action, e.toString());
         }
     }
 
     /** Records an action using the given channel. */
-    static void publish(Channel channel, String action, AMQP.BasicProperties parked, Instant time, Clock clock)
+    static void publish(Channel channel, String action, AMQP.BasicProperties properties, Instant time, Clock clock)
             throws IOException {
-        if (parked.getMessageId() == null) {
+        if (properties.getMessageId() == null) {
             return;
         }
-        Trail original = TrailHeaders.read(parked, clock);
-        DeadHeaders.FailureInfo dead = DeadHeaders.read(parked.getHeaders() == null ? Map.of() : parked.getHeaders());
-        Names.Instance instance = dead.service().isEmpty()
-                ? Names.instanceOf(dead.queue())
-                : new Names.Instance(dead.service(), dead.number());
+        Trail parkedTrail = TrailHeaders.read(properties, clock);
+        DeadHeaders.FailureInfo deadHeaders = DeadHeaders.read(properties.getHeaders() == null ? Map.of() : properties.getHeaders());
+        Names.Instance instance = deadHeaders.service().isEmpty()
+                ? Names.instanceOf(deadHeaders.queue())
+                : new Names.Instance(deadHeaders.service(), deadHeaders.number());
         // The entry is a child of the parked kanban. It has no instance number, handler times or trace context.
         Trail trail = new Trail(
                 KanbanId.newFlowId(clock),
-                original.flow(),
-                List.of(original.id()),
+                parkedTrail.flow(),
+                List.of(parkedTrail.id()),
                 ManualAction.SERVICE,
                 0,
                 Micros.of(time),

@@ -2,7 +2,7 @@ package io.aion.broker.dead;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
-import io.aion.broker.rabbit.Connections;
+import io.aion.broker.rabbit.RabbitConnections;
 import io.aion.messaging.BrokerAddress;
 import java.io.IOException;
 import java.time.Duration;
@@ -25,14 +25,14 @@ final class ParkedConnections implements AutoCloseable {
         this.timeout = timeout;
     }
 
-    Channel channel(String virtualHost) throws IOException {
-        return Connections.uncachedChannel(connections.computeIfAbsent(virtualHost, this::open));
+    Channel openChannel(String virtualHost) throws IOException {
+        return RabbitConnections.openUncachedChannel(connections.computeIfAbsent(virtualHost, this::createConnectionFactory));
     }
 
-    private CachingConnectionFactory open(String virtualHost) {
+    private CachingConnectionFactory createConnectionFactory(String virtualHost) {
         ConnectionFactory factory = address.connections();
         factory.setVirtualHost(virtualHost);
-        return Connections.named(factory, "dead letters", timeout);
+        return RabbitConnections.createFactory(factory, "dead letters", timeout);
     }
 
     void close(String virtualHost) {

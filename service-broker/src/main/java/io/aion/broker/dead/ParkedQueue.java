@@ -6,11 +6,11 @@ import io.aion.topology.Names;
  * Identifies a queue of kanban that wait for an operator, because they failed or had no route.
  *
  * @param virtualHost the virtual host
- * @param name {@code dead} or {@code unrouted}
+ * @param name {@code dead} or {@code isUnrouted}
  */
 record ParkedQueue(String virtualHost, String name) {
 
-    boolean unrouted() {
+    boolean isUnrouted() {
         return name.equals(Names.UNROUTED);
     }
 }

@@ -26,32 +26,32 @@ final class ParkedReader {
 
     private ParkedReader() {}
 
-    static Parked read(String virtualHost, String queue, HeldQueue.HeldMessage held, Clock clock) {
-        AMQP.BasicProperties properties = held.message().getProps();
+    static Parked read(String virtualHost, String queue, HeldQueue.HeldMessage heldMessage, Clock clock) {
+        AMQP.BasicProperties properties = heldMessage.message().getProps();
         Map<String, Object> headers = properties.getHeaders() == null ? Map.of() : properties.getHeaders();
-        DeadHeaders.FailureInfo dead = DeadHeaders.read(headers);
-        Envelope envelope = held.message().getEnvelope();
-        boolean unrouted = queue.equals(Names.UNROUTED);
-        byte[] body = held.message().getBody();
+        DeadHeaders.FailureInfo deadHeaders = DeadHeaders.read(headers);
+        Envelope envelope = heldMessage.message().getEnvelope();
+        boolean isUnrouted = queue.equals(Names.UNROUTED);
+        byte[] body = heldMessage.message().getBody();
         @Nullable Kanban kanban = null;
-        String fault = "";
+        String decodeError = "";
         try {
             kanban = KanbanCodec.decode(properties.getContentType(), body, KanbanLimits.GRPC)
                     .kanban();
         } catch (InvalidKanbanException e) {
-            fault = String.valueOf(e.getMessage());
+            decodeError = String.valueOf(e.getMessage());
         }
-        String reason = unrouted ? unroutedReason(envelope) : dead.reason();
+        String reason = isUnrouted ? unroutedReason(envelope) : deadHeaders.reason();
         return new Parked(
-                held.id(),
+                heldMessage.id(),
                 virtualHost,
                 queue,
-                reason.isEmpty() ? fault : reason,
-                unrouted ? envelope.getExchange() + " " + envelope.getRoutingKey() : dead.queue(),
-                dead.service(),
-                dead.number(),
+                reason.isEmpty() ? decodeError : reason,
+                isUnrouted ? envelope.getExchange() + " " + envelope.getRoutingKey() : deadHeaders.queue(),
+                deadHeaders.service(),
+                deadHeaders.number(),
                 // The epoch stands for a missing time header.
-                dead.at().equals(Instant.EPOCH) ? null : dead.at(),
+                deadHeaders.at().equals(Instant.EPOCH) ? null : deadHeaders.at(),
                 body.length,
                 TrailHeaders.read(properties, clock),
                 kanban,

@@ -19,33 +19,33 @@ import org.jspecify.annotations.Nullable;
  * Republishes a parked kanban, which is a message that failed or had no route. A failed one returns to the queue that
  * it came from. An unrouted one is published with its original exchange and routing key.
  *
- * @param timeout the maximum wait for a publisher confirm
- * @param own AION's virtual host
+ * @param confirmTimeout the maximum wait for a publisher confirm
+ * @param ownVirtualHost AION's virtual host
  */
-record ParkedResender(ParkedConnections connections, Duration timeout, String own) {
+record ParkedResender(ParkedConnections connections, Duration confirmTimeout, String ownVirtualHost) {
 
     /** Publishes the message, waits for the confirm and returns the destination. */
     String publish(ParkedQueue queue, GetResponse message) throws IOException, ResendException {
         AMQP.BasicProperties properties = message.getProps();
         Map<String, Object> headers = properties.getHeaders() == null ? Map.of() : properties.getHeaders();
         String exchange = "";
-        String key = DeadHeaders.read(headers).queue();
-        if (queue.unrouted()) {
+        String routingKey = DeadHeaders.read(headers).queue();
+        if (queue.isUnrouted()) {
             exchange = message.getEnvelope().getExchange();
-            key = message.getEnvelope().getRoutingKey();
-        } else if (key.isEmpty()) {
+            routingKey = message.getEnvelope().getRoutingKey();
+        } else if (routingKey.isEmpty()) {
             throw new ResendException(
                     "the kanban does not say which queue it came from; drop it, or send its content to a service "
                             + "with aionctl send");
         }
-        String destination = exchange.isEmpty() ? key : exchange + " " + key;
+        String destination = exchange.isEmpty() ? routingKey : exchange + " " + routingKey;
         Map<String, Object> newHeaders = new HashMap<>(DeadHeaders.removeFrom(headers));
         // Mark the message with the time at which it was parked. A connector that writes to a machine uses this header
         // to tell an operator's resend from a duplicate: each resend has a new value, and a duplicate repeats the
         // value.
         newHeaders.put("aion-resent", headers.getOrDefault(DeadHeaders.TIME, 0L));
-        newHeaders.remove(KanbanMover.DELIVERED_IN);
-        AMQP.BasicProperties clean = properties
+        newHeaders.remove(KanbanMover.DELIVERED_IN_HEADER);
+        AMQP.BasicProperties newProperties = properties
                 .builder()
                 .headers(newHeaders)
                 .userId(null) // RabbitMQ rejects another user's ID
@@ -53,17 +53,17 @@ record ParkedResender(ParkedConnections connections, Duration timeout, String ow
                 .deliveryMode(2)
                 .build();
         AtomicReference<@Nullable Return> returned = new AtomicReference<>();
-        Channel channel = connections.channel(queue.virtualHost());
+        Channel channel = connections.openChannel(queue.virtualHost());
         try {
             channel.confirmSelect();
             channel.addReturnListener(returned::set);
             // The mandatory flag (true) makes RabbitMQ return a message that it can't route.
-            channel.basicPublish(exchange, key, true, clean, message.getBody());
-            if (!channel.waitForConfirms(timeout.toMillis())) {
+            channel.basicPublish(exchange, routingKey, true, newProperties, message.getBody());
+            if (!channel.waitForConfirms(confirmTimeout.toMillis())) {
                 throw new ResendException(destination + " is full; try again when it has room");
             }
         } catch (TimeoutException e) {
-            throw new ResendException(destination + " did not confirm within " + timeout.toSeconds()
+            throw new ResendException(destination + " did not confirm within " + confirmTimeout.toSeconds()
                     + " s; the kanban stays here and may also have arrived there. Its id makes a second copy"
                     + " harmless");
         } catch (InterruptedException e) {
@@ -76,7 +76,7 @@ record ParkedResender(ParkedConnections connections, Duration timeout, String ow
         }
         if (returned.get() != null) {
             throw new ResendException(destination + " no longer exists"
-                    + (queue.virtualHost().equals(own)
+                    + (queue.virtualHost().equals(ownVirtualHost)
                             ? ": services.yml no longer has that service, instance or device"
                             : ""));
         }

@@ -33,13 +33,13 @@ import org.slf4j.LoggerFactory;
 public final class QueueEmptier {
 
     private static final Logger log = LoggerFactory.getLogger(QueueEmptier.class);
-    private static final String REASON = "set aside by an operator";
+    private static final String OPERATOR_REASON = "set aside by an operator";
     private static final String BYPASS_REASON =
             "it waited for a stalled microservice while services.yml moved an edge around that."
                     + " To send it along the old path, roll the change back and resend it";
 
     /** Restarts the instances of a microservice. */
-    public interface Restart {
+    public interface Restarter {
         /** Restarts the instances and returns once the old ones have exited. */
         void restart(String service) throws InterruptedException;
     }
@@ -56,19 +56,19 @@ public final class QueueEmptier {
 
     private final TopologyReconciler topology;
     private final KanbanMover mover;
-    private final Restart restart;
+    private final Restarter restarter;
     private final Clock clock;
-    private final Map<String, Emptying> progress = new ConcurrentHashMap<>();
+    private final Map<String, Emptying> progressByService = new ConcurrentHashMap<>();
 
-    public QueueEmptier(TopologyReconciler topology, KanbanMover mover, Restart restart, Clock clock) {
+    public QueueEmptier(TopologyReconciler topology, KanbanMover mover, Restarter restarter, Clock clock) {
         this.topology = topology;
         this.mover = mover;
-        this.restart = restart;
+        this.restarter = restarter;
         this.clock = clock;
     }
 
     /** Returns the input queues of a microservice's instances. */
-    public List<String> queues(String service) {
+    public List<String> inputQueues(String service) {
         return topology.queues().stream()
                 .map(QueueState::name)
                 .filter(queue -> queue.startsWith(Names.BEFORE_PREFIX)
@@ -82,8 +82,8 @@ public final class QueueEmptier {
      *
      * @param setAside whether to move the kanban to {@code dead} instead of deleting them
      */
-    public boolean begin(String service, boolean setAside) {
-        return begin(service, setAside, new CountDownLatch(1), null);
+    public boolean start(String service, boolean setAside) {
+        return start(service, setAside, new CountDownLatch(1), null);
     }
 
     /**
@@ -91,29 +91,29 @@ public final class QueueEmptier {
      * from passing old kanban to the new routes. Returns once its old instances have exited, or at once if the queues
      * are already being emptied.
      *
-     * @param switched released when the routes have changed; all kanban sent until then move to {@code dead}
+     * @param routesSwitched released when the routes have changed; all kanban sent until then move to {@code dead}
      */
-    public void bypass(String service, CountDownLatch switched) throws InterruptedException {
-        CountDownLatch takenOver = new CountDownLatch(1);
-        if (begin(service, true, takenOver, switched)) {
-            takenOver.await();
+    public void bypass(String service, CountDownLatch routesSwitched) throws InterruptedException {
+        CountDownLatch oldInstancesExited = new CountDownLatch(1);
+        if (start(service, true, oldInstancesExited, routesSwitched)) {
+            oldInstancesExited.await();
         }
     }
 
-    private boolean begin(
-            String service, boolean setAside, CountDownLatch takenOver, @Nullable CountDownLatch switched) {
-        if (Emptying.RUNNING.equals(progress.put(service, Emptying.RUNNING))) {
+    private boolean start(
+            String service, boolean setAside, CountDownLatch oldInstancesExited, @Nullable CountDownLatch routesSwitched) {
+        if (Emptying.RUNNING.equals(progressByService.put(service, Emptying.RUNNING))) {
             return false;
         }
         Thread.ofVirtual()
                 .name("empty " + service)
-                .start(() -> progress.put(service, empty(service, setAside, takenOver, switched)));
+                .start(() -> progressByService.put(service, empty(service, setAside, oldInstancesExited, routesSwitched)));
         return true;
     }
 
     /** Returns the progress of the last emptying, or empty if there was none since this service broker started. */
-    public Optional<Emptying> state(String service) {
-        return Optional.ofNullable(progress.get(service));
+    public Optional<Emptying> progress(String service) {
+        return Optional.ofNullable(progressByService.get(service));
     }
 
     /**
@@ -121,49 +121,49 @@ public final class QueueEmptier {
      * Then it restarts the instances, so that they release their unacknowledged kanban. Finally it moves or drops all
      * kanban.
      *
-     * @param takenOver released during a bypass once the old instances have exited, and in any case when this method
+     * @param oldInstancesExited released during a bypass once the old instances have exited, and in any case when this method
      *     ends
-     * @param switched as in {@link #bypass}; null for an operator's request
+     * @param routesSwitched as in {@link #bypass}; null for an operator's request
      */
     private Emptying empty(
-            String service, boolean setAside, CountDownLatch takenOver, @Nullable CountDownLatch switched) {
-        Map<String, QueueTakeover> queues = new LinkedHashMap<>();
+            String service, boolean setAside, CountDownLatch oldInstancesExited, @Nullable CountDownLatch routesSwitched) {
+        Map<String, QueueTakeover> takeovers = new LinkedHashMap<>();
         List<String> errors = new ArrayList<>();
         int count = 0;
         try {
-            for (String queue : queues(service)) {
-                queues.put(queue, new QueueTakeover(mover, queue, clock));
+            for (String queue : inputQueues(service)) {
+                takeovers.put(queue, new QueueTakeover(mover, queue, clock));
             }
-            if (queues.values().stream().anyMatch(QueueTakeover::hadReader)) {
-                restart.restart(service);
+            if (takeovers.values().stream().anyMatch(QueueTakeover::hadConsumer)) {
+                restarter.restart(service);
             }
-            if (switched != null) {
-                takenOver.countDown();
-                switched.await();
-                for (QueueTakeover queue : queues.values()) {
-                    queue.extendToNow();
+            if (routesSwitched != null) {
+                oldInstancesExited.countDown();
+                routesSwitched.await();
+                for (QueueTakeover takeover : takeovers.values()) {
+                    takeover.extendToNow();
                 }
             }
-            String reason = switched == null ? REASON : BYPASS_REASON;
-            for (Map.Entry<String, QueueTakeover> queue : queues.entrySet()) {
-                MoveResult moved = setAside
-                        ? queue.getValue().moveTo(new DeadLetterDestination(queue.getKey(), service, reason, clock))
-                        : queue.getValue().drop((channel, kanban) -> recordDrop(channel, kanban, queue.getKey()));
-                count += moved.count();
-                if (moved.count() > 0) {
-                    queue.getValue().publishNotice(service);
+            String reason = routesSwitched == null ? OPERATOR_REASON : BYPASS_REASON;
+            for (Map.Entry<String, QueueTakeover> entry : takeovers.entrySet()) {
+                MoveResult result = setAside
+                        ? entry.getValue().moveTo(new DeadLetterDestination(entry.getKey(), service, reason, clock))
+                        : entry.getValue().delete((channel, kanban) -> recordDrop(channel, kanban, entry.getKey()));
+                count += result.count();
+                if (result.count() > 0) {
+                    entry.getValue().publishEmptiedNotice(service);
                 }
-                if (!moved.trouble().isEmpty()) {
-                    errors.add(moved.trouble());
+                if (!result.incompleteReason().isEmpty()) {
+                    errors.add(result.incompleteReason());
                 }
-                queue.getValue().close();
+                entry.getValue().close();
             }
         } catch (IOException | InterruptedException | RuntimeException e) {
             log.warn("emptying the queues of {} failed", service, e);
             errors.add(e.getMessage() + "; try again");
         } finally {
-            takenOver.countDown();
-            queues.values().forEach(QueueTakeover::close);
+            oldInstancesExited.countDown();
+            takeovers.values().forEach(QueueTakeover::close);
         }
         log.info("{} {} kanban that waited for {}", setAside ? "set aside" : "dropped", count, service);
         return new Emptying(false, count, String.join("; ", errors));

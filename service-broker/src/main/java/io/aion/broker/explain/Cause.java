@@ -4,7 +4,7 @@ package io.aion.broker.explain;
  * A reason why an instance is not running.
  *
  * @param code the kind of cause
- * @param what one sentence that describes the problem, with names and figures
- * @param todo one sentence that says what to do about it
+ * @param problem one sentence that describes the problem, with names and figures
+ * @param advice one sentence that says what to do about it
  */
-public record Cause(CauseCode code, String what, String todo) {}
+public record Cause(CauseCode code, String problem, String advice) {}

@@ -80,26 +80,26 @@ public enum CauseCode {
         BOTH;
 
         /** Returns the name used in the documentation. */
-        public String text() {
+        public String label() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    private final String meaning;
+    private final String description;
     private final Platform platform;
 
-    CauseCode(String meaning, Platform platform) {
-        this.meaning = meaning;
+    CauseCode(String description, Platform platform) {
+        this.description = description;
         this.platform = platform;
     }
 
     /** Returns the code used in the HTTP API. */
-    public String text() {
+    public String apiName() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    public String meaning() {
-        return meaning;
+    public String description() {
+        return description;
     }
 
     public Platform platform() {

@@ -10,7 +10,7 @@ public interface CauseSource {
      * The source for local processes. It reports no causes, because the service broker already knows everything about
      * its own processes.
      */
-    CauseSource PROCESSES = facts -> List.of();
+    CauseSource LOCAL_PROCESSES = facts -> List.of();
 
     /**
      * Returns the known causes, the root cause first. An implementation blocks no longer than its configured timeouts,

@@ -7,9 +7,9 @@ import io.aion.broker.instances.InstanceStatus;
 final class ExitCauses {
 
     /** A shell reports a process that a signal has killed as 128 plus the signal number. */
-    private static final int SIGKILL_EXIT = 128 + 9;
+    private static final int SIGKILL_EXIT_CODE = 128 + 9;
     /** Stands for an exit code that could not be recorded, for example on a full disk. */
-    private static final int UNKNOWN_CODE = -1;
+    private static final int UNKNOWN_EXIT_CODE = -1;
 
     private ExitCauses() {}
 
@@ -18,17 +18,17 @@ final class ExitCauses {
      *
      * @param problem the description of the problem
      * @param failures the number of consecutive failures
-     * @param alwaysOn whether the instance is supposed to keep running
+     * @param shouldKeepRunning whether the instance is supposed to keep running
      */
-    static Cause cause(InstanceStatus status, String problem, int failures, boolean alwaysOn) {
+    static Cause diagnose(InstanceStatus status, String problem, int failures, boolean shouldKeepRunning) {
         String logCommand =
                 "aionctl logs " + status.id().service() + " -n " + status.id().number();
-        if (status.lastExit().isEmpty() || !status.lastExit().get().started()) {
+        if (status.lastExit().isEmpty() || !status.lastExit().get().wasStarted()) {
             return new Cause(
                     CauseCode.NOT_STARTED, problem, "Correct what the message names. Its output: " + logCommand);
         }
         Exit exit = status.lastExit().get();
-        return switch (exit.code().orElse(UNKNOWN_CODE)) {
+        return switch (exit.code().orElse(UNKNOWN_EXIT_CODE)) {
             case Exit.NOT_FOUND ->
                 new Cause(
                         CauseCode.COMMAND_NOT_FOUND,
@@ -40,13 +40,13 @@ final class ExitCauses {
                         CauseCode.COMMAND_NOT_EXECUTABLE,
                         problem,
                         "Make the program executable (chmod +x), and check that it was built for this machine.");
-            case SIGKILL_EXIT ->
+            case SIGKILL_EXIT_CODE ->
                 new Cause(
                         CauseCode.KILLED,
                         problem,
                         "If nobody sent the signal, the system ran out of memory: check `dmesg`, and reduce the load.");
             case 0 ->
-                alwaysOn
+                shouldKeepRunning
                         ? new Cause(
                                 CauseCode.EXITED,
                                 problem,

@@ -13,40 +13,40 @@ import java.util.function.Supplier;
 public final class Explainer {
 
     private final Supplier<List<InstanceFacts>> instances;
-    private final Function<String, RabbitFacts> rabbit;
+    private final Function<String, RabbitFacts> rabbitFacts;
     private final CauseSource platform;
-    private final Supplier<String> readOnly;
+    private final Supplier<String> diskProblem;
     private final Clock clock;
 
     /**
      * Creates the explainer.
      *
      * @param instances supplies the instances in services.yml, and removed ones that still run or have kanban
-     * @param rabbit returns the state of RabbitMQ and of the given queue
+     * @param rabbitFacts returns the state of RabbitMQ and of the given queue
      * @param platform the platform on which instances run
-     * @param readOnly supplies a message while AION's disk is read-only, and an empty string otherwise
+     * @param diskProblem supplies a message while AION's disk is read-only, and an empty string otherwise
      */
     public Explainer(
             Supplier<List<InstanceFacts>> instances,
-            Function<String, RabbitFacts> rabbit,
+            Function<String, RabbitFacts> rabbitFacts,
             CauseSource platform,
-            Supplier<String> readOnly,
+            Supplier<String> diskProblem,
             Clock clock) {
         this.instances = instances;
-        this.rabbit = rabbit;
+        this.rabbitFacts = rabbitFacts;
         this.platform = platform;
-        this.readOnly = readOnly;
+        this.diskProblem = diskProblem;
         this.clock = clock;
     }
 
     /** Explains all instances of a microservice. Returns empty if it has none. */
     public Optional<Explanation> explain(String service) {
         Instant now = clock.instant();
-        List<Explanation.Instance> all = instances.get().stream()
+        List<Explanation.Instance> explanations = instances.get().stream()
                 .filter(facts -> facts.id().service().equals(service))
                 .map(facts -> explain(facts, now))
                 .toList();
-        return all.isEmpty() ? Optional.empty() : Optional.of(new Explanation(service, all));
+        return explanations.isEmpty() ? Optional.empty() : Optional.of(new Explanation(service, explanations));
     }
 
     /**
@@ -60,24 +60,24 @@ public final class Explainer {
     /**
      * Returns the platform's causes if there are any, and otherwise those derived from the service broker's own state.
      */
-    public List<Cause> causes(InstanceFacts facts, List<Cause> fromPlatform, Instant now) {
-        return fromPlatform.isEmpty() ? InstanceCauses.diagnose(facts, rabbit.apply(facts.queue()), now) : fromPlatform;
+    public List<Cause> causes(InstanceFacts facts, List<Cause> platformCauses, Instant now) {
+        return platformCauses.isEmpty() ? InstanceCauses.diagnose(facts, rabbitFacts.apply(facts.queue()), now) : platformCauses;
     }
 
     private Explanation.Instance explain(InstanceFacts facts, Instant now) {
         List<Cause> causes = causes(facts, platformCauses(facts), now);
-        String disk = readOnly.get();
-        if (!disk.isEmpty()) {
+        String diskMessage = diskProblem.get();
+        if (!diskMessage.isEmpty()) {
             causes = List.of(new Cause(
                     CauseCode.DISK_READ_ONLY,
-                    facts.id() + ": " + disk,
+                    facts.id() + ": " + diskMessage,
                     "Linux stops writing to a disk that has errors. Read 'dmesg', and check or replace the disk."));
         }
         return new Explanation.Instance(
                 facts.id().number(),
                 facts.id().copy(),
-                facts.status().mode().text(),
-                facts.status().state().text(),
+                facts.status().mode().apiName(),
+                facts.status().state().apiName(),
                 causes.stream().map(Explanation.Shown::of).toList());
     }
 

@@ -38,7 +38,7 @@ public record Explanation(String name, List<Instance> instances) {
      */
     public record Shown(String code, String what, String todo) {
         static Shown of(Cause cause) {
-            return new Shown(cause.code().text(), cause.what(), cause.todo());
+            return new Shown(cause.code().apiName(), cause.problem(), cause.advice());
         }
     }
 }

@@ -6,7 +6,7 @@ import io.aion.broker.instances.InstanceStall;
 import io.aion.broker.instances.InstanceState;
 import io.aion.broker.instances.InstanceStatus;
 import io.aion.broker.instances.Launchable;
-import io.aion.broker.instances.Mode;
+import io.aion.broker.instances.StartMode;
 import io.aion.topology.StuckQueue;
 import java.time.Instant;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public final class InstanceCauses {
 
-    private static final String BACKLOG_UNKNOWN = "RabbitMQ does not say whether kanban are waiting for it";
+    private static final String BACKLOG_UNKNOWN_MESSAGE = "RabbitMQ does not say whether kanban are waiting for it";
 
     private InstanceCauses() {}
 
@@ -29,16 +29,16 @@ public final class InstanceCauses {
         String problem = name + ": " + reason;
         return switch (facts.status().state()) {
             case InstanceState.Running running ->
-                resourceAlarm(facts, rabbit).stream().toList();
+                resourceAlarmCause(facts, rabbit).stream().toList();
             case InstanceState.Crashing crashing ->
-                List.of(ExitCauses.cause(
+                List.of(ExitCauses.diagnose(
                         facts.status(),
                         problem,
                         crashing.failures(),
-                        facts.status().mode() == Mode.ALWAYS));
-            case InstanceState.NotHandling(InstanceStall stuck)
+                        facts.status().mode() == StartMode.ALWAYS));
+            case InstanceState.NotHandling(InstanceStall stall)
             when facts.isRule() ->
-                List.of(resourceAlarm(facts, rabbit).orElseGet(() -> stuckRule(facts.id(), stuck, problem, rabbit)));
+                List.of(resourceAlarmCause(facts, rabbit).orElseGet(() -> stalledRuleCause(facts.id(), stall, problem, rabbit)));
             case InstanceState.Starting starting
             when facts.isRule() ->
                 List.of(
@@ -46,16 +46,16 @@ public final class InstanceCauses {
                                 CauseCode.RULE_NOT_RUN,
                                 problem,
                                 "Wait a moment. If nothing changes, check that status-kanban runs. Its log says what it waits for."));
-            case InstanceState.NotHandling(InstanceStall stuck) ->
-                List.of(resourceAlarm(facts, rabbit).orElseGet(() -> stuck(facts.id(), stuck, problem, rabbit)));
+            case InstanceState.NotHandling(InstanceStall stall) ->
+                List.of(resourceAlarmCause(facts, rabbit).orElseGet(() -> stalledProgramCause(facts.id(), stall, problem, rabbit)));
             case InstanceState.Starting starting ->
                 List.of(new Cause(CauseCode.STARTING, problem, "Wait a moment, then ask again."));
-            case InstanceState.NotConnected(String _, boolean runs) ->
+            case InstanceState.NotConnected(String _, boolean isRunning) ->
                 List.of(
                         new Cause(
                                 CauseCode.NOT_CONNECTED,
                                 problem,
-                                runs
+                                isRunning
                                         ? "Check that the program uses the variables in its env. See 'aionctl get queues' and its output: aionctl logs "
                                                 + facts.id().service()
                                         : "Such messages do not start a microservice. Set `startup: yes` and `always: yes` in services.yml."));
@@ -67,13 +67,13 @@ public final class InstanceCauses {
                         problem,
                         "To keep it, put it back into services.yml. To move its waiting kanban: aionctl drain "
                                 + facts.id().service()));
-            case InstanceState.Waiting waiting -> List.of(waiting(facts, rabbit, problem));
+            case InstanceState.Waiting waiting -> List.of(waitingCause(facts, rabbit, problem));
             case InstanceState.BackingOff backingOff ->
-                List.of(ExitCauses.cause(
+                List.of(ExitCauses.diagnose(
                         facts.status(),
                         problem,
                         backingOff.failures(),
-                        facts.status().mode() == Mode.ALWAYS));
+                        facts.status().mode() == StartMode.ALWAYS));
             case InstanceState.Stopped stopped ->
                 List.of(
                         facts.launch().orElse(null) instanceof Launchable.Elsewhere
@@ -96,7 +96,7 @@ public final class InstanceCauses {
                                         problem,
                                         "Correct that, then run: aionctl apply -f services.yml")
                                 // Count one failure, and treat exit code 0 as an unexpected exit.
-                                : ExitCauses.cause(facts.status(), problem, 1, true));
+                                : ExitCauses.diagnose(facts.status(), problem, 1, true));
         };
     }
 
@@ -104,12 +104,12 @@ public final class InstanceCauses {
      * Diagnoses a stalled rule, which is a built-in microservice that runs inside the status-kanban service. The
      * stall's {@code outage} is the problem that the rule reports itself, if any.
      */
-    private static Cause stuckRule(InstanceId id, InstanceStall stuck, String problem, RabbitFacts rabbit) {
-        if (!rabbit.fullAfter().isEmpty()
-                && (stuck.outage().isEmpty() || stuck.outage().contains(StuckQueue.NEXT_QUEUE_FULL))) {
-            return nextQueueFull(stuck.outage().isEmpty() ? CauseCode.STUCK : CauseCode.RULE_CANT_JUDGE, id, rabbit);
+    private static Cause stalledRuleCause(InstanceId id, InstanceStall stall, String problem, RabbitFacts rabbit) {
+        if (!rabbit.fullDownstream().isEmpty()
+                && (stall.outage().isEmpty() || stall.outage().contains(StuckQueue.NEXT_QUEUE_FULL))) {
+            return downstreamFullCause(stall.outage().isEmpty() ? CauseCode.STUCK : CauseCode.RULE_CANT_JUDGE, id, rabbit);
         }
-        return stuck.outage().isEmpty()
+        return stall.outage().isEmpty()
                 ? new Cause(
                         CauseCode.STUCK,
                         problem,
@@ -120,22 +120,22 @@ public final class InstanceCauses {
                         "Remove that cause. The rule then continues by itself. Until then, its outputs and alarms may be missing.");
     }
 
-    private static Cause nextQueueFull(CauseCode code, InstanceId id, RabbitFacts rabbit) {
+    private static Cause downstreamFullCause(CauseCode code, InstanceId id, RabbitFacts rabbit) {
         // A receiver is either a microservice's name or "device NAME". Only the second form contains a space.
-        String first = rabbit.fullAfter().getFirst();
+        String firstReceiver = rabbit.fullDownstream().getFirst();
         return new Cause(
                 code,
-                id + ": it waits, because the queue of " + String.join(" and of ", rabbit.fullAfter()) + " is full",
+                id + ": it waits, because the queue of " + String.join(" and of ", rabbit.fullDownstream()) + " is full",
                 "It continues by itself when that queue has space. See: aionctl "
-                        + (first.contains(" ") ? "get devices" : "explain " + first));
+                        + (firstReceiver.contains(" ") ? "get devices" : "explain " + firstReceiver));
     }
 
-    private static Cause stuck(InstanceId id, InstanceStall stuck, String problem, RabbitFacts rabbit) {
-        if (stuck.outage().isEmpty() && !rabbit.fullAfter().isEmpty()) {
-            return nextQueueFull(CauseCode.STUCK, id, rabbit);
+    private static Cause stalledProgramCause(InstanceId id, InstanceStall stall, String problem, RabbitFacts rabbit) {
+        if (stall.outage().isEmpty() && !rabbit.fullDownstream().isEmpty()) {
+            return downstreamFullCause(CauseCode.STUCK, id, rabbit);
         }
         String instanceArgs = id.service() + " -n " + id.number();
-        if (!stuck.outage().isEmpty()) {
+        if (!stall.outage().isEmpty()) {
             return new Cause(
                     CauseCode.COUNTERPART_AWAY,
                     problem,
@@ -147,45 +147,45 @@ public final class InstanceCauses {
                 CauseCode.STUCK,
                 problem,
                 "Check its output (aionctl logs " + instanceArgs + ")"
-                        + (stuck.flow().isEmpty() ? "" : " and the kanban (aionctl trace " + stuck.flow() + ")")
+                        + (stall.flowId().isEmpty() ? "" : " and the kanban (aionctl trace " + stall.flowId() + ")")
                         + ". If it hangs, correct it and run: aionctl restart " + instanceArgs
                         + ". It then gets the same kanban again. If it needs that long, let it report progress."
                         + " It also waits while the queue of a next service is full.");
     }
 
-    private static Cause waiting(InstanceFacts facts, RabbitFacts rabbit, String problem) {
+    private static Cause waitingCause(InstanceFacts facts, RabbitFacts rabbit, String problem) {
         Optional<Launchable> launch = facts.launch();
         if (launch.orElse(null) instanceof Launchable.NotYet) {
             return rabbit.reachable()
                     ? new Cause(CauseCode.NOT_YET, problem, "Wait a moment. If nothing changes, AION's log says why.")
-                    : unreachable(facts, rabbit, "RabbitMQ does not answer, and AION starts nothing before that");
+                    : unreachableCause(facts, rabbit, "RabbitMQ does not answer, and AION starts nothing before that");
         }
         return switch (facts.backlog()) {
-            case Backlog.Missing missing -> queueMissing(facts, rabbit, problem);
-            case Backlog.Unknown unknown -> unreachable(facts, rabbit, BACKLOG_UNKNOWN);
-            case Backlog.Known known -> resourceAlarm(facts, rabbit).orElseGet(() -> idle(facts, problem));
-            case Backlog.None none -> idle(facts, problem);
+            case Backlog.Missing missing -> missingQueueCause(facts, rabbit, problem);
+            case Backlog.Unknown unknown -> unreachableCause(facts, rabbit, BACKLOG_UNKNOWN_MESSAGE);
+            case Backlog.Known known -> resourceAlarmCause(facts, rabbit).orElseGet(() -> idleCause(facts, problem));
+            case Backlog.None none -> idleCause(facts, problem);
         };
     }
 
     /** Returns a cause if a RabbitMQ resource alarm keeps the instance from sending and receiving. */
-    private static Optional<Cause> resourceAlarm(InstanceFacts facts, RabbitFacts rabbit) {
-        if (facts.queue().isEmpty() || rabbit.alarm().isEmpty()) {
+    private static Optional<Cause> resourceAlarmCause(InstanceFacts facts, RabbitFacts rabbit) {
+        if (facts.queue().isEmpty() || rabbit.resourceAlarm().isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(
                 rabbit.reachable()
                         ? new Cause(
                                 CauseCode.BROKER_FULL,
-                                facts.id() + ": " + rabbit.alarm(),
+                                facts.id() + ": " + rabbit.resourceAlarm(),
                                 "Free space on that disk, or let microservices work off what fills the memory. Senders"
                                         + " wait, and then continue by themselves.")
-                        : unreachable(facts, rabbit, rabbit.alarm()));
+                        : unreachableCause(facts, rabbit, rabbit.resourceAlarm()));
     }
 
-    private static Cause queueMissing(InstanceFacts facts, RabbitFacts rabbit, String problem) {
+    private static Cause missingQueueCause(InstanceFacts facts, RabbitFacts rabbit, String problem) {
         if (!rabbit.reachable()) {
-            return unreachable(facts, rabbit, BACKLOG_UNKNOWN);
+            return unreachableCause(facts, rabbit, BACKLOG_UNKNOWN_MESSAGE);
         }
         if (rabbit.queueIsNew()) {
             return new Cause(
@@ -195,22 +195,22 @@ public final class InstanceCauses {
                             + " lose it",
                     "Wait two seconds.");
         }
-        List<String> refused = rabbit.refused().stream()
+        List<String> rejections = rabbit.rejectedDeclarations().stream()
                 .filter(message -> message.contains(facts.queue()))
                 .toList();
-        return refused.isEmpty()
+        return rejections.isEmpty()
                 ? new Cause(
                         CauseCode.QUEUE_MISSING,
                         problem,
                         "AION creates it in a moment. If nothing changes, AION's log and GET /api/topology say why.")
                 : new Cause(
                         CauseCode.QUEUE_MISSING,
-                        facts.id() + ": RabbitMQ refuses its queue " + facts.queue() + ": " + refused.getFirst(),
+                        facts.id() + ": RabbitMQ refuses its queue " + facts.queue() + ": " + rejections.getFirst(),
                         "Correct that in RabbitMQ. AION tries again every two seconds.");
     }
 
-    private static Cause unreachable(InstanceFacts facts, RabbitFacts rabbit, String message) {
-        String detail = rabbit.reachable() || rabbit.trouble().isEmpty() ? "" : ": " + rabbit.trouble();
+    private static Cause unreachableCause(InstanceFacts facts, RabbitFacts rabbit, String message) {
+        String detail = rabbit.reachable() || rabbit.unreachableReason().isEmpty() ? "" : ": " + rabbit.unreachableReason();
         return new Cause(
                 CauseCode.BROKER_UNREACHABLE,
                 facts.id() + ": " + message + detail,
@@ -221,12 +221,12 @@ public final class InstanceCauses {
      * Explains an instance that is idle although nothing blocks it. Such an instance waits for the evaluation of its
      * last run, for its interval, or for a kanban.
      */
-    private static Cause idle(InstanceFacts facts, String problem) {
-        if (facts.judging()) {
+    private static Cause idleCause(InstanceFacts facts, String problem) {
+        if (facts.isEvaluating()) {
             return new Cause(CauseCode.LAST_RUN_OPEN, problem, "Wait a moment: AION is checking its queue.");
         }
         String advice = failureAdvice(facts.status());
-        if (facts.status().mode() == Mode.INTERVAL) {
+        if (facts.status().mode() == StartMode.INTERVAL) {
             return new Cause(
                     CauseCode.INTERVAL_NOT_DUE,
                     problem,
@@ -235,18 +235,18 @@ public final class InstanceCauses {
                             : advice);
         }
         String service = facts.id().service();
-        String send = "To send it one: aionctl send " + service + " -n "
+        String sendAdvice = "To send it one: aionctl send " + service + " -n "
                 + facts.id().number() + ". Otherwise check the microservices that should send to it.";
         return new Cause(
                 CauseCode.WAITING_FOR_KANBAN,
                 problem,
-                advice.isEmpty() ? send : advice + ". Kanban that it could not handle: aionctl dead list. " + send);
+                advice.isEmpty() ? sendAdvice : advice + ". Kanban that it could not handle: aionctl dead list. " + sendAdvice);
     }
 
     /** Returns advice for a waiting instance whose last run failed, or an empty string if it did not fail. */
     private static String failureAdvice(InstanceStatus status) {
         return status.lastExit()
-                .filter(exit -> !exit.asked() && !exit.success())
+                .filter(exit -> !exit.stopRequested() && !exit.isSuccess())
                 .map(exit -> "Its last run failed: correct what its last lines say. Its full output: aionctl logs "
                         + status.id().service() + " -n " + status.id().number())
                 .orElse("");

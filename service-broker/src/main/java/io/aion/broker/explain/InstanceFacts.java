@@ -15,14 +15,14 @@ import java.util.function.UnaryOperator;
  * @param launch whether it can be started; empty if it was removed from services.yml
  * @param queue its queue, or empty if it has none
  * @param backlog the state of its queue
- * @param judging whether its last run has ended, and AION does not know yet if that run acknowledged a kanban
+ * @param isEvaluating whether its last run has ended, and AION does not know yet if that run acknowledged a kanban
  */
 public record InstanceFacts(
-        InstanceStatus status, Optional<Launchable> launch, String queue, Backlog backlog, boolean judging) {
+        InstanceStatus status, Optional<Launchable> launch, String queue, Backlog backlog, boolean isEvaluating) {
 
     /** Returns a copy with times converted from the planner's monotonic clock to wall-clock time. */
     public InstanceFacts toWallClock(UnaryOperator<Instant> convert) {
-        return new InstanceFacts(status.toWallClock(convert), launch, queue, backlog, judging);
+        return new InstanceFacts(status.toWallClock(convert), launch, queue, backlog, isEvaluating);
     }
 
     /** Returns whether the instance is a rule, which runs inside AION and has neither a process nor a pod. */

@@ -6,21 +6,21 @@ import java.util.List;
  * The state of RabbitMQ as it affects one instance.
  *
  * @param reachable whether RabbitMQ responded to the last poll
- * @param trouble why RabbitMQ did not respond
+ * @param unreachableReason why RabbitMQ did not respond
  * @param queueIsNew whether the instance's queue was just declared and receives no kanban yet
- * @param refused the declarations that RabbitMQ rejected, with the reasons
- * @param alarm why RabbitMQ blocks all publishers, or empty
- * @param fullAfter the downstream receivers whose queues are full
+ * @param rejectedDeclarations the declarations that RabbitMQ rejected, with the reasons
+ * @param resourceAlarm why RabbitMQ blocks all publishers, or empty
+ * @param fullDownstream the downstream receivers whose queues are full
  */
 public record RabbitFacts(
         boolean reachable,
-        String trouble,
+        String unreachableReason,
         boolean queueIsNew,
-        List<String> refused,
-        String alarm,
-        List<String> fullAfter) {
+        List<String> rejectedDeclarations,
+        String resourceAlarm,
+        List<String> fullDownstream) {
     public RabbitFacts {
-        refused = List.copyOf(refused);
-        fullAfter = List.copyOf(fullAfter);
+        rejectedDeclarations = List.copyOf(rejectedDeclarations);
+        fullDownstream = List.copyOf(fullDownstream);
     }
 }

@@ -13,15 +13,15 @@ public sealed interface Action {
     /**
      * Starts a run.
      *
-     * @param waiting the number of kanban waiting now, later reported as {@link Run#waitingAtStart()}
+     * @param waitingCount the number of kanban waiting now, later reported as {@link Run#waitingAtStart()}
      */
-    record Start(InstanceId id, String fingerprint, OptionalInt waiting) implements Action {}
+    record Start(InstanceId id, String fingerprint, OptionalInt waitingCount) implements Action {}
 
     /** Updates a live run to a new definition. */
-    record Change(InstanceId id, String runId, String fingerprint) implements Action {}
+    record Update(InstanceId id, String runId, String fingerprint) implements Action {}
 
     /** Stops a run, gracefully at first and then by force. */
-    record Stop(InstanceId id, String runId, String why) implements Action {}
+    record Stop(InstanceId id, String runId, String reason) implements Action {}
 
     /** Discards the ended run of a removed instance, including its output. */
     record Forget(InstanceId id) implements Action {}
@@ -31,12 +31,12 @@ public sealed interface Action {
      * The result is a {@link HeadInspection}.
      *
      * @param runId the run that ended
-     * @param parkIf the ID of the kanban that is suspected of the failures. If that kanban is still the first, it is
+     * @param suspectId the ID of the kanban that is suspected of the failures. If that kanban is still the first, it is
      *     moved to the dead-letter queue
-     * @param moreThan the delivery count that the suspected kanban must exceed to be moved
+     * @param deliveryThreshold the delivery count that the suspected kanban must exceed to be moved
      * @param reason the reason to record if the kanban is moved
      */
     record InspectHead(
-            InstanceNumber key, String queue, String runId, Optional<String> parkIf, long moreThan, String reason)
+            InstanceNumber instance, String queue, String runId, Optional<String> suspectId, long deliveryThreshold, String reason)
             implements Action {}
 }

@@ -8,14 +8,14 @@ public sealed interface Backlog {
      *
      * @param ready the number of kanban that have not been delivered
      * @param consumers the number of consumers, active or not
-     * @param held the number of delivered but unacknowledged kanban. The figure may be up to 5 s old, and is -1 if
+     * @param unacked the number of delivered but unacknowledged kanban. The figure may be up to 5 s old, and is -1 if
      *     RabbitMQ has not counted them yet
      */
-    record Known(int ready, int consumers, long held) implements Backlog {
+    record Known(int ready, int consumers, long unacked) implements Backlog {
 
         /** Returns the number of ready and unacknowledged kanban. */
-        public int unfinished() {
-            return ready + (int) Math.max(0, held);
+        public int total() {
+            return ready + (int) Math.max(0, unacked);
         }
     }
 
@@ -29,7 +29,7 @@ public sealed interface Backlog {
     record None() implements Backlog {}
 
     /** Returns the number of ready kanban, or 0 if it is unknown. */
-    default int waiting() {
+    default int readyCount() {
         return this instanceof Known known ? known.ready() : 0;
     }
 }

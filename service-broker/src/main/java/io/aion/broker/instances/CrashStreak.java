@@ -8,33 +8,33 @@ import java.time.Instant;
  * streak is only reported to the operator; {@link FailureState} determines the backoff.
  *
  * @param count the number of failed runs
- * @param first when the first failed run ended
- * @param longestRun the duration of the longest failed run. A run longer than {@link #MAX_STREAK_RUN} starts a new
+ * @param firstFailureAt when the first failed run ended
+ * @param longestRun the duration of the longest failed run. A run longer than {@link #MAX_RUN_DURATION} starts a new
  *     streak, and its duration is not counted
  */
-record CrashStreak(int count, Instant first, Duration longestRun) {
+record CrashStreak(int count, Instant firstFailureAt, Duration longestRun) {
 
     static final CrashStreak NONE = new CrashStreak(0, Instant.EPOCH, Duration.ZERO);
 
     /** A run that lasts longer than this starts a new streak when it fails. */
-    private static final Duration MAX_STREAK_RUN = Duration.ofMinutes(30);
+    private static final Duration MAX_RUN_DURATION = Duration.ofMinutes(30);
 
     /** Returns the streak with another failed run. */
-    CrashStreak withFailure(Instant ended, Duration duration) {
-        if (duration.compareTo(MAX_STREAK_RUN) > 0) {
-            return new CrashStreak(1, ended, Duration.ZERO);
+    CrashStreak withFailure(Instant endedAt, Duration runDuration) {
+        if (runDuration.compareTo(MAX_RUN_DURATION) > 0) {
+            return new CrashStreak(1, endedAt, Duration.ZERO);
         }
         return new CrashStreak(
-                count + 1, count == 0 ? ended : first, duration.compareTo(longestRun) > 0 ? duration : longestRun);
+                count + 1, count == 0 ? endedAt : firstFailureAt, runDuration.compareTo(longestRun) > 0 ? runDuration : longestRun);
     }
 
     /**
      * Returns how long a run must last to end the streak: twice {@link #longestRun}, but at least
-     * {@link Limits#stableAfter}.
+     * {@link InstanceLimits#stableAfter}.
      */
-    Duration recoveryTime(Limits limits) {
-        Duration twice = longestRun.multipliedBy(2);
-        return twice.compareTo(limits.stableAfter()) > 0 ? twice : limits.stableAfter();
+    Duration recoveryTime(InstanceLimits limits) {
+        Duration twiceLongestRun = longestRun.multipliedBy(2);
+        return twiceLongestRun.compareTo(limits.stableAfter()) > 0 ? twiceLongestRun : limits.stableAfter();
     }
 
     /** Returns whether this is a crash loop and not just a single failure. */

@@ -10,34 +10,34 @@ import java.util.Optional;
  *
  * @param key the microservice and instance number
  * @param mode what starts it
- * @param atStart whether it starts without waiting for a kanban or its first interval
- * @param minCopies the number of copies (processes or pods that share its queue) that {@link Mode#ALWAYS} keeps running
+ * @param startsImmediately whether it starts without waiting for a kanban or its first interval
+ * @param minCopies the number of copies (processes or pods that share its queue) that {@link StartMode#ALWAYS} keeps running
  * @param maxCopies the maximum number of concurrent copies
- * @param interval the period for {@link Mode#INTERVAL}
+ * @param interval the period for {@link StartMode#INTERVAL}
  * @param queue its queue, or empty if it has none
  * @param launch whether it can be started
- * @param readyMade whether it is a built-in connector, which moves kanban that it can't handle to the dead-letter queue
+ * @param isReadyMade whether it is a built-in connector, which moves kanban that it can't handle to the dead-letter queue
  *     itself
  */
 public record DesiredInstance(
         InstanceNumber key,
-        Mode mode,
-        boolean atStart,
+        StartMode mode,
+        boolean startsImmediately,
         int minCopies,
         int maxCopies,
         Optional<Duration> interval,
         String queue,
         Launchable launch,
-        boolean readyMade) {
+        boolean isReadyMade) {
 
     /** Derives the desired state from the definition of a microservice. */
     public static DesiredInstance of(Microservice service, int number, String queue, Launchable launch) {
-        Mode mode = Mode.of(service);
+        StartMode mode = StartMode.of(service);
         return new DesiredInstance(
                 new InstanceNumber(service.name(), number),
                 mode,
-                service.startup() || (service.withoutKanban() && mode != Mode.INTERVAL),
-                service.multiple() && mode == Mode.ALWAYS ? service.minInstances() : 1,
+                service.startup() || (service.withoutKanban() && mode != StartMode.INTERVAL),
+                service.multiple() && mode == StartMode.ALWAYS ? service.minInstances() : 1,
                 service.multiple() ? service.maxInstances() : 1,
                 service.interval(),
                 queue,

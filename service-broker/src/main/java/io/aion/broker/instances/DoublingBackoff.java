@@ -5,17 +5,17 @@ import java.time.Duration;
 /**
  * An exponential backoff that doubles with each failure.
  *
- * @param first the delay after the first failure
- * @param longest the maximum delay
+ * @param initialDelay the delay after the first failure
+ * @param maxDelay the maximum delay
  */
-public record DoublingBackoff(Duration first, Duration longest) {
+public record DoublingBackoff(Duration initialDelay, Duration maxDelay) {
 
     /** Returns the delay after the given number of consecutive failures. */
     public Duration delay(int failures) {
-        Duration delay = first;
-        for (int i = 1; i < failures && delay.compareTo(longest) < 0; i++) {
+        Duration delay = initialDelay;
+        for (int i = 1; i < failures && delay.compareTo(maxDelay) < 0; i++) {
             delay = delay.multipliedBy(2);
         }
-        return delay.compareTo(longest) < 0 ? delay : longest;
+        return delay.compareTo(maxDelay) < 0 ? delay : maxDelay;
     }
 }

@@ -9,14 +9,14 @@ import java.util.OptionalInt;
  *
  * @param code the exit code as a shell reports it (128 + signal if killed); empty if it was not recorded or the run
  *     never started
- * @param ended when the run ended
- * @param asked whether AION stopped the run, which is not a failure
+ * @param endedAt when the run ended
+ * @param stopRequested whether AION stopped the run, which is not a failure
  * @param lastLines the last lines of output with secrets masked, or why the run could not be started
  */
-public record Exit(OptionalInt code, Instant ended, boolean asked, String lastLines) {
+public record Exit(OptionalInt code, Instant endedAt, boolean stopRequested, String lastLines) {
 
     /** The prefix of {@code lastLines} if the run could not be started. */
-    public static final String NOT_STARTED = "could not be started";
+    public static final String NOT_STARTED_PREFIX = "could not be started";
 
     /**
      * The exit code for a program that is not executable. AION's launcher is a shell script, so this is the shell's
@@ -26,21 +26,21 @@ public record Exit(OptionalInt code, Instant ended, boolean asked, String lastLi
     /** The exit code for a program that was not found. */
     public static final int NOT_FOUND = 127;
 
-    private static final int SIGNAL_BASE = 128;
+    private static final int SIGNAL_EXIT_BASE = 128;
 
     /** Returns a copy with a different end time. */
     public Exit withEndTime(Instant time) {
-        return new Exit(code, time, asked, lastLines);
+        return new Exit(code, time, stopRequested, lastLines);
     }
 
     /** Returns whether the run ended by itself with exit code 0. */
-    public boolean success() {
-        return !asked && code.isPresent() && code.getAsInt() == 0;
+    public boolean isSuccess() {
+        return !stopRequested && code.isPresent() && code.getAsInt() == 0;
     }
 
     /** Returns whether a process was created, even if it then failed to execute the program. */
-    public boolean started() {
-        return code.isPresent() || !lastLines.startsWith(NOT_STARTED);
+    public boolean wasStarted() {
+        return code.isPresent() || !lastLines.startsWith(NOT_STARTED_PREFIX);
     }
 
     /**
@@ -48,12 +48,12 @@ public record Exit(OptionalInt code, Instant ended, boolean asked, String lastLi
      * found) or 128 (containerd could not execute it).
      */
     boolean mayHaveRun() {
-        return started() && code.stream().noneMatch(value -> value >= NOT_EXECUTABLE && value <= SIGNAL_BASE);
+        return wasStarted() && code.stream().noneMatch(value -> value >= NOT_EXECUTABLE && value <= SIGNAL_EXIT_BASE);
     }
 
     /** Describes the exit, for example as {@code exited 1}, {@code killed by signal 9} or {@code was stopped}. */
     public String describe() {
-        if (asked) {
+        if (stopRequested) {
             return "was stopped";
         }
         if (code.isEmpty()) {
@@ -61,8 +61,8 @@ public record Exit(OptionalInt code, Instant ended, boolean asked, String lastLi
         }
         int value = code.getAsInt();
         // Linux numbers its signals from 1 to 64.
-        return value > SIGNAL_BASE && value <= SIGNAL_BASE + 64
-                ? "killed by signal " + (value - SIGNAL_BASE)
+        return value > SIGNAL_EXIT_BASE && value <= SIGNAL_EXIT_BASE + 64
+                ? "killed by signal " + (value - SIGNAL_EXIT_BASE)
                 : "exited " + value;
     }
 

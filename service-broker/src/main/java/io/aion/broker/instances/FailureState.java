@@ -10,48 +10,48 @@ import java.util.Optional;
  * which is suspected of causing the failures. A run is one process or pod of the instance.
  *
  * @param failures the number of consecutive failures
- * @param first the time of the first failure
- * @param nextTry the earliest next start if no kanban is waiting
- * @param kanbanTry the earliest next start if a kanban is waiting
+ * @param firstFailureAt the time of the first failure
+ * @param retryAt the earliest next start if no kanban is waiting
+ * @param kanbanRetryAt the earliest next start if a kanban is waiting
  * @param head the first kanban of the queue at the last inspection
  * @param headFailures the number of failed runs blamed on that kanban
  */
 record FailureState(
         int failures,
-        Optional<Instant> first,
-        Optional<Instant> nextTry,
-        Optional<Instant> kanbanTry,
+        Optional<Instant> firstFailureAt,
+        Optional<Instant> retryAt,
+        Optional<Instant> kanbanRetryAt,
         Optional<Head> head,
         int headFailures) {
 
     static final FailureState NONE = cleared(Optional.empty());
 
     /** Records a failure. The backoff doubles, or starts over if the run had been stable. */
-    FailureState withFailure(Instant ended, Duration duration, Limits limits) {
-        FailureState before = duration.compareTo(limits.stableAfter()) >= 0 ? resetBackoff() : this;
-        int count = before.failures + 1;
-        Optional<Instant> next = Optional.of(ended.plus(limits.pause(count)));
+    FailureState withFailure(Instant endedAt, Duration runDuration, InstanceLimits limits) {
+        FailureState previous = runDuration.compareTo(limits.stableAfter()) >= 0 ? withoutBackoff() : this;
+        int count = previous.failures + 1;
+        Optional<Instant> nextRetry = Optional.of(endedAt.plus(limits.backoff(count)));
         return new FailureState(
                 count,
-                before.first.isPresent() ? before.first : Optional.of(ended),
-                next,
-                next,
-                before.head,
-                before.headFailures);
+                previous.firstFailureAt.isPresent() ? previous.firstFailureAt : Optional.of(endedAt),
+                nextRetry,
+                nextRetry,
+                previous.head,
+                previous.headFailures);
     }
 
     /**
      * Records the failure of a run whose queue was empty. That run may have handled every kanban that arrived. A start
      * for the next kanban is therefore delayed only by the shortest backoff.
      */
-    FailureState withIdleFailure(Instant ended, Duration duration, Limits limits) {
-        FailureState failed = withFailure(ended, duration, limits);
-        Optional<Instant> soon = Optional.of(ended.plus(limits.firstPause()));
-        return new FailureState(failed.failures, failed.first, failed.nextTry, soon, Optional.empty(), 0);
+    FailureState withIdleFailure(Instant endedAt, Duration runDuration, InstanceLimits limits) {
+        FailureState failed = withFailure(endedAt, runDuration, limits);
+        Optional<Instant> earlyRetry = Optional.of(endedAt.plus(limits.initialBackoff()));
+        return new FailureState(failed.failures, failed.firstFailureAt, failed.retryAt, earlyRetry, Optional.empty(), 0);
     }
 
     /** Resets the backoff but keeps the suspected kanban. */
-    FailureState resetBackoff() {
+    FailureState withoutBackoff() {
         return new FailureState(0, Optional.empty(), Optional.empty(), Optional.empty(), head, headFailures);
     }
 
@@ -64,10 +64,10 @@ record FailureState(
     }
 
     /** Records the current head of the queue, and whether that kanban is blamed for the failed run. */
-    FailureState withHead(Head found, boolean blamed) {
-        boolean same = head.isPresent() && head.get().id().equals(found.id());
+    FailureState withHead(Head newHead, boolean blamed) {
+        boolean isSameHead = head.isPresent() && head.get().id().equals(newHead.id());
         return new FailureState(
-                failures, first, nextTry, kanbanTry, Optional.of(found), (same ? headFailures : 0) + (blamed ? 1 : 0));
+                failures, firstFailureAt, retryAt, kanbanRetryAt, Optional.of(newHead), (isSameHead ? headFailures : 0) + (blamed ? 1 : 0));
     }
 
     /**
@@ -75,6 +75,6 @@ record FailureState(
      * because the next run may fail too.
      */
     FailureState withoutHead() {
-        return new FailureState(failures, first, nextTry, kanbanTry, Optional.empty(), 0);
+        return new FailureState(failures, firstFailureAt, retryAt, kanbanRetryAt, Optional.empty(), 0);
     }
 }

@@ -13,20 +13,20 @@ public sealed interface HeadInspection {
     record Found(String runId, Head head) implements HeadInspection {}
 
     /** The first kanban was moved to the dead-letter queue. */
-    record Parked(String runId, Head head) implements HeadInspection {}
+    record DeadLettered(String runId, Head head) implements HeadInspection {}
 
     /** The queue is empty. */
     record Empty(String runId) implements HeadInspection {}
 
     /** The inspection failed, because the queue has another consumer or RabbitMQ timed out. */
-    record Unanswered(String runId, String why) implements HeadInspection {}
+    record Failed(String runId, String reason) implements HeadInspection {}
 
     /**
      * Identifies the first kanban of a queue.
      *
      * @param id its message ID, or a digest if it has none
-     * @param deliveries how often the kanban was delivered before this inspection ({@code x-delivery-count}); -1 if the
+     * @param deliveryCount how often the kanban was delivered before this inspection ({@code x-delivery-count}); -1 if the
      *     queue does not count deliveries
      */
-    record Head(String id, long deliveries) {}
+    record Head(String id, long deliveryCount) {}
 }

@@ -23,12 +23,12 @@ public record InstanceId(String service, int number, int copy) implements Compar
     }
 
     /** Returns the first copy of an instance, which is the only one without {@code multiple}. */
-    public static InstanceId first(String service, int number) {
+    public static InstanceId firstCopy(String service, int number) {
         return new InstanceId(service, number, 1);
     }
 
     /** Returns the ID without the copy number. */
-    public InstanceNumber numbered() {
+    public InstanceNumber withoutCopy() {
         return new InstanceNumber(service, number);
     }
 

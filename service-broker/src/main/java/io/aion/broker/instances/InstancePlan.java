@@ -25,54 +25,54 @@ public final class InstancePlan {
      * Computes the next plan.
      *
      * @param desired all instances of services.yml, in file order
-     * @param renamed the new names of renamed microservices, by old name
+     * @param newNames the new names of renamed microservices, by old name
      * @param observed the observed state
-     * @param memory the state that the previous plan left, initially {@link PlannerState#empty()}
+     * @param previousState the state that the previous plan left, initially {@link PlannerState#empty()}
      * @param limits the backoff and retry limits
      * @param now the time of the observation
      */
     public static Outcome plan(
             List<DesiredInstance> desired,
-            Map<String, String> renamed,
+            Map<String, String> newNames,
             ObservedInstances observed,
-            PlannerState memory,
-            Limits limits,
+            PlannerState previousState,
+            InstanceLimits limits,
             Instant now) {
-        Map<InstanceNumber, List<Run>> runs = new LinkedHashMap<>();
+        Map<InstanceNumber, List<Run>> runsByInstance = new LinkedHashMap<>();
         observed.runs().stream()
                 .sorted(Comparator.comparing(Run::id))
-                .forEach(run -> runs.computeIfAbsent(run.id().numbered(), key -> new ArrayList<>())
+                .forEach(run -> runsByInstance.computeIfAbsent(run.id().withoutCopy(), key -> new ArrayList<>())
                         .add(run));
-        OutcomeCollector collected = new OutcomeCollector();
+        OutcomeCollector collector = new OutcomeCollector();
         for (DesiredInstance instance : desired) {
             InstanceNumber key = instance.key();
-            List<Run> ownRuns = runs.remove(key);
-            collected.add(
+            List<Run> ownRuns = runsByInstance.remove(key);
+            collector.add(
                     key,
                     new SingleInstancePlan(
                                     instance,
                                     observed.forInstance(key, ownRuns == null ? List.of() : ownRuns),
-                                    memory.copyFor(key),
+                                    previousState.copyFor(key),
                                     limits,
                                     now)
                             .plan());
         }
         // The remaining runs belong to instances that are no longer in services.yml.
-        runs.forEach((key, removed) -> collected.add(
+        runsByInstance.forEach((key, removedRuns) -> collector.add(
                 key,
                 RemovedInstancePlan.plan(
-                        observed.forInstance(key, removed),
-                        successor(renamed, observed, key),
-                        memory.copyFor(key),
+                        observed.forInstance(key, removedRuns),
+                        findNewName(newNames, observed, key),
+                        previousState.copyFor(key),
                         limits,
                         now)));
-        return collected.outcome();
+        return collector.outcome();
     }
 
     /** Returns the new name of a renamed microservice, once the queue for that name exists. */
-    private static Optional<String> successor(
-            Map<String, String> renamed, ObservedInstances observed, InstanceNumber key) {
-        return Optional.ofNullable(renamed.get(key.service()))
+    private static Optional<String> findNewName(
+            Map<String, String> newNames, ObservedInstances observed, InstanceNumber key) {
+        return Optional.ofNullable(newNames.get(key.service()))
                 .filter(name -> observed.backlog(new InstanceNumber(name, 1)) instanceof Backlog.Known);
     }
 
@@ -80,46 +80,46 @@ public final class InstancePlan {
      * The result of planning.
      *
      * @param actions the actions to perform, in order
-     * @param memory the state to pass to the next plan
+     * @param plannerState the state to pass to the next plan
      * @param statuses the status of every desired or remaining instance
-     * @param wakeUp when to plan again even without an event; empty for never
-     * @param judging the instances whose last run is still being evaluated. Their queues must be read again
+     * @param wakeUpAt when to plan again even without an event; empty for never
+     * @param evaluating the instances whose last run is still being evaluated. Their queues must be read again
      */
     public record Outcome(
             List<Action> actions,
-            PlannerState memory,
+            PlannerState plannerState,
             List<InstanceStatus> statuses,
-            Optional<Instant> wakeUp,
-            Set<InstanceNumber> judging) {
+            Optional<Instant> wakeUpAt,
+            Set<InstanceNumber> evaluating) {
         public Outcome {
             actions = List.copyOf(actions);
             statuses = List.copyOf(statuses);
-            judging = Set.copyOf(judging);
+            evaluating = Set.copyOf(evaluating);
         }
     }
 
     private static final class OutcomeCollector {
         private final List<Action> actions = new ArrayList<>();
-        private final Map<InstanceNumber, InstancePlannerState> memory = new HashMap<>();
+        private final Map<InstanceNumber, InstancePlannerState> states = new HashMap<>();
         private final List<InstanceStatus> statuses = new ArrayList<>();
-        private final Set<InstanceNumber> judging = new HashSet<>();
-        private Optional<Instant> wakeUp = Optional.empty();
+        private final Set<InstanceNumber> evaluating = new HashSet<>();
+        private Optional<Instant> wakeUpAt = Optional.empty();
 
         void add(InstanceNumber key, SingleInstanceOutcome outcome) {
             actions.addAll(outcome.actions());
             statuses.addAll(outcome.statuses());
-            memory.put(key, outcome.memory());
-            if (outcome.judging()) {
-                judging.add(key);
+            states.put(key, outcome.plannerState());
+            if (outcome.isEvaluating()) {
+                evaluating.add(key);
             }
-            if (outcome.wakeUp().isPresent()
-                    && (wakeUp.isEmpty() || outcome.wakeUp().get().isBefore(wakeUp.get()))) {
-                wakeUp = outcome.wakeUp();
+            if (outcome.wakeUpAt().isPresent()
+                    && (wakeUpAt.isEmpty() || outcome.wakeUpAt().get().isBefore(wakeUpAt.get()))) {
+                wakeUpAt = outcome.wakeUpAt();
             }
         }
 
         Outcome outcome() {
-            return new Outcome(actions, new PlannerState(memory), statuses, wakeUp, judging);
+            return new Outcome(actions, new PlannerState(states), statuses, wakeUpAt, evaluating);
         }
     }
 }

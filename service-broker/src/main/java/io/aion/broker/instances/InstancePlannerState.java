@@ -26,9 +26,9 @@ final class InstancePlannerState {
      * The ID of the last run whose exit has been processed, by copy number. With {@code multiple}, several copies of an
      * instance run at once.
      */
-    final Map<Integer, String> processedRuns = new HashMap<>();
+    final Map<Integer, String> processedRunIds = new HashMap<>();
     /** The IDs of runs that were seen consuming their queue. */
-    final Set<String> connected = new HashSet<>();
+    final Set<String> consumingRunIds = new HashSet<>();
     /** Whether the instance has been started. An {@code always} instance is kept running from then on. */
     boolean everStarted;
     /**
@@ -41,7 +41,7 @@ final class InstancePlannerState {
     /** The next scheduled start. */
     Optional<Instant> nextDue = Optional.empty();
     /** The number of scheduled starts that were skipped because the instance was still running. */
-    long skipped;
+    long skippedStarts;
     /** The number of starts after an unrequested exit. */
     int restarts;
     /** How the last run ended. */
@@ -51,20 +51,20 @@ final class InstancePlannerState {
 
     InstancePlannerState() {}
 
-    InstancePlannerState(InstancePlannerState from) {
-        backoff = from.backoff;
-        crashes = from.crashes;
-        restartPending = from.restartPending;
-        processedRuns.putAll(from.processedRuns);
-        connected.addAll(from.connected);
-        everStarted = from.everStarted;
-        lastFingerprint = from.lastFingerprint;
-        interval = from.interval;
-        nextDue = from.nextDue;
-        skipped = from.skipped;
-        restarts = from.restarts;
-        lastExit = from.lastExit;
-        emptySince = from.emptySince;
+    InstancePlannerState(InstancePlannerState other) {
+        backoff = other.backoff;
+        crashes = other.crashes;
+        restartPending = other.restartPending;
+        processedRunIds.putAll(other.processedRunIds);
+        consumingRunIds.addAll(other.consumingRunIds);
+        everStarted = other.everStarted;
+        lastFingerprint = other.lastFingerprint;
+        interval = other.interval;
+        nextDue = other.nextDue;
+        skippedStarts = other.skippedStarts;
+        restarts = other.restarts;
+        lastExit = other.lastExit;
+        emptySince = other.emptySince;
     }
 
     /** Resets the backoff, the crash streak and the failures blamed on a kanban. */

@@ -10,15 +10,15 @@ import java.util.Optional;
  * remote system, such as a PLC or a database.
  *
  * @param since when the instance last handled a kanban or reported progress, or when the first kanban arrived
- * @param limit how long the instance may take for one kanban
- * @param waiting the number of kanban in its queue, including {@code held}
- * @param held the number of kanban that it has received but not acknowledged
- * @param kanban the ID of the oldest kanban, or empty if unknown
- * @param flow the flow of that kanban, or empty if unknown
+ * @param timeLimit how long the instance may take for one kanban
+ * @param waitingCount the number of kanban in its queue, including {@code unackedCount}
+ * @param unackedCount the number of kanban that it has received but not acknowledged
+ * @param kanbanId the ID of the oldest kanban, or empty if unknown
+ * @param flowId the flow of that kanban, or empty if unknown
  * @param outage the instance's own description of why it can't work, or empty
  */
 public record InstanceStall(
-        Instant since, Duration limit, long waiting, long held, String kanban, String flow, String outage) {
+        Instant since, Duration timeLimit, long waitingCount, long unackedCount, String kanbanId, String flowId, String outage) {
 
     /** Converts a current report from status-kanban. */
     public static InstanceStall of(StuckQueue queue, Instant now) {
@@ -37,12 +37,12 @@ public record InstanceStall(
      * is not up, or has not yet exceeded the time limit.
      */
     Optional<InstanceStall> forRun(Run run, Instant now) {
-        Instant from = run.started().isAfter(since) ? run.started() : since;
-        return run.up() && !from.plus(limit).isAfter(now) ? Optional.of(withSince(from)) : Optional.empty();
+        Instant stalledSince = run.startedAt().isAfter(since) ? run.startedAt() : since;
+        return run.isUp() && !stalledSince.plus(timeLimit).isAfter(now) ? Optional.of(withSince(stalledSince)) : Optional.empty();
     }
 
-    InstanceStall withSince(Instant from) {
-        return new InstanceStall(from, limit, waiting, held, kanban, flow, outage);
+    InstanceStall withSince(Instant newSince) {
+        return new InstanceStall(newSince, timeLimit, waitingCount, unackedCount, kanbanId, flowId, outage);
     }
 
     String describe(Instant now) {
@@ -54,10 +54,10 @@ public record InstanceStall(
             return "has waited for its remote system for " + Exit.formatDuration(Duration.between(since, now)) + ": "
                     + outage;
         }
-        String detail = held == 0
+        String detail = unackedCount == 0
                 ? "it has taken none"
-                : kanban.isEmpty() ? "it holds " + held + " of them" : "it holds kanban " + kanban;
-        return "has handled nothing for " + Exit.formatDuration(Duration.between(since, now)) + " while " + waiting
-                + (waiting == 1 ? " kanban waits; " : " kanban wait; ") + detail;
+                : kanbanId.isEmpty() ? "it holds " + unackedCount + " of them" : "it holds kanban " + kanbanId;
+        return "has handled nothing for " + Exit.formatDuration(Duration.between(since, now)) + " while " + waitingCount
+                + (waitingCount == 1 ? " kanban waits; " : " kanban wait; ") + detail;
     }
 }

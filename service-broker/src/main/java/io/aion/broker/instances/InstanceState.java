@@ -9,12 +9,12 @@ import java.util.function.UnaryOperator;
 public sealed interface InstanceState {
 
     /** Returns the state's name in the HTTP API. */
-    default String text() {
+    default String apiName() {
         return switch (this) {
             case Starting _ -> "starting";
             case Running _, Crashing _, NotHandling _ -> "running";
             case Stopping _, Stopped _ -> "stopped";
-            case NotConnected(String _, boolean runs) -> runs ? "running" : "waiting";
+            case NotConnected(String _, boolean running) -> running ? "running" : "waiting";
             case Draining _ -> "draining";
             case Waiting _ -> "waiting";
             case BackingOff _ -> "backing-off";
@@ -35,7 +35,7 @@ public sealed interface InstanceState {
     }
 
     /** Returns the time of the next automatic start, if known. */
-    default Optional<Instant> nextTry() {
+    default Optional<Instant> nextStart() {
         return Optional.empty();
     }
 
@@ -45,10 +45,10 @@ public sealed interface InstanceState {
     }
 
     /** The start was requested, but the instance is not up yet. */
-    record Starting(String what) implements InstanceState {
+    record Starting(String detail) implements InstanceState {
         @Override
         public String reason(Instant now) {
-            return what;
+            return detail;
         }
     }
 
@@ -65,32 +65,32 @@ public sealed interface InstanceState {
      * as stable.
      *
      * @param failures the number of consecutive failures
-     * @param first the time of the first failure
-     * @param last how the previous run ended
+     * @param firstFailureAt the time of the first failure
+     * @param lastExit how the previous run ended
      */
-    record Crashing(int failures, Instant first, Exit last) implements InstanceState {
+    record Crashing(int failures, Instant firstFailureAt, Exit lastExit) implements InstanceState {
         @Override
         public String reason(Instant now) {
-            return "keeps exiting: " + last.describe() + ", " + failures + " times in "
-                    + Exit.formatDuration(Duration.between(first, now)) + last.lastLinesClause();
+            return "keeps exiting: " + lastExit.describe() + ", " + failures + " times in "
+                    + Exit.formatDuration(Duration.between(firstFailureAt, now)) + lastExit.lastLinesClause();
         }
 
         @Override
         public InstanceState toWallClock(UnaryOperator<Instant> convert) {
-            return new Crashing(failures, convert.apply(first), last);
+            return new Crashing(failures, convert.apply(firstFailureAt), lastExit);
         }
     }
 
     /** The instance is running, but handles none of its waiting kanban. */
-    record NotHandling(InstanceStall stuck) implements InstanceState {
+    record NotHandling(InstanceStall stall) implements InstanceState {
         @Override
         public String reason(Instant now) {
-            return stuck.describe(now);
+            return stall.describe(now);
         }
 
         @Override
         public InstanceState toWallClock(UnaryOperator<Instant> convert) {
-            return new NotHandling(stuck.withSince(convert.apply(stuck.since())));
+            return new NotHandling(stall.withSince(convert.apply(stall.since())));
         }
     }
 
@@ -108,91 +108,91 @@ public sealed interface InstanceState {
     }
 
     /** The instance was asked to stop and has not exited yet. */
-    record Stopping(String why) implements InstanceState {
+    record Stopping(String detail) implements InstanceState {
         @Override
         public String reason(Instant now) {
-            return "is stopping: " + why;
+            return "is stopping: " + detail;
         }
     }
 
     /** The instance was removed from services.yml, but it still runs or has waiting kanban. */
-    record Draining(String what) implements InstanceState {
+    record Draining(String detail) implements InstanceState {
         @Override
         public String reason(Instant now) {
-            return "is no longer in services.yml; " + what;
+            return "is no longer in services.yml; " + detail;
         }
     }
 
     /** The instance waits for a kanban, a scheduled time or a prerequisite. */
-    record Waiting(String what, Optional<Instant> until) implements InstanceState {
+    record Waiting(String detail, Optional<Instant> until) implements InstanceState {
         @Override
         public String reason(Instant now) {
-            return what
-                    + until.map(at -> ", in " + Exit.formatDuration(Duration.between(now, at)))
+            return detail
+                    + until.map(time -> ", in " + Exit.formatDuration(Duration.between(now, time)))
                             .orElse("");
         }
 
         @Override
-        public Optional<Instant> nextTry() {
+        public Optional<Instant> nextStart() {
             return until;
         }
 
         @Override
         public InstanceState toWallClock(UnaryOperator<Instant> convert) {
-            return new Waiting(what, until.map(convert));
+            return new Waiting(detail, until.map(convert));
         }
     }
 
     /**
      * The instance waits for its backoff to expire.
      *
-     * @param what how the last run failed
+     * @param detail how the last run failed
      * @param failures the number of consecutive failures
-     * @param first the time of the first failure
+     * @param firstFailureAt the time of the first failure
      * @param until the time of the next attempt
-     * @param tail a clause with the last lines of output
+     * @param lastLinesClause a clause with the last lines of output
      */
-    record BackingOff(String what, int failures, Instant first, Instant until, String tail) implements InstanceState {
+    record BackingOff(String detail, int failures, Instant firstFailureAt, Instant until, String lastLinesClause) implements InstanceState {
         @Override
         public String reason(Instant now) {
-            String times = failures > 1
-                    ? ", " + failures + " times in " + Exit.formatDuration(Duration.between(first, now))
+            String repetitionClause = failures > 1
+                    ? ", " + failures + " times in " + Exit.formatDuration(Duration.between(firstFailureAt, now))
                     : "";
-            return what + times + ", next try in " + Exit.formatDuration(Duration.between(now, until)) + tail;
+            return detail + repetitionClause + ", next try in " + Exit.formatDuration(Duration.between(now, until)) + lastLinesClause;
         }
 
         @Override
-        public Optional<Instant> nextTry() {
+        public Optional<Instant> nextStart() {
             return Optional.of(until);
         }
 
         @Override
         public InstanceState toWallClock(UnaryOperator<Instant> convert) {
-            return new BackingOff(what, failures, convert.apply(first), convert.apply(until), tail);
+            return new BackingOff(detail, failures, convert.apply(firstFailureAt), convert.apply(until), lastLinesClause);
         }
     }
 
     /** The instance has finished its work, or runs on another node. */
-    record Stopped(String why) implements InstanceState {
+    record Stopped(String detail) implements InstanceState {
         @Override
         public String reason(Instant now) {
-            return why;
+            return detail;
         }
     }
 
     /** The microservice has no program to run. */
-    record NoCommand(String why) implements InstanceState {
+    record NoCommand(String detail) implements InstanceState {
         @Override
         public String reason(Instant now) {
-            return why;
+            return detail;
         }
     }
 
     /** The instance has failed and is not retried automatically. */
-    record Failed(String why) implements InstanceState {
+    record Failed(String detail) implements InstanceState {
         @Override
         public String reason(Instant now) {
-            return why;
+            return detail;
         }
     }
 }

@@ -14,27 +14,27 @@ import java.util.function.UnaryOperator;
  * @param mode what starts it
  * @param state its state and the reason for it
  * @param pid its process ID, if any
- * @param up whether its program is known to be running
+ * @param isUp whether its program is known to be running
  * @param since when the current run began or the last one ended; empty if it never ran
  * @param restarts the number of starts after an unrequested exit
  * @param failures the number of consecutive failed runs; reset when a run succeeds, or has lasted at least
- *     {@link Limits#stableAfter} and twice as long as the longest failed run
- * @param skipped the number of scheduled starts that were skipped because it was still running
+ *     {@link InstanceLimits#stableAfter} and twice as long as the longest failed run
+ * @param skippedStarts the number of scheduled starts that were skipped because it was still running
  * @param lastExit how its last run ended
- * @param waiting the number of waiting kanban; empty if it has no queue or RabbitMQ did not respond
+ * @param waitingCount the number of waiting kanban; empty if it has no queue or RabbitMQ did not respond
  */
 public record InstanceStatus(
         InstanceId id,
-        Mode mode,
+        StartMode mode,
         InstanceState state,
         OptionalLong pid,
-        boolean up,
+        boolean isUp,
         Optional<Instant> since,
         int restarts,
         int failures,
-        long skipped,
+        long skippedStarts,
         Optional<Exit> lastExit,
-        OptionalInt waiting) {
+        OptionalInt waitingCount) {
 
     /** Returns a copy with times converted from the planner's monotonic clock to wall-clock time. */
     public InstanceStatus toWallClock(UnaryOperator<Instant> convert) {
@@ -43,24 +43,24 @@ public record InstanceStatus(
                 mode,
                 state.toWallClock(convert),
                 pid,
-                up,
+                isUp,
                 since.map(convert),
                 restarts,
                 failures,
-                skipped,
-                lastExit.map(exit -> exit.withEndTime(convert.apply(exit.ended()))),
-                waiting);
+                skippedStarts,
+                lastExit.map(exit -> exit.withEndTime(convert.apply(exit.endedAt()))),
+                waitingCount);
     }
 
     /** Returns whether the instance has been running for at least the given time. */
-    public boolean hasRunFor(Duration span, Instant now) {
+    public boolean hasRunFor(Duration duration, Instant now) {
         return state.runs()
-                && since.filter(start -> !start.plus(span).isAfter(now)).isPresent();
+                && since.filter(start -> !start.plus(duration).isAfter(now)).isPresent();
     }
 
     /** Returns the same status with another state and number of waiting kanban. */
-    public InstanceStatus withState(InstanceState newState, int kanban) {
+    public InstanceStatus withState(InstanceState newState, int newWaitingCount) {
         return new InstanceStatus(
-                id, mode, newState, pid, up, since, restarts, failures, skipped, lastExit, OptionalInt.of(kanban));
+                id, mode, newState, pid, isUp, since, restarts, failures, skippedStarts, lastExit, OptionalInt.of(newWaitingCount));
     }
 }

@@ -14,69 +14,69 @@ final class InstanceStatusBuilder {
 
     private final DesiredInstance desired;
     private final ObservedInstance observed;
-    private final List<Run> live;
+    private final List<Run> liveRuns;
     private final Backlog backlog;
     /** The instance's history from earlier plans, such as its failures and its last exit. */
-    private final InstancePlannerState memory;
+    private final InstancePlannerState plannerState;
     /** Whether the planner has yet to decide if the last run acknowledged a kanban, and so succeeded. */
     private final boolean evaluating;
 
-    private final Limits limits;
+    private final InstanceLimits limits;
     private final Instant now;
-    private final WakeUp wakeUp;
+    private final WakeUpTracker wakeUp;
 
     InstanceStatusBuilder(
             DesiredInstance desired,
             ObservedInstance observed,
-            List<Run> live,
+            List<Run> liveRuns,
             Backlog backlog,
-            InstancePlannerState memory,
+            InstancePlannerState plannerState,
             boolean evaluating,
-            Limits limits,
+            InstanceLimits limits,
             Instant now,
-            WakeUp wakeUp) {
+            WakeUpTracker wakeUp) {
         this.desired = desired;
         this.observed = observed;
-        this.live = live;
+        this.liveRuns = liveRuns;
         this.backlog = backlog;
-        this.memory = memory;
+        this.plannerState = plannerState;
         this.evaluating = evaluating;
         this.limits = limits;
         this.now = now;
         this.wakeUp = wakeUp;
     }
 
-    List<InstanceStatus> statuses() {
-        if (live.isEmpty() && desired.launch() instanceof Launchable.Hosted) {
+    List<InstanceStatus> build() {
+        if (liveRuns.isEmpty() && desired.launch() instanceof Launchable.Hosted) {
             return List.of(ruleStatus());
         }
-        if (live.isEmpty()) {
+        if (liveRuns.isEmpty()) {
             InstanceId id =
-                    InstanceId.first(desired.key().service(), desired.key().number());
-            return List.of(status(id, idleState(), Optional.empty(), memory.lastExit.map(Exit::ended)));
+                    InstanceId.firstCopy(desired.key().service(), desired.key().number());
+            return List.of(status(id, idleState(), Optional.empty(), plannerState.lastExit.map(Exit::endedAt)));
         }
-        return live.stream()
-                .map(run -> status(run.id(), liveState(run), Optional.of(run), Optional.of(run.started())))
+        return liveRuns.stream()
+                .map(run -> status(run.id(), liveState(run), Optional.of(run), Optional.of(run.startedAt())))
                 .toList();
     }
 
     private InstanceStatus status(InstanceId id, InstanceState state, Optional<Run> run, Optional<Instant> since) {
         // A running instance prefetches up to 64 kanban. Count them as waiting too.
-        OptionalInt waiting = backlog instanceof Backlog.Known known
-                ? kanbanCount(run.isPresent() ? known.unfinished() : known.ready())
+        OptionalInt waitingCount = backlog instanceof Backlog.Known known
+                ? kanbanCount(run.isPresent() ? known.total() : known.ready())
                 : OptionalInt.empty();
         return new InstanceStatus(
                 id,
                 desired.mode(),
                 state,
                 run.map(Run::pid).orElseGet(OptionalLong::empty),
-                run.filter(Run::up).isPresent(),
+                run.filter(Run::isUp).isPresent(),
                 since,
-                memory.restarts,
-                memory.crashes.count(),
-                memory.skipped,
-                memory.lastExit,
-                waiting);
+                plannerState.restarts,
+                plannerState.crashes.count(),
+                plannerState.skippedStarts,
+                plannerState.lastExit,
+                waitingCount);
     }
 
     /**
@@ -89,8 +89,8 @@ final class InstanceStatusBuilder {
                         ? 0
                         : Math.max(
                                 messages,
-                                observed.stuck()
-                                        .map(stall -> (int) stall.waiting())
+                                observed.stall()
+                                        .map(stall -> (int) stall.waitingCount())
                                         .orElse(0)));
     }
 
@@ -101,7 +101,7 @@ final class InstanceStatusBuilder {
     private InstanceStatus ruleStatus() {
         InstanceState state = ruleState();
         return new InstanceStatus(
-                InstanceId.first(desired.key().service(), desired.key().number()),
+                InstanceId.firstCopy(desired.key().service(), desired.key().number()),
                 desired.mode(),
                 state,
                 OptionalLong.empty(),
@@ -114,7 +114,7 @@ final class InstanceStatusBuilder {
                 // A healthy rule acknowledges a kanban only seconds after handling it. Unacknowledged kanban therefore
                 // count as waiting only if the rule is stalled.
                 backlog instanceof Backlog.Known known
-                        ? kanbanCount(observed.stuck().isPresent() ? known.unfinished() : known.ready())
+                        ? kanbanCount(observed.stall().isPresent() ? known.total() : known.ready())
                         : OptionalInt.empty());
     }
 
@@ -123,34 +123,34 @@ final class InstanceStatusBuilder {
         return switch (backlog) {
             case Backlog.Known known
             when known.consumers() > 0 ->
-                observed.stuck()
+                observed.stall()
                         .<InstanceState>map(InstanceState.NotHandling::new)
                         .orElseGet(() -> new InstanceState.Running(""));
             case Backlog.Known _, Backlog.None _ ->
                 new InstanceState.Starting("status-kanban does not run this rule yet");
-            case Backlog.Missing _ -> waiting("its queue " + desired.queue() + " does not exist yet");
-            case Backlog.Unknown _ -> waiting("RabbitMQ does not say whether status-kanban runs this rule");
+            case Backlog.Missing _ -> waitingState("its queue " + desired.queue() + " does not exist yet");
+            case Backlog.Unknown _ -> waitingState("RabbitMQ does not say whether status-kanban runs this rule");
         };
     }
 
     private InstanceState liveState(Run run) {
-        if (run.stopping()) {
+        if (run.isStopping()) {
             return new InstanceState.Stopping("it is restarting, or no longer wanted here");
         }
-        if (run.coming().isPresent()) {
+        if (run.startingReason().isPresent()) {
             // The run is still starting. If the runtime does not signal when the run is up, poll. isDue() is called
             // only to schedule the next plan.
-            if (!run.kind().signalsUp()) {
-                wakeUp.isDue(now.plus(limits.look()));
+            if (!run.kind().signalsWhenUp()) {
+                wakeUp.isDue(now.plus(limits.pollInterval()));
             }
-            return new InstanceState.Starting(run.coming().get());
+            return new InstanceState.Starting(run.startingReason().get());
         }
-        Optional<InstanceStall> stuck = observed.stuck(run, now);
-        if (stuck.isPresent()) {
-            return new InstanceState.NotHandling(stuck.get());
+        Optional<InstanceStall> stall = observed.stallOf(run, now);
+        if (stall.isPresent()) {
+            return new InstanceState.NotHandling(stall.get());
         }
-        if (memory.crashes.isLoop() && memory.lastExit.isPresent()) {
-            return new InstanceState.Crashing(memory.crashes.count(), memory.crashes.first(), memory.lastExit.get());
+        if (plannerState.crashes.isLoop() && plannerState.lastExit.isPresent()) {
+            return new InstanceState.Crashing(plannerState.crashes.count(), plannerState.crashes.firstFailureAt(), plannerState.lastExit.get());
         }
         return new InstanceState.Running(
                 switch (desired.launch()) {
@@ -167,7 +167,7 @@ final class InstanceStatusBuilder {
         return switch (desired.launch()) {
             case Launchable.NoCommand(String reason) -> new InstanceState.NoCommand(reason);
             case Launchable.Invalid(String reason) -> new InstanceState.Failed(reason);
-            case Launchable.NotYet(String reason) -> waiting(reason);
+            case Launchable.NotYet(String reason) -> waitingState(reason);
             case Launchable.Elsewhere(String reason) -> new InstanceState.Stopped(reason);
             case Launchable.Hosted _ -> ruleState();
             case Launchable.Ready ready -> startableState();
@@ -177,85 +177,85 @@ final class InstanceStatusBuilder {
     /** Explains why an instance that could be started is not running. */
     private InstanceState startableState() {
         if (backlog instanceof Backlog.Missing) {
-            return waiting("its queue " + desired.queue() + " does not exist yet");
+            return waitingState("its queue " + desired.queue() + " does not exist yet");
         }
         if (evaluating) {
-            return waiting(
+            return waitingState(
                     backlog instanceof Backlog.Unknown
-                            ? "RabbitMQ does not say whether kanban are waiting" + lastFailure()
-                            : "AION is checking whether its last run acknowledged a kanban" + lastFailure());
+                            ? "RabbitMQ does not say whether kanban are waiting" + lastFailureClause()
+                            : "AION is checking whether its last run acknowledged a kanban" + lastFailureClause());
         }
-        FailureState backoff = memory.backoff;
-        boolean kanbanWaits = backlog.waiting() > 0;
-        Optional<Instant> next = (kanbanWaits ? backoff.kanbanTry() : backoff.nextTry()).filter(now::isBefore);
-        if (next.isPresent() && (kanbanWaits || desired.mode() == Mode.ALWAYS)) {
-            return backingOff(backoff, next.get());
+        FailureState backoff = plannerState.backoff;
+        boolean hasWaitingKanban = backlog.readyCount() > 0;
+        Optional<Instant> retryAt = (hasWaitingKanban ? backoff.kanbanRetryAt() : backoff.retryAt()).filter(now::isBefore);
+        if (retryAt.isPresent() && (hasWaitingKanban || desired.mode() == StartMode.ALWAYS)) {
+            return backoffState(backoff, retryAt.get());
         }
         return switch (desired.mode()) {
             case ALWAYS ->
-                desired.atStart() || memory.everStarted
+                desired.startsImmediately() || plannerState.everStarted
                         ? new InstanceState.Starting("it is about to start")
-                        : awaitingKanban(
+                        : awaitingKanbanState(
                                 "no kanban has arrived yet; the first one starts it, and then it keeps running");
-            case ON_DEMAND -> awaitingKanban("no kanban is waiting" + lastFailure());
-            case INTERVAL -> new InstanceState.Waiting("next start" + lastFailure() + skippedClause(), memory.nextDue);
-            case STARTUP -> afterStartup();
+            case ON_DEMAND -> awaitingKanbanState("no kanban is waiting" + lastFailureClause());
+            case INTERVAL -> new InstanceState.Waiting("next start" + lastFailureClause() + skippedClause(), plannerState.nextDue);
+            case STARTUP -> startupModeState();
         };
     }
 
-    private InstanceState backingOff(FailureState backoff, Instant until) {
-        Optional<Exit> exit = memory.lastExit;
+    private InstanceState backoffState(FailureState backoff, Instant until) {
+        Optional<Exit> exit = plannerState.lastExit;
         String reason = exit.map(Exit::describe).orElse("failed")
-                + (desired.mode() == Mode.ALWAYS ? "" : " without acknowledging a kanban");
+                + (desired.mode() == StartMode.ALWAYS ? "" : " without acknowledging a kanban");
         // Report the length of the crash streak if it exceeds the backoff's failure count. That happens when a run
         // acknowledges a kanban before it crashes, which resets only the backoff's count.
-        boolean useStreak = desired.mode() == Mode.ALWAYS && memory.crashes.count() > backoff.failures();
+        boolean useStreak = desired.mode() == StartMode.ALWAYS && plannerState.crashes.count() > backoff.failures();
         return new InstanceState.BackingOff(
                 reason,
-                useStreak ? memory.crashes.count() : backoff.failures(),
-                useStreak ? memory.crashes.first() : backoff.first().orElse(now),
+                useStreak ? plannerState.crashes.count() : backoff.failures(),
+                useStreak ? plannerState.crashes.firstFailureAt() : backoff.firstFailureAt().orElse(now),
                 until,
                 exit.map(Exit::lastLinesClause).orElse(""));
     }
 
-    private InstanceState awaitingKanban(String idleReason) {
+    private InstanceState awaitingKanbanState(String idleReason) {
         return switch (backlog) {
             case Backlog.Known known when known.ready() > 0 -> new InstanceState.Starting("it is about to start");
-            case Backlog.Unknown unknown -> waiting("RabbitMQ does not say whether kanban are waiting");
-            case Backlog.Known known -> waiting(idleReason);
-            case Backlog.Missing missing -> waiting(idleReason);
-            case Backlog.None none -> waiting(idleReason);
+            case Backlog.Unknown unknown -> waitingState("RabbitMQ does not say whether kanban are waiting");
+            case Backlog.Known known -> waitingState(idleReason);
+            case Backlog.Missing missing -> waitingState(idleReason);
+            case Backlog.None none -> waitingState(idleReason);
         };
     }
 
     /** Returns the state of an instance that starts once with AION, and is not running now. */
-    private InstanceState afterStartup() {
-        if (backlog.waiting() > 0 || observed.runs().isEmpty() || memory.lastExit.isEmpty()) {
+    private InstanceState startupModeState() {
+        if (backlog.readyCount() > 0 || observed.runs().isEmpty() || plannerState.lastExit.isEmpty()) {
             return new InstanceState.Starting("it is about to start");
         }
-        Exit exit = memory.lastExit.get();
-        String next = desired.hasQueue() ? "; a kanban starts it again" : "; it starts again with AION";
-        return exit.success() || exit.asked()
-                ? new InstanceState.Stopped(exit.describe() + next)
-                : new InstanceState.Failed(exit.describe() + next + exit.lastLinesClause());
+        Exit exit = plannerState.lastExit.get();
+        String nextStartClause = desired.hasQueue() ? "; a kanban starts it again" : "; it starts again with AION";
+        return exit.isSuccess() || exit.stopRequested()
+                ? new InstanceState.Stopped(exit.describe() + nextStartClause)
+                : new InstanceState.Failed(exit.describe() + nextStartClause + exit.lastLinesClause());
     }
 
-    private static InstanceState waiting(String reason) {
+    private static InstanceState waitingState(String reason) {
         return new InstanceState.Waiting(reason, Optional.empty());
     }
 
-    private String lastFailure() {
-        return memory.lastExit
-                .filter(exit -> !exit.success() && !exit.asked())
+    private String lastFailureClause() {
+        return plannerState.lastExit
+                .filter(exit -> !exit.isSuccess() && !exit.stopRequested())
                 .map(exit -> "; its last run " + exit.describe() + exit.lastLinesClause())
                 .orElse("");
     }
 
     private String skippedNote() {
-        return memory.skipped == 0 ? "" : "still ran at " + memory.skipped + " due times, which AION skipped";
+        return plannerState.skippedStarts == 0 ? "" : "still ran at " + plannerState.skippedStarts + " due times, which AION skipped";
     }
 
     private String skippedClause() {
-        return memory.skipped == 0 ? "" : "; " + skippedNote();
+        return plannerState.skippedStarts == 0 ? "" : "; " + skippedNote();
     }
 }

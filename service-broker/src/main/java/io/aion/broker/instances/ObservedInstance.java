@@ -9,19 +9,19 @@ import java.util.Optional;
  *
  * @param runs its running processes or pods, or the one that ended last
  * @param backlog the state of its queue
- * @param examined the result of inspecting the first kanban of its queue, if the previous plan requested that
- * @param stuck present if status-kanban reports a stall: the instance handles none of its waiting kanban, or waits for
+ * @param inspection the result of inspecting the first kanban of its queue, if the previous plan requested that
+ * @param stall present if status-kanban reports a stall: the instance handles none of its waiting kanban, or waits for
  *     a remote system
  * @param intervention an operator's action since the previous plan
  */
 record ObservedInstance(
         List<Run> runs,
         Backlog backlog,
-        Optional<HeadInspection> examined,
-        Optional<InstanceStall> stuck,
+        Optional<HeadInspection> inspection,
+        Optional<InstanceStall> stall,
         Optional<Intervention> intervention) {
 
-    boolean has(Intervention kind) {
+    boolean hasIntervention(Intervention kind) {
         return intervention.equals(Optional.of(kind));
     }
 
@@ -29,7 +29,7 @@ record ObservedInstance(
      * Returns the stall as it applies to the run. Returns empty if the run is not up, or has not yet exceeded its time
      * limit.
      */
-    Optional<InstanceStall> stuck(Run run, Instant now) {
-        return stuck.flatMap(queue -> queue.forRun(run, now));
+    Optional<InstanceStall> stallOf(Run run, Instant now) {
+        return stall.flatMap(reported -> reported.forRun(run, now));
     }
 }

@@ -12,21 +12,21 @@ import java.util.Optional;
  *
  * @param runs the live or last ended run of each instance, or of each concurrent copy with {@code multiple: yes}
  * @param backlogs the queue states of desired and running instances; a missing entry means unknown
- * @param examined the result of inspecting the first kanban of an instance's queue, if the previous plan requested that
- * @param stuck the stalls of the instances that handle none of their waiting kanban
+ * @param inspections the result of inspecting the first kanban of an instance's queue, if the previous plan requested that
+ * @param stalls the stalls of the instances that handle none of their waiting kanban
  * @param interventions the operator actions since the previous plan; each is passed to one plan only
  */
 public record ObservedInstances(
         List<Run> runs,
         Map<InstanceNumber, Backlog> backlogs,
-        Map<InstanceNumber, HeadInspection> examined,
-        Map<InstanceNumber, InstanceStall> stuck,
+        Map<InstanceNumber, HeadInspection> inspections,
+        Map<InstanceNumber, InstanceStall> stalls,
         Map<InstanceNumber, Intervention> interventions) {
     public ObservedInstances {
         runs = List.copyOf(runs);
         backlogs = Map.copyOf(backlogs);
-        examined = Map.copyOf(examined);
-        stuck = Map.copyOf(stuck);
+        inspections = Map.copyOf(inspections);
+        stalls = Map.copyOf(stalls);
         interventions = Map.copyOf(interventions);
     }
 
@@ -35,8 +35,8 @@ public record ObservedInstances(
         return new ObservedInstance(
                 ownRuns,
                 backlog(key),
-                Optional.ofNullable(examined.get(key)),
-                Optional.ofNullable(stuck.get(key)),
+                Optional.ofNullable(inspections.get(key)),
+                Optional.ofNullable(stalls.get(key)),
                 Optional.ofNullable(interventions.get(key)));
     }
 

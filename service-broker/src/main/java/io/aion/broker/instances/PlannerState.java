@@ -21,8 +21,8 @@ public final class PlannerState {
 
     /** Returns a mutable copy of the state of one instance. */
     InstancePlannerState copyFor(InstanceNumber key) {
-        return states.get(key) instanceof InstancePlannerState known
-                ? new InstancePlannerState(known)
+        return states.get(key) instanceof InstancePlannerState existing
+                ? new InstancePlannerState(existing)
                 : new InstancePlannerState();
     }
 }

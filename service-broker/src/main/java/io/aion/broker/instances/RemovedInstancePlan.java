@@ -20,101 +20,101 @@ final class RemovedInstancePlan {
 
     static SingleInstanceOutcome plan(
             ObservedInstance observed,
-            Optional<String> successor,
-            InstancePlannerState memory,
-            Limits limits,
+            Optional<String> newName,
+            InstancePlannerState plannerState,
+            InstanceLimits limits,
             Instant now) {
         List<Run> runs = observed.runs();
-        WakeUp wakeUp = new WakeUp(now);
+        WakeUpTracker wakeUp = new WakeUpTracker(now);
         List<Action> actions = new ArrayList<>();
         List<InstanceStatus> statuses = new ArrayList<>();
         boolean hasQueue = runs.stream().anyMatch(run -> !run.queue().isEmpty());
         Backlog backlog = hasQueue ? observed.backlog() : new Backlog.None();
-        String reason = successor.map(name -> "its name is now " + name).orElse("it is no longer in services.yml");
-        boolean shouldStop = successor.isPresent()
-                || observed.has(Intervention.DRAIN)
-                || isDrained(backlog, memory, wakeUp, limits, now);
+        String reason = newName.map(name -> "its name is now " + name).orElse("it is no longer in services.yml");
+        boolean shouldStop = newName.isPresent()
+                || observed.hasIntervention(Intervention.DRAIN)
+                || checkDrained(backlog, plannerState, wakeUp, limits, now);
         for (Run run : runs) {
-            if (!run.alive()) {
+            if (!run.isAlive()) {
                 actions.add(new Action.Forget(run.id()));
                 continue;
             }
             // An instance that only waits for a remote system, such as a database, does not count as stalled here. It
             // delivers its backlog once that system is back.
-            Optional<InstanceStall> stuck =
-                    observed.stuck(run, now).filter(stall -> stall.outage().isEmpty());
-            if ((shouldStop || stuck.isPresent()) && !run.stopping()) {
+            Optional<InstanceStall> activeStall =
+                    observed.stallOf(run, now).filter(stall -> stall.outage().isEmpty());
+            if ((shouldStop || activeStall.isPresent()) && !run.isStopping()) {
                 // Forget which definition has run, so that the instance starts again if it is added back before it has
                 // exited.
-                memory.lastFingerprint = Optional.empty();
+                plannerState.lastFingerprint = Optional.empty();
                 actions.add(new Action.Stop(
                         run.id(),
                         run.runId(),
                         reason
-                                + stuck.map(stall -> ", and " + stall.describe(now))
+                                + activeStall.map(stall -> ", and " + stall.describe(now))
                                         .orElse("")));
             }
-            OptionalInt waiting =
-                    backlog instanceof Backlog.Known known ? OptionalInt.of(known.unfinished()) : OptionalInt.empty();
-            InstanceState state = run.stopping()
+            OptionalInt waitingCount =
+                    backlog instanceof Backlog.Known known ? OptionalInt.of(known.total()) : OptionalInt.empty();
+            InstanceState state = run.isStopping()
                     ? new InstanceState.Stopping(reason)
                     : new InstanceState.Draining(describeDrain(backlog, limits));
             statuses.add(new InstanceStatus(
                     run.id(),
-                    Mode.ON_DEMAND,
+                    StartMode.ON_DEMAND,
                     state,
                     run.pid(),
-                    run.up(),
-                    Optional.of(run.started()),
-                    memory.restarts,
+                    run.isUp(),
+                    Optional.of(run.startedAt()),
+                    plannerState.restarts,
                     0,
-                    memory.skipped,
-                    memory.lastExit,
-                    waiting));
+                    plannerState.skippedStarts,
+                    plannerState.lastExit,
+                    waitingCount));
         }
-        return new SingleInstanceOutcome(actions, memory, statuses, wakeUp.earliest(), false);
+        return new SingleInstanceOutcome(actions, plannerState, statuses, wakeUp.earliest(), false);
     }
 
     /**
      * Returns whether there is no queue, or the queue has been empty for long enough. Also records since when the queue
      * has been empty, and schedules a wake-up for the end of that period.
      */
-    private static boolean isDrained(
-            Backlog backlog, InstancePlannerState memory, WakeUp wakeUp, Limits limits, Instant now) {
+    private static boolean checkDrained(
+            Backlog backlog, InstancePlannerState plannerState, WakeUpTracker wakeUp, InstanceLimits limits, Instant now) {
         return switch (backlog) {
             case Backlog.None none -> true;
             case Backlog.Missing missing -> true;
             case Backlog.Unknown unknown -> {
-                memory.emptySince = Optional.empty();
+                plannerState.emptySince = Optional.empty();
                 yield false;
             }
             case Backlog.Known known -> {
                 // RabbitMQ also reports "no kanban, no consumer" for a queue that does not respond. Trust the counts
                 // only if the queue has a consumer or has statistics. Without statistics, the unacknowledged count is
                 // -1.
-                boolean counted = known.held() >= 0 || known.consumers() > 0;
-                if (known.ready() > 0 || known.held() > 0 || !counted) {
-                    memory.emptySince = Optional.empty();
+                boolean hasReliableCounts = known.unacked() >= 0 || known.consumers() > 0;
+                if (known.ready() > 0 || known.unacked() > 0 || !hasReliableCounts) {
+                    plannerState.emptySince = Optional.empty();
                     yield false;
                 }
-                Instant since = memory.emptySince.orElse(now);
-                memory.emptySince = Optional.of(since);
-                yield wakeUp.isDue(since.plus(limits.drainFor()));
+                Instant since = plannerState.emptySince.orElse(now);
+                plannerState.emptySince = Optional.of(since);
+                yield wakeUp.isDue(since.plus(limits.drainQuietPeriod()));
             }
         };
     }
 
-    private static String describeDrain(Backlog backlog, Limits limits) {
+    private static String describeDrain(Backlog backlog, InstanceLimits limits) {
         return switch (backlog) {
             case Backlog.None none -> "it has no queue and is stopping";
             case Backlog.Missing missing -> "its queue no longer exists and it is stopping";
             case Backlog.Unknown unknown -> "RabbitMQ does not say whether kanban are still waiting for it";
             case Backlog.Known known ->
                 known.ready() > 0
-                        ? known.unfinished() + " kanban are still waiting for it"
-                        : known.held() > 0
-                                ? "it is still handling " + known.held() + " kanban"
-                                : "it stops when no kanban has arrived for " + Exit.formatDuration(limits.drainFor());
+                        ? known.total() + " kanban are still waiting for it"
+                        : known.unacked() > 0
+                                ? "it is still handling " + known.unacked() + " kanban"
+                                : "it stops when no kanban has arrived for " + Exit.formatDuration(limits.drainQuietPeriod());
         };
     }
 }

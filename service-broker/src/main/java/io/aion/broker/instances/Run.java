@@ -14,12 +14,12 @@ import java.util.OptionalLong;
  * @param fingerprint the digest of the definition that it was started with; a mismatch requires a restart
  * @param queue the queue that it reads, or empty if it uses no kanban
  * @param waitingAtStart the number of kanban that were waiting at its start, if known
- * @param started when it was started
+ * @param startedAt when it was started
  * @param kind whether it is a process or a pod
  * @param pid the ID of the microservice's process, once known; empty for a pod
- * @param coming why it is still starting; empty once it is up
+ * @param startingReason why it is still starting; empty once it is up
  * @param note a remark for the operator, or empty
- * @param stopping whether it has been asked to stop
+ * @param isStopping whether it has been asked to stop
  * @param exit how it ended; empty while it is alive
  */
 public record Run(
@@ -28,15 +28,15 @@ public record Run(
         String fingerprint,
         String queue,
         OptionalInt waitingAtStart,
-        Instant started,
+        Instant startedAt,
         Kind kind,
         OptionalLong pid,
-        Optional<String> coming,
+        Optional<String> startingReason,
         String note,
-        boolean stopping,
+        boolean isStopping,
         Optional<Exit> exit) {
 
-    private static final Optional<String> PROCESS_PENDING = Optional.of("its process is being made");
+    private static final Optional<String> PROCESS_PENDING_REASON = Optional.of("its process is being made");
 
     /** The kinds of runs that the planner treats differently. */
     public enum Kind {
@@ -47,22 +47,22 @@ public record Run(
         /** A pod that Kubernetes restarts, and replaces when its definition changes. */
         KEPT_POD(true, true);
 
-        private final boolean changeable;
-        private final boolean signalsUp;
+        private final boolean updatable;
+        private final boolean signalsWhenUp;
 
-        Kind(boolean changeable, boolean signalsUp) {
-            this.changeable = changeable;
-            this.signalsUp = signalsUp;
+        Kind(boolean updatable, boolean signalsWhenUp) {
+            this.updatable = updatable;
+            this.signalsWhenUp = signalsWhenUp;
         }
 
         /** Returns whether a live run can be updated to a new definition. */
-        public boolean changeable() {
-            return changeable;
+        public boolean isUpdatable() {
+            return updatable;
         }
 
         /** Returns whether the runtime signals when the run is up, so that no polling is needed. */
-        public boolean signalsUp() {
-            return signalsUp;
+        public boolean signalsWhenUp() {
+            return signalsWhenUp;
         }
     }
 
@@ -73,9 +73,9 @@ public record Run(
             String fingerprint,
             String queue,
             OptionalInt waitingAtStart,
-            Instant started,
+            Instant startedAt,
             OptionalLong pid,
-            boolean stopping,
+            boolean isStopping,
             Optional<Exit> exit) {
         this(
                 id,
@@ -83,39 +83,39 @@ public record Run(
                 fingerprint,
                 queue,
                 waitingAtStart,
-                started,
+                startedAt,
                 Kind.PROCESS,
                 pid,
-                pid.isPresent() ? Optional.empty() : PROCESS_PENDING,
+                pid.isPresent() ? Optional.empty() : PROCESS_PENDING_REASON,
                 "",
-                stopping,
+                isStopping,
                 exit);
     }
 
     /** Returns a copy with a different lifecycle state. */
-    public Run withState(Optional<String> pending, boolean nowStopping, Optional<Exit> newExit) {
+    public Run withState(Optional<String> newStartingReason, boolean newStopping, Optional<Exit> newExit) {
         return new Run(
-                id, runId, fingerprint, queue, waitingAtStart, started, kind, pid, pending, note, nowStopping, newExit);
+                id, runId, fingerprint, queue, waitingAtStart, startedAt, kind, pid, newStartingReason, note, newStopping, newExit);
     }
 
     /** Returns a copy with a different start time and exit. */
-    public Run withTimes(Instant start, Optional<Exit> newExit) {
+    public Run withTimes(Instant newStartedAt, Optional<Exit> newExit) {
         return new Run(
-                id, runId, fingerprint, queue, waitingAtStart, start, kind, pid, coming, note, stopping, newExit);
+                id, runId, fingerprint, queue, waitingAtStart, newStartedAt, kind, pid, startingReason, note, isStopping, newExit);
     }
 
     /** Returns a copy whose fingerprint matches no definition, so that the planner replaces the run. */
-    public Run outdated() {
-        return new Run(id, runId, "", queue, waitingAtStart, started, kind, pid, coming, note, stopping, exit);
+    public Run asOutdated() {
+        return new Run(id, runId, "", queue, waitingAtStart, startedAt, kind, pid, startingReason, note, isStopping, exit);
     }
 
     /** Returns whether the microservice's program is known to be running. */
-    public boolean up() {
-        return alive() && coming.isEmpty();
+    public boolean isUp() {
+        return isAlive() && startingReason.isEmpty();
     }
 
     /** Returns whether any process of the run may still exist. */
-    public boolean alive() {
+    public boolean isAlive() {
         return exit.isEmpty();
     }
 }

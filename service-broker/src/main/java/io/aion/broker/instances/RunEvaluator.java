@@ -25,91 +25,91 @@ final class RunEvaluator {
     private final DesiredInstance desired;
     private final Backlog backlog;
     private final Optional<HeadInspection> inspection;
-    private final boolean othersRunning;
-    private final Limits limits;
+    private final boolean otherCopiesRunning;
+    private final InstanceLimits limits;
     private final Instant now;
 
     RunEvaluator(
             DesiredInstance desired,
             Backlog backlog,
             Optional<HeadInspection> inspection,
-            boolean othersRunning,
-            Limits limits,
+            boolean otherCopiesRunning,
+            InstanceLimits limits,
             Instant now) {
         this.desired = desired;
         this.backlog = backlog;
         this.inspection = inspection;
-        this.othersRunning = othersRunning;
+        this.otherCopiesRunning = otherCopiesRunning;
         this.limits = limits;
         this.now = now;
     }
 
-    Verdict evaluate(Run run, Exit exit, InstancePlannerState memory) {
+    RunVerdict evaluate(Run run, Exit exit, InstancePlannerState plannerState) {
         return switch (backlog) {
-            case Backlog.None _, Backlog.Missing _ -> new Verdict.Failed(Optional.empty(), false);
+            case Backlog.None _, Backlog.Missing _ -> new RunVerdict.Failed(Optional.empty(), false);
             // An `always` service restarts without waiting for RabbitMQ. Any other service waits for the counts,
             // because AION needs them to start it on demand anyway.
             case Backlog.Unknown unknown ->
-                desired.mode() == Mode.ALWAYS
-                        ? new Verdict.Failed(Optional.empty(), false)
-                        : new Verdict.Undecided(Optional.empty(), Optional.empty());
-            case Backlog.Known known -> evaluate(known, run, exit, memory);
+                desired.mode() == StartMode.ALWAYS
+                        ? new RunVerdict.Failed(Optional.empty(), false)
+                        : new RunVerdict.Undecided(Optional.empty(), Optional.empty());
+            case Backlog.Known known -> evaluate(known, run, exit, plannerState);
         };
     }
 
-    private Verdict evaluate(Backlog.Known known, Run run, Exit exit, InstancePlannerState memory) {
-        if (othersRunning) {
+    private RunVerdict evaluate(Backlog.Known counts, Run run, Exit exit, InstancePlannerState plannerState) {
+        if (otherCopiesRunning) {
             // Other copies consume the same queue, so its head says nothing about this run.
-            return exit.success() || queueShrank(known, run)
-                    ? new Verdict.Progressed(Optional.empty())
-                    : new Verdict.Failed(Optional.empty(), false);
+            return exit.isSuccess() || hasQueueShrunk(counts, run)
+                    ? new RunVerdict.Progressed(Optional.empty())
+                    : new RunVerdict.Failed(Optional.empty(), false);
         }
-        FailureState state = memory.backoff;
-        Optional<HeadInspection> answer =
+        FailureState backoff = plannerState.backoff;
+        Optional<HeadInspection> runInspection =
                 inspection.filter(result -> result.runId().equals(run.runId()));
-        if (answer.isPresent()) {
+        if (runInspection.isPresent()) {
             // Check this before the counts, because an inspection that dead-letters a kanban also shortens the queue.
-            return evaluate(answer.get(), exit, state, memory.connected.contains(run.runId()));
+            return evaluate(runInspection.get(), exit, backoff, plannerState.consumingRunIds.contains(run.runId()));
         }
         // Give RabbitMQ time to notice the closed connection, and to requeue the run's kanban.
-        Instant settled = exit.ended().plus(limits.settle());
-        if (known.consumers() > 0 && now.isBefore(settled)) {
-            Instant soon = now.plus(limits.look());
-            return new Verdict.Undecided(Optional.of(soon.isBefore(settled) ? soon : settled), Optional.empty());
+        Instant disconnectDeadline = exit.endedAt().plus(limits.disconnectTimeout());
+        if (counts.consumers() > 0 && now.isBefore(disconnectDeadline)) {
+            Instant nextPoll = now.plus(limits.pollInterval());
+            return new RunVerdict.Undecided(Optional.of(nextPoll.isBefore(disconnectDeadline) ? nextPoll : disconnectDeadline), Optional.empty());
         }
-        if (queueShrank(known, run)) {
-            return new Verdict.Progressed(Optional.empty());
+        if (hasQueueShrunk(counts, run)) {
+            return new RunVerdict.Progressed(Optional.empty());
         }
-        if (known.ready() == 0) {
-            return new Verdict.Idle();
+        if (counts.ready() == 0) {
+            return new RunVerdict.Idle();
         }
-        if (desired.readyMade() && desired.mode() == Mode.ALWAYS) {
+        if (desired.isReadyMade() && desired.mode() == StartMode.ALWAYS) {
             // A built-in connector dead-letters poison kanban itself, and an inspection could reorder the queue.
-            return new Verdict.Failed(Optional.empty(), false);
+            return new RunVerdict.Failed(Optional.empty(), false);
         }
-        return new Verdict.Undecided(Optional.empty(), Optional.of(inspectHead(run, exit, state)));
+        return new RunVerdict.Undecided(Optional.empty(), Optional.of(inspectionRequest(run, exit, backoff)));
     }
 
-    private static boolean queueShrank(Backlog.Known known, Run run) {
+    private static boolean hasQueueShrunk(Backlog.Known counts, Run run) {
         return run.waitingAtStart().isPresent()
-                && known.ready() < run.waitingAtStart().getAsInt();
+                && counts.ready() < run.waitingAtStart().getAsInt();
     }
 
-    private Verdict evaluate(HeadInspection answer, Exit exit, FailureState state, boolean connected) {
-        return switch (answer) {
-            case HeadInspection.Empty empty -> new Verdict.Progressed(Optional.empty());
-            case HeadInspection.Unanswered unanswered -> new Verdict.Failed(Optional.empty(), false);
-            case HeadInspection.Parked parked -> new Verdict.DeadLettered();
+    private RunVerdict evaluate(HeadInspection result, Exit exit, FailureState backoff, boolean wasConsuming) {
+        return switch (result) {
+            case HeadInspection.Empty empty -> new RunVerdict.Progressed(Optional.empty());
+            case HeadInspection.Failed unanswered -> new RunVerdict.Failed(Optional.empty(), false);
+            case HeadInspection.DeadLettered parked -> new RunVerdict.DeadLettered();
             case HeadInspection.Found(String runId, Head head) -> {
-                Optional<Head> before = state.head();
-                boolean worked = before.isPresent()
-                        ? !before.get().id().equals(head.id())
+                Optional<Head> previousHead = backoff.head();
+                boolean madeProgress = previousHead.isPresent()
+                        ? !previousHead.get().id().equals(head.id())
                         // There is no earlier head to compare. If the run was consuming and this head was never
                         // delivered, the run must have acknowledged the kanban that were ahead of it.
-                        : connected && head.deliveries() == 0;
-                yield worked
-                        ? new Verdict.Progressed(Optional.of(head))
-                        : new Verdict.Failed(Optional.of(head), isBlamed(exit, head, before, connected));
+                        : wasConsuming && head.deliveryCount() == 0;
+                yield madeProgress
+                        ? new RunVerdict.Progressed(Optional.of(head))
+                        : new RunVerdict.Failed(Optional.of(head), isBlamed(exit, head, previousHead, wasConsuming));
             }
         };
     }
@@ -118,9 +118,9 @@ final class RunEvaluator {
      * Returns whether the first kanban may have caused the failure. In a queue that counts no deliveries (the count is
      * -1), the run is assumed to have received the kanban if it was seen consuming.
      */
-    private boolean isBlamed(Exit exit, Head head, Optional<Head> before, boolean connected) {
+    private boolean isBlamed(Exit exit, Head head, Optional<Head> previousHead, boolean wasConsuming) {
         return !mayFailWithoutKanban(exit)
-                || (head.deliveries() < 0 ? connected : head.deliveries() > earlierDeliveries(before));
+                || (head.deliveryCount() < 0 ? wasConsuming : head.deliveryCount() > deliveriesBeforeRun(previousHead));
     }
 
     /**
@@ -129,7 +129,7 @@ final class RunEvaluator {
      * delivered to the run. An on-demand run, in contrast, is always started for the first kanban.
      */
     private boolean mayFailWithoutKanban(Exit exit) {
-        return desired.mode() == Mode.ALWAYS || !exit.mayHaveRun();
+        return desired.mode() == StartMode.ALWAYS || !exit.mayHaveRun();
     }
 
     /**
@@ -137,21 +137,21 @@ final class RunEvaluator {
      * the kanban is still first and its delivery count exceeds a threshold. The threshold is -1 if the kanban is blamed
      * even without a delivery.
      */
-    private Action inspectHead(Run run, Exit exit, FailureState state) {
-        boolean lastAttempt = state.head().isPresent() && state.headFailures() + 1 >= limits.attempts();
+    private Action inspectionRequest(Run run, Exit exit, FailureState backoff) {
+        boolean isLastAttempt = backoff.head().isPresent() && backoff.headFailures() + 1 >= limits.maxAttempts();
         return new Action.InspectHead(
                 desired.key(),
                 desired.queue(),
                 run.runId(),
-                lastAttempt ? state.head().map(Head::id) : Optional.empty(),
-                mayFailWithoutKanban(exit) ? earlierDeliveries(state.head()) : -1,
-                (state.headFailures() + 1) + " runs of " + desired.key()
+                isLastAttempt ? backoff.head().map(Head::id) : Optional.empty(),
+                mayFailWithoutKanban(exit) ? deliveriesBeforeRun(backoff.head()) : -1,
+                (backoff.headFailures() + 1) + " runs of " + desired.key()
                         + " ended without acknowledging it; the last one " + exit.describe()
                         + exit.lastLinesClause());
     }
 
     /** Returns the delivery count of the first kanban at the start of the run, including the previous inspection. */
-    private static long earlierDeliveries(Optional<Head> before) {
-        return before.map(head -> head.deliveries() + 1).orElse(0L);
+    private static long deliveriesBeforeRun(Optional<Head> previousHead) {
+        return previousHead.map(head -> head.deliveryCount() + 1).orElse(0L);
     }
 }

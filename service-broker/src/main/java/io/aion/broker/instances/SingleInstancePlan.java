@@ -30,15 +30,15 @@ final class SingleInstancePlan {
 
     private final DesiredInstance desired;
     private final List<Run> runs;
-    private final List<Run> live;
+    private final List<Run> liveRuns;
     private final Backlog backlog;
     private final ObservedInstance observed;
-    private final InstancePlannerState memory;
-    private final Limits limits;
+    private final InstancePlannerState state;
+    private final InstanceLimits limits;
     private final Instant now;
 
     private final List<Action> actions = new ArrayList<>();
-    private final WakeUp wakeUp;
+    private final WakeUpTracker wakeUp;
     /** Whether an ended run is still being checked for progress on its queue. Nothing is started meanwhile. */
     private boolean evaluating;
 
@@ -47,85 +47,85 @@ final class SingleInstancePlan {
     SingleInstancePlan(
             DesiredInstance desired,
             ObservedInstance observed,
-            InstancePlannerState memory,
-            Limits limits,
+            InstancePlannerState state,
+            InstanceLimits limits,
             Instant now) {
         this.desired = desired;
         this.runs = observed.runs();
-        this.live = runs.stream().filter(Run::alive).toList();
+        this.liveRuns = runs.stream().filter(Run::isAlive).toList();
         this.backlog = desired.hasQueue() ? observed.backlog() : new Backlog.None();
         this.observed = observed;
-        this.memory = memory;
+        this.state = state;
         this.limits = limits;
         this.now = now;
-        this.wakeUp = new WakeUp(now);
+        this.wakeUp = new WakeUpTracker(now);
     }
 
     /** Computes the plan without performing any action. */
     SingleInstanceOutcome plan() {
-        updateMemory();
+        updateState();
         processExits();
         resetAfterChange();
         planStops();
         planStarts();
         return new SingleInstanceOutcome(
                 actions,
-                memory,
-                new InstanceStatusBuilder(desired, observed, live, backlog, memory, evaluating, limits, now, wakeUp)
-                        .statuses(),
+                state,
+                new InstanceStatusBuilder(desired, observed, liveRuns, backlog, state, evaluating, limits, now, wakeUp)
+                        .build(),
                 wakeUp.earliest(),
                 evaluating);
     }
 
     /** Updates the state from the observed runs. This also restores the state after a restart of the service broker. */
-    private void updateMemory() {
-        memory.emptySince = Optional.empty();
+    private void updateState() {
+        state.emptySince = Optional.empty();
         if (backlog instanceof Backlog.Known known && known.consumers() > 0) {
-            live.forEach(run -> memory.connected.add(run.runId()));
+            liveRuns.forEach(run -> state.consumingRunIds.add(run.runId()));
         }
-        Set<String> present = new HashSet<>();
-        runs.forEach(run -> present.add(run.runId()));
-        memory.connected.retainAll(present);
+        Set<String> runIds = new HashSet<>();
+        runs.forEach(run -> runIds.add(run.runId()));
+        state.consumingRunIds.retainAll(runIds);
         if (runs.isEmpty()) {
             return;
         }
-        memory.everStarted = true;
-        Run latest = runs.stream().max(Comparator.comparing(Run::started)).orElseThrow();
+        state.everStarted = true;
+        Run latest = runs.stream().max(Comparator.comparing(Run::startedAt)).orElseThrow();
         // Ignore a run that AION stopped: it belonged to an earlier AION process or to an earlier definition.
-        if (memory.lastFingerprint.isEmpty() && !latest.stopping()) {
-            memory.lastFingerprint = Optional.of(latest.fingerprint());
+        if (state.lastFingerprint.isEmpty() && !latest.isStopping()) {
+            state.lastFingerprint = Optional.of(latest.fingerprint());
         }
-        if (memory.nextDue.isEmpty() && desired.interval().isPresent()) {
-            memory.interval = desired.interval();
-            memory.nextDue =
-                    Optional.of(latest.started().plus(desired.interval().get()));
+        if (state.nextDue.isEmpty() && desired.interval().isPresent()) {
+            state.interval = desired.interval();
+            state.nextDue =
+                    Optional.of(latest.startedAt().plus(desired.interval().get()));
         }
         // Reset the backoff only when minCopies runs are stable, so that healthy copies can't hide a copy that keeps
         // failing.
-        live.stream()
-                .map(run -> run.started().plus(limits.stableAfter()))
+        liveRuns.stream()
+                .map(run -> run.startedAt().plus(limits.stableAfter()))
                 .sorted()
                 .skip(desired.minCopies() - 1L)
-                .filter(stable -> memory.backoff.failures() > 0)
-                .forEach(stable -> {
-                    if (wakeUp.isDue(stable)) {
-                        memory.backoff = memory.backoff.resetBackoff();
+                .filter(stableAt -> state.backoff.failures() > 0)
+                .forEach(stableAt -> {
+                    if (wakeUp.isDue(stableAt)) {
+                        state.backoff = state.backoff.withoutBackoff();
                     }
                 });
-        for (Run run : live) {
-            if (memory.crashes.count() > 0
-                    && run.up()
-                    && wakeUp.isDue(run.started().plus(memory.crashes.recoveryTime(limits)))) {
-                memory.crashes = CrashStreak.NONE;
+        for (Run run : liveRuns) {
+            if (state.crashes.count() > 0
+                    && run.isUp()
+                    && wakeUp.isDue(run.startedAt().plus(state.crashes.recoveryTime(limits)))) {
+                state.crashes = CrashStreak.NONE;
             }
         }
     }
 
     private void processExits() {
         runs.stream()
-                .filter(run -> !run.alive()
-                        && !run.runId().equals(memory.processedRuns.get(run.id().copy())))
-                .sorted(Comparator.comparing(run -> run.exit().orElseThrow().ended()))
+                .filter(run -> !run.isAlive()
+                        && !run.runId().equals(state.processedRunIds.get(run.id().copy())))
+                .sorted(Comparator.comparing(run -> run.exit().orElseThrow().endedAt()))
                 .forEach(run -> processExit(run, run.exit().orElseThrow()));
     }
 
@@ -134,78 +134,78 @@ final class SingleInstancePlan {
      * AION requested is not a failure.
      */
     private void processExit(Run run, Exit exit) {
-        boolean failed = desired.mode() == Mode.ALWAYS || !exit.success();
+        boolean failed = desired.mode() == StartMode.ALWAYS || !exit.isSuccess();
         boolean deadLettered = false;
-        if (exit.asked()) {
-            memory.backoff = memory.backoff.withoutHead();
-        } else if (desired.mode() == Mode.ALWAYS || onDemand(run)) {
-            boolean othersRun = !live.isEmpty();
-            Verdict verdict = new RunEvaluator(desired, backlog, observed.examined(), othersRun, limits, now)
-                    .evaluate(run, exit, memory);
-            if (verdict instanceof Verdict.Undecided(Optional<Instant> retryAt, Optional<Action> inspection)) {
+        if (exit.stopRequested()) {
+            state.backoff = state.backoff.withoutHead();
+        } else if (desired.mode() == StartMode.ALWAYS || startedForKanban(run)) {
+            boolean othersAlive = !liveRuns.isEmpty();
+            RunVerdict verdict = new RunEvaluator(desired, backlog, observed.inspection(), othersAlive, limits, now)
+                    .evaluate(run, exit, state);
+            if (verdict instanceof RunVerdict.Undecided(Optional<Instant> retryAt, Optional<Action> inspection)) {
                 retryAt.ifPresent(wakeUp::isDue);
                 inspection.ifPresent(actions::add);
                 evaluating = true;
                 return;
             }
             applyVerdict(verdict, run, exit);
-            failed |= verdict instanceof Verdict.Failed;
-            deadLettered = verdict instanceof Verdict.DeadLettered;
+            failed |= verdict instanceof RunVerdict.Failed;
+            deadLettered = verdict instanceof RunVerdict.DeadLettered;
         }
-        if (!exit.asked()) {
+        if (!exit.stopRequested()) {
             // Dead-lettering a kanban may have removed the cause of the crashes, so it ends the streak.
-            memory.crashes = failed && !deadLettered
-                    ? memory.crashes.withFailure(exit.ended(), Duration.between(run.started(), exit.ended()))
+            state.crashes = failed && !deadLettered
+                    ? state.crashes.withFailure(exit.endedAt(), Duration.between(run.startedAt(), exit.endedAt()))
                     : CrashStreak.NONE;
         }
-        memory.processedRuns.put(run.id().copy(), run.runId());
-        memory.lastExit = Optional.of(exit);
+        state.processedRunIds.put(run.id().copy(), run.runId());
+        state.lastExit = Optional.of(exit);
     }
 
-    private void applyVerdict(Verdict verdict, Run run, Exit exit) {
-        Duration duration = Duration.between(run.started(), exit.ended());
+    private void applyVerdict(RunVerdict verdict, Run run, Exit exit) {
+        Duration duration = Duration.between(run.startedAt(), exit.endedAt());
         switch (verdict) {
-            case Verdict.Undecided open -> throw new IllegalStateException("an open verdict teaches nothing");
-            case Verdict.Progressed(Optional<Head> head) -> {
-                memory.backoff = FailureState.cleared(head);
+            case RunVerdict.Undecided undecided -> throw new IllegalStateException("an open verdict teaches nothing");
+            case RunVerdict.Progressed(Optional<Head> head) -> {
+                state.backoff = FailureState.cleared(head);
                 // The progress may be due to other copies, while this copy fails at every start. Back off to be safe.
-                boolean unsure = !live.isEmpty() && !exit.success();
-                if (desired.mode() == Mode.ALWAYS || unsure) {
-                    memory.backoff = memory.backoff.withFailure(exit.ended(), duration, limits);
+                boolean isUncertain = !liveRuns.isEmpty() && !exit.isSuccess();
+                if (desired.mode() == StartMode.ALWAYS || isUncertain) {
+                    state.backoff = state.backoff.withFailure(exit.endedAt(), duration, limits);
                 }
             }
-            case Verdict.Failed(Optional<Head> head, boolean blamed) -> {
-                FailureState failed = memory.backoff.withFailure(exit.ended(), duration, limits);
-                memory.backoff =
-                        head.map(found -> failed.withHead(found, blamed)).orElse(failed);
+            case RunVerdict.Failed(Optional<Head> head, boolean blamed) -> {
+                FailureState failed = state.backoff.withFailure(exit.endedAt(), duration, limits);
+                state.backoff =
+                        head.map(kanban -> failed.withHead(kanban, blamed)).orElse(failed);
             }
-            case Verdict.Idle idle -> memory.backoff = memory.backoff.withIdleFailure(exit.ended(), duration, limits);
-            case Verdict.DeadLettered deadLettered ->
-                memory.backoff = memory.backoff
-                        .withFailure(exit.ended(), duration, limits)
+            case RunVerdict.Idle idle -> state.backoff = state.backoff.withIdleFailure(exit.endedAt(), duration, limits);
+            case RunVerdict.DeadLettered deadLettered ->
+                state.backoff = state.backoff
+                        .withFailure(exit.endedAt(), duration, limits)
                         .withoutHead();
         }
     }
 
     /** Returns whether the run was started by a waiting kanban. */
-    private boolean onDemand(Run run) {
-        return desired.mode() != Mode.INTERVAL
+    private boolean startedForKanban(Run run) {
+        return desired.mode() != StartMode.INTERVAL
                 && desired.hasQueue()
                 && run.waitingAtStart().isPresent();
     }
 
     /** Resets the failures if the definition or program has changed, or if a restart was requested. */
     private void resetAfterChange() {
-        boolean restart = observed.has(Intervention.RESTART);
-        boolean changed = observed.has(Intervention.PROGRAM_CHANGED);
-        boolean redefined = desired.launch() instanceof Launchable.Ready ready
+        boolean restartRequested = observed.hasIntervention(Intervention.RESTART);
+        boolean programChanged = observed.hasIntervention(Intervention.PROGRAM_CHANGED);
+        boolean definitionChanged = desired.launch() instanceof Launchable.Ready ready
                 && !runs.isEmpty()
                 && runs.stream().noneMatch(run -> run.fingerprint().equals(ready.fingerprint()));
-        if (restart || changed || redefined) {
-            memory.forgetFailures();
+        if (restartRequested || programChanged || definitionChanged) {
+            state.forgetFailures();
         }
         if (desired.launch() instanceof Launchable.Ready) {
-            memory.restartPending |= restart || (changed && desired.mode() == Mode.STARTUP && live.isEmpty());
+            state.restartPending |= restartRequested || (programChanged && desired.mode() == StartMode.STARTUP && liveRuns.isEmpty());
         }
     }
 
@@ -214,35 +214,35 @@ final class SingleInstancePlan {
      * fingerprint, so clearing {@code lastFingerprint} lets it start again later.
      */
     private void planStops() {
-        for (Run run : live) {
-            if (run.stopping()) {
+        for (Run run : liveRuns) {
+            if (run.isStopping()) {
                 continue;
             }
             if (desired.launch() instanceof Launchable.Elsewhere elsewhere) {
-                memory.lastFingerprint = Optional.empty();
+                state.lastFingerprint = Optional.empty();
                 actions.add(new Action.Stop(run.id(), run.runId(), elsewhere.reason()));
             } else if (desired.launch() instanceof Launchable.Hosted) {
-                memory.lastFingerprint = Optional.empty();
+                state.lastFingerprint = Optional.empty();
                 // A rule runs inside AION, and needs no process.
                 actions.add(new Action.Stop(run.id(), run.runId(), "it is a rule now"));
             } else if (desired.launch() instanceof Launchable.NoCommand(String reason)) {
-                memory.lastFingerprint = Optional.empty();
+                state.lastFingerprint = Optional.empty();
                 actions.add(new Action.Stop(run.id(), run.runId(), reason));
             } else if (desired.launch().equals(Launchable.NotYet.UNPACKING)) {
                 // The queue's batches must be unpacked for the new program, and this run still consumes the queue.
-                memory.lastFingerprint = Optional.empty();
+                state.lastFingerprint = Optional.empty();
                 actions.add(new Action.Stop(run.id(), run.runId(), "its definition has changed"));
             } else if (run.id().copy() > desired.maxCopies()) {
                 actions.add(new Action.Stop(run.id(), run.runId(), "more copies run than maxInstances allows"));
             } else if (desired.launch() instanceof Launchable.Ready ready
                     && !ready.fingerprint().equals(run.fingerprint())) {
                 // Ensures a new start even if services.yml is reverted before this run has exited.
-                memory.lastFingerprint = Optional.empty();
+                state.lastFingerprint = Optional.empty();
                 actions.add(
-                        run.kind().changeable()
-                                ? new Action.Change(run.id(), run.runId(), ready.fingerprint())
+                        run.kind().isUpdatable()
+                                ? new Action.Update(run.id(), run.runId(), ready.fingerprint())
                                 : new Action.Stop(run.id(), run.runId(), "its definition has changed"));
-            } else if (observed.has(Intervention.RESTART) && memory.restartPending) {
+            } else if (observed.hasIntervention(Intervention.RESTART) && state.restartPending) {
                 actions.add(new Action.Stop(run.id(), run.runId(), "a restart was asked for"));
             }
         }
@@ -256,36 +256,36 @@ final class SingleInstancePlan {
         if (evaluating) {
             return;
         }
-        int count = Math.min(dueStarts(ready), desired.maxCopies() - live.size());
+        int count = Math.min(countDueStarts(ready), desired.maxCopies() - liveRuns.size());
         for (int i = 0; i < count; i++) {
-            start(ready);
+            addStart(ready);
         }
     }
 
     /** Returns how many starts are due, ignoring the limit on copies. */
-    private int dueStarts(Launchable.Ready ready) {
-        boolean noneAlive = live.isEmpty();
-        int forKanban = startsForKanban();
-        if (noneAlive && memory.restartPending) {
+    private int countDueStarts(Launchable.Ready ready) {
+        boolean noneAlive = liveRuns.isEmpty();
+        int kanbanStarts = startsForKanban();
+        if (noneAlive && state.restartPending) {
             // An on-demand instance is not started without a kanban, because it would exit immediately.
-            memory.restartPending = desired.mode() != Mode.ON_DEMAND;
-            if (memory.restartPending) {
-                memory.lastFingerprint = Optional.empty();
+            state.restartPending = desired.mode() != StartMode.ON_DEMAND;
+            if (state.restartPending) {
+                state.lastFingerprint = Optional.empty();
                 return 1;
             }
         }
         return switch (desired.mode()) {
             case ALWAYS -> {
-                boolean keep = desired.atStart() || memory.everStarted;
-                int missing = desired.minCopies() - live.size();
-                yield missing > 0 && keep && !inBackoff(memory.backoff.nextTry())
-                        ? Math.max(missing, forKanban)
-                        : forKanban;
+                boolean keepRunning = desired.startsImmediately() || state.everStarted;
+                int missingCopies = desired.minCopies() - liveRuns.size();
+                yield missingCopies > 0 && keepRunning && !isInBackoff(state.backoff.retryAt())
+                        ? Math.max(missingCopies, kanbanStarts)
+                        : kanbanStarts;
             }
             case INTERVAL -> intervalDue ? 1 : 0;
             case STARTUP ->
-                noneAlive && !Optional.of(ready.fingerprint()).equals(memory.lastFingerprint) ? 1 : forKanban;
-            case ON_DEMAND -> forKanban;
+                noneAlive && !Optional.of(ready.fingerprint()).equals(state.lastFingerprint) ? 1 : kanbanStarts;
+            case ON_DEMAND -> kanbanStarts;
         };
     }
 
@@ -294,18 +294,18 @@ final class SingleInstancePlan {
      * copies. Then each waiting kanban needs a copy, and copies that are still starting count toward that number.
      */
     private int startsForKanban() {
-        if (!(backlog instanceof Backlog.Known known) || known.ready() == 0 || inBackoff(memory.backoff.kanbanTry())) {
+        if (!(backlog instanceof Backlog.Known known) || known.ready() == 0 || isInBackoff(state.backoff.kanbanRetryAt())) {
             return 0;
         }
         if (desired.maxCopies() == 1) {
-            return live.isEmpty() ? 1 : 0;
+            return liveRuns.isEmpty() ? 1 : 0;
         }
         // A live copy that is not a consumer yet is still starting.
-        int starting = Math.max(0, live.size() - known.consumers());
-        return Math.max(0, known.ready() - starting);
+        int startingCopies = Math.max(0, liveRuns.size() - known.consumers());
+        return Math.max(0, known.ready() - startingCopies);
     }
 
-    private boolean inBackoff(Optional<Instant> until) {
+    private boolean isInBackoff(Optional<Instant> until) {
         return until.filter(at -> !wakeUp.isDue(at)).isPresent();
     }
 
@@ -314,50 +314,50 @@ final class SingleInstancePlan {
      * all copies are still running, those starts are skipped.
      */
     private void updateSchedule() {
-        if (desired.mode() != Mode.INTERVAL || desired.interval().isEmpty()) {
-            memory.nextDue = Optional.empty();
+        if (desired.mode() != StartMode.INTERVAL || desired.interval().isEmpty()) {
+            state.nextDue = Optional.empty();
             return;
         }
         Duration interval = desired.interval().get();
-        if (memory.nextDue.isEmpty() || !desired.interval().equals(memory.interval)) {
-            boolean atOnce = desired.atStart() && memory.nextDue.isEmpty();
-            memory.interval = desired.interval();
-            memory.nextDue = Optional.of(atOnce ? now : now.plus(interval));
+        if (state.nextDue.isEmpty() || !desired.interval().equals(state.interval)) {
+            boolean startsNow = desired.startsImmediately() && state.nextDue.isEmpty();
+            state.interval = desired.interval();
+            state.nextDue = Optional.of(startsNow ? now : now.plus(interval));
         }
-        Instant next = memory.nextDue.get();
+        Instant next = state.nextDue.get();
         if (wakeUp.isDue(next)) {
-            long passed = Duration.between(next, now).dividedBy(interval) + 1;
-            memory.nextDue = Optional.of(next.plus(interval.multipliedBy(passed)));
-            intervalDue = live.size() < desired.maxCopies();
-            memory.skipped += intervalDue ? 0 : passed;
-            wakeUp.isDue(memory.nextDue.get());
+            long dueCount = Duration.between(next, now).dividedBy(interval) + 1;
+            state.nextDue = Optional.of(next.plus(interval.multipliedBy(dueCount)));
+            intervalDue = liveRuns.size() < desired.maxCopies();
+            state.skippedStarts += intervalDue ? 0 : dueCount;
+            wakeUp.isDue(state.nextDue.get());
         }
     }
 
-    private void start(Launchable.Ready ready) {
-        int copy = freeCopy();
-        boolean isRestart = memory.lastExit.filter(exit -> !exit.asked()).isPresent();
+    private void addStart(Launchable.Ready ready) {
+        int copy = firstFreeCopy();
+        boolean isRestart = state.lastExit.filter(exit -> !exit.stopRequested()).isPresent();
         // Record the queue length only for a run that will be judged by its progress on the queue. That excludes
         // scheduled runs, and the first startup run of a definition.
-        boolean forKanban = desired.mode() == Mode.ALWAYS
-                || desired.mode() == Mode.ON_DEMAND
-                || (desired.mode() == Mode.STARTUP
-                        && Optional.of(ready.fingerprint()).equals(memory.lastFingerprint));
-        OptionalInt waiting = forKanban && backlog instanceof Backlog.Known known
+        boolean tracksProgress = desired.mode() == StartMode.ALWAYS
+                || desired.mode() == StartMode.ON_DEMAND
+                || (desired.mode() == StartMode.STARTUP
+                        && Optional.of(ready.fingerprint()).equals(state.lastFingerprint));
+        OptionalInt waiting = tracksProgress && backlog instanceof Backlog.Known known
                 ? OptionalInt.of(known.ready())
                 : OptionalInt.empty();
         actions.add(new Action.Start(
                 new InstanceId(desired.key().service(), desired.key().number(), copy), ready.fingerprint(), waiting));
-        memory.everStarted = true;
-        memory.restartPending = false;
-        memory.lastFingerprint = Optional.of(ready.fingerprint());
-        memory.restarts += isRestart && desired.mode() == Mode.ALWAYS ? 1 : 0;
-        wakeUp.isDue(now.plus(limits.look()));
+        state.everStarted = true;
+        state.restartPending = false;
+        state.lastFingerprint = Optional.of(ready.fingerprint());
+        state.restarts += isRestart && desired.mode() == StartMode.ALWAYS ? 1 : 0;
+        wakeUp.isDue(now.plus(limits.pollInterval()));
     }
 
-    private int freeCopy() {
+    private int firstFreeCopy() {
         Set<Integer> used = new HashSet<>();
-        live.forEach(run -> used.add(run.id().copy()));
+        liveRuns.forEach(run -> used.add(run.id().copy()));
         for (Action action : actions) {
             if (action instanceof Action.Start start) {
                 used.add(start.id().copy());

@@ -7,20 +7,20 @@ import java.time.Instant;
  * A simultaneous reading of the monotonic clock and the wall clock. The monotonic clock stops while the machine sleeps,
  * and the wall clock jumps when it is set. An expiry check therefore uses the clock that has advanced further.
  *
- * @param nanos the value of {@link System#nanoTime}
- * @param at the wall-clock time
+ * @param monotonicNanos the value of {@link System#nanoTime}
+ * @param wallTime the wall-clock time
  */
-public record ClockReading(long nanos, Instant at) {
+public record ClockReading(long monotonicNanos, Instant wallTime) {
 
     /** Returns the time since an earlier reading, by whichever clock has advanced further. */
     public Duration maxElapsedSince(ClockReading earlier) {
         Duration monotonic = monotonicSince(earlier);
-        Duration wall = Duration.between(earlier.at, at);
+        Duration wall = Duration.between(earlier.wallTime, wallTime);
         return monotonic.compareTo(wall) > 0 ? monotonic : wall;
     }
 
     /** Returns the time since an earlier reading on the monotonic clock, which setting the time does not affect. */
     public Duration monotonicSince(ClockReading earlier) {
-        return Duration.ofNanos(nanos - earlier.nanos);
+        return Duration.ofNanos(monotonicNanos - earlier.monotonicNanos);
     }
 }

@@ -9,14 +9,14 @@ import java.time.Duration;
  * not overlap, despite slow responses, process pauses or clock changes.
  *
  * @param term the number of times that this service broker has become the leader
- * @param held whether this service broker held the lease according to the last response
- * @param renewed when the last successful renewal was sent
+ * @param isHeld whether this service broker held the lease according to the last response
+ * @param renewalSentAt when the last successful renewal was sent
  */
-public record HeldLease(long term, boolean held, ClockReading renewed) {
+public record HeldLease(long term, boolean isHeld, ClockReading renewalSentAt) {
 
     /** Returns the state before the first term. */
-    public static HeldLease none(ClockReading now) {
-        return new HeldLease(Leadership.NONE, false, now);
+    public static HeldLease initial(ClockReading now) {
+        return new HeldLease(Leadership.NO_TERM, false, now);
     }
 
     /**
@@ -26,21 +26,21 @@ public record HeldLease(long term, boolean held, ClockReading renewed) {
      * @param sentAt when the request was sent
      * @param now when the response arrived
      */
-    public HeldLease renewed(ClockReading sentAt, ClockReading now, Duration deadline) {
-        return new HeldLease(isValidAt(now, deadline) ? term : term + 1, true, sentAt);
+    public HeldLease afterRenewal(ClockReading sentAt, ClockReading now, Duration renewDeadline) {
+        return new HeldLease(isValidAt(now, renewDeadline) ? term : term + 1, true, sentAt);
     }
 
     /** Returns the state after the loss of the lease. */
-    public HeldLease lost() {
-        return new HeldLease(term, false, renewed);
+    public HeldLease afterLoss() {
+        return new HeldLease(term, false, renewalSentAt);
     }
 
-    /** Returns the current term, or {@link Leadership#NONE} if this service broker may not act. */
-    public long termAt(ClockReading now, Duration deadline) {
-        return isValidAt(now, deadline) ? term : Leadership.NONE;
+    /** Returns the current term, or {@link Leadership#NO_TERM} if this service broker may not act. */
+    public long termAt(ClockReading now, Duration renewDeadline) {
+        return isValidAt(now, renewDeadline) ? term : Leadership.NO_TERM;
     }
 
-    private boolean isValidAt(ClockReading now, Duration deadline) {
-        return held && now.maxElapsedSince(renewed).compareTo(deadline) < 0;
+    private boolean isValidAt(ClockReading now, Duration renewDeadline) {
+        return isHeld && now.maxElapsedSince(renewalSentAt).compareTo(renewDeadline) < 0;
     }
 }

@@ -7,17 +7,17 @@ package io.aion.broker.leadership;
 public interface Leadership extends AutoCloseable {
 
     /** The term of a service broker on standby. */
-    long NONE = 0;
+    long NO_TERM = 0;
 
     /**
-     * Returns the current term, which increases each time this service broker becomes active, or {@link #NONE} on
+     * Returns the current term, which increases each time this service broker becomes active, or {@link #NO_TERM} on
      * standby. A term can expire silently, so check it before each action. Never blocks.
      */
     long term();
 
     /** Returns whether this service broker is the leader now. */
-    default boolean acts() {
-        return term() != NONE;
+    default boolean isLeader() {
+        return term() != NO_TERM;
     }
 
     /** Returns the name of this service broker. */
@@ -44,7 +44,7 @@ public interface Leadership extends AutoCloseable {
     void close();
 
     /** Returns the leadership for a single service broker, which is always active. */
-    static Leadership always() {
+    static Leadership alwaysLeader() {
         return new SingleBroker();
     }
 

@@ -12,8 +12,8 @@ import java.time.Duration;
 public record ObservedLease(Object content, ClockReading since) {
 
     /** Records another observation, which resets the age if the content has changed. */
-    public ObservedLease observe(Object latest, ClockReading now) {
-        return content.equals(latest) ? this : new ObservedLease(latest, now);
+    public ObservedLease observe(Object latestContent, ClockReading now) {
+        return content.equals(latestContent) ? this : new ObservedLease(latestContent, now);
     }
 
     /** Returns a lower bound of the time since the last renewal. */

@@ -1,6 +1,6 @@
 package io.aion.broker.named;
 
-import io.aion.broker.named.ObservedNamedTopology.Host;
+import io.aion.broker.named.ObservedNamedTopology.ObservedHost;
 import io.aion.broker.named.ObservedNamedTopology.QueueBinding;
 import io.aion.broker.named.ObservedNamedTopology.QueueInfo;
 import io.aion.broker.topology.NamedPolicies;
@@ -29,40 +29,40 @@ final class BridgePlan {
 
     private static final String TOPIC = "topic";
 
-    private final SortedMap<String, TracedRoute> planned = new TreeMap<>();
-    private final Host host;
+    private final SortedMap<String, TracedRoute> plannedBridges = new TreeMap<>();
+    private final ObservedHost host;
     private final String hostName;
     private final boolean isOwnHost;
     /** The queue that collects the copies for the log in a virtual host other than AION's own. */
     private final String copyQueue;
     /** Whether this virtual host contains the kanban log and any microservice is traced. */
-    private final boolean holdsLog;
+    private final boolean receivesLogCopies;
 
     private final TopologyLimits limits;
     /** The existing and planned bridges. The bridge policy, which makes them forward messages, lists each by name. */
-    private final SortedSet<String> covered = new TreeSet<>();
+    private final SortedSet<String> bridgesInPolicy = new TreeSet<>();
 
-    private final Map<QueueId, String> refused = new TreeMap<>();
+    private final Map<QueueId, String> conflicts = new TreeMap<>();
 
     /**
      * Decides which of the desired bridges can be set up, and records the reason for each that cannot.
      *
      * @param host the observed state of the virtual host
-     * @param named the queues from services.yml that exist or are created before the bridges
+     * @param namedQueues the queues from services.yml that exist or are created before the bridges
      */
-    BridgePlan(NamedTopology desired, Host host, String hostName, TopologyLimits limits, SortedSet<String> named) {
+    BridgePlan(NamedTopology desired, ObservedHost host, String hostName, TopologyLimits limits, SortedSet<String> namedQueues) {
         this.host = host;
         this.hostName = hostName;
-        this.isOwnHost = desired.isOwn(hostName);
+        this.isOwnHost = desired.isOwnHost(hostName);
         this.copyQueue = desired.copyQueue();
-        this.holdsLog = isOwnHost && !desired.bridges().isEmpty();
+        this.receivesLogCopies = isOwnHost && !desired.bridges().isEmpty();
         this.limits = limits;
-        int length = 0;
-        for (String bridge : host.recordedBridges()) {
+        int patternLength = 0;
+        for (String bridge : host.managedBridges()) {
             QueueInfo existing = host.queues().get(bridge);
-            if (existing != null && existing.plain()) {
-                covered.add(bridge);
-                length += HostPlan.patternLength(bridge);
+            if (existing != null && existing.isPlain()) {
+                bridgesInPolicy.add(bridge);
+                patternLength += VirtualHostPlan.patternLength(bridge);
             }
         }
         for (Map.Entry<QueueId, TracedRoute> entry : desired.bridges().entrySet()) {
@@ -70,13 +70,13 @@ final class BridgePlan {
                 continue;
             }
             String bridge = entry.getKey().name();
-            length += covered.contains(bridge) ? 0 : HostPlan.patternLength(bridge);
-            String conflict = findConflict(bridge, entry.getValue(), named, length);
+            patternLength += bridgesInPolicy.contains(bridge) ? 0 : VirtualHostPlan.patternLength(bridge);
+            String conflict = findConflict(bridge, entry.getValue(), namedQueues, patternLength);
             if (conflict.isEmpty()) {
-                planned.put(bridge, entry.getValue());
-                covered.add(bridge);
+                plannedBridges.put(bridge, entry.getValue());
+                bridgesInPolicy.add(bridge);
             } else {
-                refused.put(entry.getKey(), conflict);
+                conflicts.put(entry.getKey(), conflict);
             }
         }
     }
@@ -84,22 +84,22 @@ final class BridgePlan {
     /**
      * Returns why a bridge can't be set up, or an empty string if it can.
      *
-     * @param length the length of the policy's pattern with this bridge included
+     * @param patternLength the length of the policy's pattern with this bridge included
      */
-    private String findConflict(String bridge, TracedRoute traced, SortedSet<String> named, int length) {
+    private String findConflict(String bridge, TracedRoute traced, SortedSet<String> namedQueues, int patternLength) {
         QueueInfo existing = host.queues().get(bridge);
-        String type = host.tracedExchange().orElse(TOPIC);
-        if (!type.equals(TOPIC)) {
-            return "the exchange '" + TracedRoute.EXCHANGE + "' exists as " + type + " but should be " + TOPIC
+        String exchangeType = host.tracedExchangeType().orElse(TOPIC);
+        if (!exchangeType.equals(TOPIC)) {
+            return "the exchange '" + TracedRoute.EXCHANGE + "' exists as " + exchangeType + " but should be " + TOPIC
                     + "; nothing was changed. Rename it, or remove 'traced'";
         }
-        if (existing != null && !existing.plain()) {
+        if (existing != null && !existing.isPlain()) {
             return "a queue with this name exists with other properties; nothing was changed. Delete it, or remove"
                     + " 'traced'";
         }
         if (existing != null
                 && !existing.policy().isEmpty()
-                && !existing.policy().equals(NamedPolicies.BRIDGES)) {
+                && !existing.policy().equals(NamedPolicies.BRIDGE_POLICY)) {
             return "the policy '" + existing.policy() + "' applies to it and would keep messages in it; "
                     + "exclude names that begin with 'to.' from that policy";
         }
@@ -107,38 +107,38 @@ final class BridgePlan {
             return "a queue with this name exists and has consumers; nothing was changed. Rename it, or remove"
                     + " 'traced'";
         }
-        QueueInfo log = isOwnHost ? null : host.queues().get(copyQueue);
-        if (log != null
-                && (!log.plain()
-                        || !(log.policy().isEmpty() || log.policy().equals(NamedPolicies.copies(copyQueue))))) {
+        QueueInfo existingCopyQueue = isOwnHost ? null : host.queues().get(copyQueue);
+        if (existingCopyQueue != null
+                && (!existingCopyQueue.isPlain()
+                        || !(existingCopyQueue.policy().isEmpty() || existingCopyQueue.policy().equals(NamedPolicies.logCopies(copyQueue))))) {
             return "the queue '" + copyQueue + "' exists with other properties or another policy; nothing was changed. "
                     + "Delete it, or remove 'traced'";
         }
-        if (!host.queues().containsKey(traced.target()) && !named.contains(traced.target())) {
+        if (!host.queues().containsKey(traced.target()) && !namedQueues.contains(traced.target())) {
             return "the queue '" + traced.target() + "', its target, does not exist";
         }
-        return length > HostPlan.MAX_PATTERN_LENGTH ? HostPlan.TOO_MANY : "";
+        return patternLength > VirtualHostPlan.MAX_PATTERN_LENGTH ? VirtualHostPlan.TOO_MANY_QUEUES_REASON : "";
     }
 
     /** Returns the reason for each bridge that can't be set up. */
-    Map<QueueId, String> refused() {
-        return refused;
+    Map<QueueId, String> conflicts() {
+        return conflicts;
     }
 
     /** Returns whether this virtual host has or needs bridges, or receives copies for the log. */
     boolean isNeeded() {
-        return !covered.isEmpty() || holdsLog;
+        return !bridgesInPolicy.isEmpty() || receivesLogCopies;
     }
 
     /** Returns the bridges that are fully set up, so that no message sent to them is lost. */
     SortedSet<QueueId> readyBridges() {
         SortedSet<QueueId> ready = new TreeSet<>();
-        planned.forEach((bridge, traced) -> {
+        plannedBridges.forEach((bridge, traced) -> {
             QueueInfo existing = host.queues().get(bridge);
             if (existing != null
-                    && existing.policy().equals(NamedPolicies.BRIDGES)
-                    && host.traced().contains(new QueueBinding(traced.target(), TracedRoute.bindingKeyFor(traced.target())))
-                    && host.traced().contains(copyBinding())) {
+                    && existing.policy().equals(NamedPolicies.BRIDGE_POLICY)
+                    && host.tracedBindings().contains(new QueueBinding(traced.target(), TracedRoute.bindingKeyFor(traced.target())))
+                    && host.tracedBindings().contains(copyBinding())) {
                 ready.add(new QueueId(hostName, bridge));
             }
         });
@@ -146,42 +146,42 @@ final class BridgePlan {
     }
 
     /** Appends the actions that set up the policy, the exchange, the bindings and the bridges, in that order. */
-    void addActions(List<NamedAction> actions, QueueSize limit) {
+    void addActions(List<NamedQueueAction> actions, QueueSize sizeLimit) {
         if (!isNeeded()) {
             return;
         }
-        if (!covered.isEmpty()) {
-            putPolicy(NamedPolicies.bridges(QueueNames.pattern(covered), limits, limit), actions);
+        if (!bridgesInPolicy.isEmpty()) {
+            putPolicyIfChanged(NamedPolicies.forBridges(QueueNamePattern.of(bridgesInPolicy), limits, sizeLimit), actions);
         }
-        if ((planned.isEmpty() && !holdsLog)
-                || !host.tracedExchange().orElse(TOPIC).equals(TOPIC)) {
+        if ((plannedBridges.isEmpty() && !receivesLogCopies)
+                || !host.tracedExchangeType().orElse(TOPIC).equals(TOPIC)) {
             return;
         }
-        if (host.tracedExchange().isEmpty()) {
-            actions.add(new NamedAction.MakeExchange(hostName, TracedRoute.EXCHANGE, TOPIC));
+        if (host.tracedExchangeType().isEmpty()) {
+            actions.add(new NamedQueueAction.MakeExchange(hostName, TracedRoute.EXCHANGE, TOPIC));
         }
         routeCopies(actions);
-        new TreeSet<>(planned.values().stream().map(TracedRoute::target).toList())
-                .forEach(target -> bind(new QueueBinding(target, TracedRoute.bindingKeyFor(target)), actions));
-        for (String bridge : planned.keySet()) {
+        new TreeSet<>(plannedBridges.values().stream().map(TracedRoute::target).toList())
+                .forEach(target -> bindIfMissing(new QueueBinding(target, TracedRoute.bindingKeyFor(target)), actions));
+        for (String bridge : plannedBridges.keySet()) {
             if (!host.queues().containsKey(bridge)) {
-                actions.add(new NamedAction.MakeQueue(new QueueId(hostName, bridge)));
+                actions.add(new NamedQueueAction.MakeQueue(new QueueId(hostName, bridge)));
             }
         }
     }
 
     /** Routes the copies to the log queue in AION's own virtual host, or to the copy queue in any other. */
-    private void routeCopies(List<NamedAction> actions) {
+    private void routeCopies(List<NamedQueueAction> actions) {
         if (!isOwnHost) {
             QueueInfo existing = host.queues().get(copyQueue);
-            putPolicy(NamedPolicies.copies(copyQueue, limits), actions);
+            putPolicyIfChanged(NamedPolicies.logCopies(copyQueue, limits), actions);
             if (existing == null) {
-                actions.add(new NamedAction.MakeQueue(new QueueId(hostName, copyQueue)));
+                actions.add(new NamedQueueAction.MakeQueue(new QueueId(hostName, copyQueue)));
             }
-            bind(copyBinding(), actions);
+            bindIfMissing(copyBinding(), actions);
         } else if (host.queues().containsKey(Names.LOG_STREAM)) {
             // The log queue is created by another reconciler, so it may be missing briefly.
-            bind(copyBinding(), actions);
+            bindIfMissing(copyBinding(), actions);
         }
     }
 
@@ -192,15 +192,15 @@ final class BridgePlan {
                 : new QueueBinding(copyQueue, TracedRoute.LOCAL_BINDING_KEY);
     }
 
-    private void bind(QueueBinding binding, List<NamedAction> actions) {
-        if (!host.traced().contains(binding)) {
-            actions.add(new NamedAction.Bind(TracedRoute.EXCHANGE, new QueueId(hostName, binding.queue()), binding.key()));
+    private void bindIfMissing(QueueBinding binding, List<NamedQueueAction> actions) {
+        if (!host.tracedBindings().contains(binding)) {
+            actions.add(new NamedQueueAction.Bind(TracedRoute.EXCHANGE, new QueueId(hostName, binding.queue()), binding.routingKey()));
         }
     }
 
-    private void putPolicy(Policy policy, List<NamedAction> actions) {
+    private void putPolicyIfChanged(Policy policy, List<NamedQueueAction> actions) {
         if (!policy.equals(host.policies().get(policy.name()))) {
-            actions.add(new NamedAction.PutPolicy(hostName, policy));
+            actions.add(new NamedQueueAction.PutPolicy(hostName, policy));
         }
     }
 }

@@ -18,12 +18,12 @@ import java.util.function.UnaryOperator;
  * The bridge queues of an instance with {@code traced: yes}. In its environment, each output queue is replaced by a
  * bridge in the same virtual host, which forwards messages to that queue and to the kanban log.
  *
- * @param names the new value of each environment variable whose queues are replaced by bridges
- * @param bridges the route of each bridge
- * @param untraced the outputs that can't be traced and are written directly, with the reason
+ * @param envOverrides the new value of each environment variable whose queues are replaced by bridges
+ * @param routes the route of each bridge
+ * @param untracedOutputs the outputs that can't be traced and are written directly, with the reason
  */
 public record Bridges(
-        Map<String, String> names, SortedMap<QueueId, TracedRoute> bridges, SortedMap<QueueId, String> untraced) {
+        Map<String, String> envOverrides, SortedMap<QueueId, TracedRoute> routes, SortedMap<QueueId, String> untracedOutputs) {
 
     /** RabbitMQ's limit on the length of a queue name or routing key, in bytes. */
     static final int MAX_NAME_BYTES = 255;
@@ -31,9 +31,9 @@ public record Bridges(
     private static final Bridges NONE = new Bridges(Map.of(), new TreeMap<>(), new TreeMap<>());
 
     public Bridges {
-        names = Map.copyOf(names);
-        bridges = Collections.unmodifiableSortedMap(new TreeMap<>(bridges));
-        untraced = Collections.unmodifiableSortedMap(new TreeMap<>(untraced));
+        envOverrides = Map.copyOf(envOverrides);
+        routes = Collections.unmodifiableSortedMap(new TreeMap<>(routes));
+        untracedOutputs = Collections.unmodifiableSortedMap(new TreeMap<>(untracedOutputs));
     }
 
     /**
@@ -41,28 +41,28 @@ public record Bridges(
      *
      * @param environment the instance's environment, with all references expanded
      */
-    public static Bridges of(OwnRabbit own, Microservice service, int number, Map<String, String> environment) {
-        Optional<NamedQueues> named =
+    public static Bridges of(OwnRabbit ownRabbit, Microservice service, int instanceNumber, Map<String, String> environment) {
+        Optional<NamedQueues> namedQueues =
                 service.traced() ? NamedQueues.of(expandedEnv(service, environment)) : Optional.empty();
-        Optional<String> host = named.flatMap(queues -> virtualHost(own, queues));
-        if (named.isEmpty() || host.isEmpty()) {
+        Optional<String> host = namedQueues.flatMap(queues -> virtualHost(ownRabbit, queues));
+        if (namedQueues.isEmpty() || host.isEmpty()) {
             return NONE;
         }
-        Map<String, String> names = new LinkedHashMap<>();
-        SortedMap<QueueId, TracedRoute> bridges = new TreeMap<>();
-        SortedMap<QueueId, String> untraced = new TreeMap<>();
-        boolean isOwn = host.get().equals(own.virtualHost());
+        Map<String, String> envOverrides = new LinkedHashMap<>();
+        SortedMap<QueueId, TracedRoute> routes = new TreeMap<>();
+        SortedMap<QueueId, String> untracedOutputs = new TreeMap<>();
+        boolean isOwnHost = host.get().equals(ownRabbit.virtualHost());
         // Registers the bridge for a target queue and returns its name. A target that gets no bridge keeps its name.
-        UnaryOperator<String> bridged = target -> {
+        UnaryOperator<String> toBridgeName = target -> {
             // AION's reserved queues get no bridge. Messages to the queues 'to.*' are logged anyway, and the other
             // reserved queues allow no extra bindings.
-            if (isOwn && Ownership.isReserved(target)) {
+            if (isOwnHost && Ownership.isReserved(target)) {
                 return target;
             }
-            TracedRoute traced = new TracedRoute(service.name(), number, target, isOwn ? "" : host.get());
+            TracedRoute traced = new TracedRoute(service.name(), instanceNumber, target, isOwnHost ? "" : host.get());
             QueueId id = new QueueId(host.get(), traced.bridgeQueue());
             if (traced.logRoutingKey().getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES) {
-                untraced.put(
+                untracedOutputs.put(
                         id,
                         "'traced' has no effect on '" + target
                                 + "': with service, number and virtual host its name has " + "more than "
@@ -70,16 +70,16 @@ public record Bridges(
                                 + " bytes; choose a shorter one");
                 return target;
             }
-            bridges.put(id, traced);
+            routes.put(id, traced);
             return traced.bridgeQueue();
         };
-        named.get().to().forEach((variable, targets) -> {
-            List<String> replaced = targets.stream().map(bridged).toList();
-            if (!replaced.equals(targets)) {
-                names.put(variable, String.join(",", replaced));
+        namedQueues.get().to().forEach((variable, targets) -> {
+            List<String> bridgeNames = targets.stream().map(toBridgeName).toList();
+            if (!bridgeNames.equals(targets)) {
+                envOverrides.put(variable, String.join(",", bridgeNames));
             }
         });
-        return new Bridges(names, bridges, untraced);
+        return new Bridges(envOverrides, routes, untracedOutputs);
     }
 
     /** Returns the expanded values of the variables that services.yml defines in {@code env}. */
@@ -90,11 +90,11 @@ public record Bridges(
     }
 
     /** Returns the virtual host of the queues, or empty if their URL is invalid or refers to another RabbitMQ. */
-    static Optional<String> virtualHost(OwnRabbit own, NamedQueues named) {
-        return named.url().isEmpty()
-                ? Optional.of(own.virtualHost())
-                : NamedUrl.parse(named.url())
-                        .filter(url -> own.matches(url.host()))
-                        .map(NamedUrl::virtualHost);
+    static Optional<String> virtualHost(OwnRabbit ownRabbit, NamedQueues namedQueues) {
+        return namedQueues.url().isEmpty()
+                ? Optional.of(ownRabbit.virtualHost())
+                : RabbitUrl.parse(namedQueues.url())
+                        .filter(url -> ownRabbit.matchesHost(url.host()))
+                        .map(RabbitUrl::virtualHost);
     }
 }

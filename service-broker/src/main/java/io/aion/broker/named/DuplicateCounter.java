@@ -14,8 +14,8 @@ import java.util.Map;
 public final class DuplicateCounter {
 
     private final int capacity;
-    private final Map<String, Integer> committed = new LinkedHashMap<>();
-    private final Map<String, Integer> uncommitted = new LinkedHashMap<>();
+    private final Map<String, Integer> committedCounts = new LinkedHashMap<>();
+    private final Map<String, Integer> uncommittedCounts = new LinkedHashMap<>();
 
     /**
      * Creates the counter.
@@ -28,25 +28,25 @@ public final class DuplicateCounter {
     }
 
     /** Counts a message and returns how many earlier messages had the same fingerprint. */
-    public int ordinal(String fingerprint) {
-        int before = committed.getOrDefault(fingerprint, 0) + uncommitted.getOrDefault(fingerprint, 0);
-        uncommitted.merge(fingerprint, 1, Integer::sum);
-        return before;
+    public int nextOrdinal(String fingerprint) {
+        int earlierCount = committedCounts.getOrDefault(fingerprint, 0) + uncommittedCounts.getOrDefault(fingerprint, 0);
+        uncommittedCounts.merge(fingerprint, 1, Integer::sum);
+        return earlierCount;
     }
 
     /** Commits the counts after all messages so far have been acknowledged. */
     public void commit() {
-        uncommitted.forEach((fingerprint, count) -> committed.merge(fingerprint, count, Integer::sum));
+        uncommittedCounts.forEach((fingerprint, count) -> committedCounts.merge(fingerprint, count, Integer::sum));
         // Clears the counts that were just merged.
         rollback();
-        while (committed.size() > capacity) {
+        while (committedCounts.size() > capacity) {
             // Evict the oldest fingerprint.
-            committed.remove(committed.keySet().iterator().next());
+            committedCounts.remove(committedCounts.keySet().iterator().next());
         }
     }
 
     /** Discards the counts of unacknowledged messages, which will be redelivered. */
     public void rollback() {
-        uncommitted.clear();
+        uncommittedCounts.clear();
     }
 }

@@ -6,15 +6,15 @@ import java.util.Map;
 public sealed interface InstanceEnv {
 
     /** The complete environment, with all references expanded. */
-    record Variables(Map<String, String> all) implements InstanceEnv {
-        public Variables {
-            all = Map.copyOf(all);
+    record Resolved(Map<String, String> values) implements InstanceEnv {
+        public Resolved {
+            values = Map.copyOf(values);
         }
 
         /** Omits the values, which may be secret. */
         @Override
         public String toString() {
-            return "Variables" + all.keySet();
+            return "Variables" + values.keySet();
         }
     }
 

@@ -59,25 +59,25 @@ public record NamedQueueView(
     }
 
     /** Returns the same queue in the state {@code full}, in which it refuses messages. */
-    public NamedQueueView full(String cause) {
+    public NamedQueueView asFull(String fullReason) {
         return new NamedQueueView(
-                virtualHost, queue, readers, writers, messages, consumers, publishRate, deliverRate, "full", cause);
+                virtualHost, queue, readers, writers, messages, consumers, publishRate, deliverRate, "full", fullReason);
     }
 
     /**
      * Returns the queues that services.yml names, followed by those that it used to name.
      *
-     * @param refused the reason for each queue that can't be created or used as configured
+     * @param faults the reason for each queue that can't be created or used as configured
      */
     public static List<NamedQueueView> of(
-            NamedTopology desired, ObservedNamedTopology observed, Map<QueueId, String> refused) {
+            NamedTopology desired, ObservedNamedTopology observed, Map<QueueId, String> faults) {
         List<NamedQueueView> views = new ArrayList<>();
         desired.queues().forEach((id, users) -> {
-            String fault = refused.getOrDefault(id, "");
-            boolean exists = find(observed, id) != null;
+            String fault = faults.getOrDefault(id, "");
+            boolean exists = findQueue(observed, id) != null;
             String reason = !fault.isEmpty() || exists ? fault : "it does not exist yet";
             // A queue that has no fault but is missing is reported as a fault too.
-            views.add(view(
+            views.add(createView(
                     id,
                     users,
                     observed,
@@ -85,54 +85,54 @@ public record NamedQueueView(
                     reason));
         });
         desired.bridges().forEach((id, traced) -> {
-            QueueUsers users = QueueUsers.writer(traced.service(), "");
-            String fault = refused.getOrDefault(id, find(observed, id) == null ? "it does not exist yet" : "");
-            views.add(view(id, users, observed, fault.isEmpty() ? BRIDGE : FAULT, fault));
+            QueueUsers users = QueueUsers.ofWriter(traced.service(), "");
+            String fault = faults.getOrDefault(id, findQueue(observed, id) == null ? "it does not exist yet" : "");
+            views.add(createView(id, users, observed, fault.isEmpty() ? BRIDGE : FAULT, fault));
         });
-        for (SkippedQueue skipped : desired.unmade()) {
-            views.add(view(
+        for (SkippedQueue skipped : desired.skippedQueues()) {
+            views.add(createView(
                     skipped.id(), skipped.ends(), null, skipped.elsewhere() ? ELSEWHERE : FAULT, skipped.reason()));
         }
-        refused.forEach((id, reason) -> {
+        faults.forEach((id, reason) -> {
             if (!desired.queues().containsKey(id) && !desired.bridges().containsKey(id)) {
-                views.add(view(id, QueueUsers.NOBODY, observed, FAULT, reason));
+                views.add(createView(id, QueueUsers.NONE, observed, FAULT, reason));
             }
         });
-        for (String name : new TreeSet<>(observed.hosts().keySet())) {
-            ObservedNamedTopology.Host host = observed.hosts().get(name);
+        for (String name : new TreeSet<>(observed.hostDetails().keySet())) {
+            ObservedNamedTopology.ObservedHost host = observed.hostDetails().get(name);
             if (host == null) {
                 continue;
             }
-            Stream.concat(host.recorded().stream(), host.recordedBridges().stream())
+            Stream.concat(host.managedQueues().stream(), host.managedBridges().stream())
                     .map(queue -> new QueueId(name, queue))
                     .filter(id -> !desired.queues().containsKey(id)
                             && !desired.bridges().containsKey(id)
-                            && !refused.containsKey(id))
-                    .filter(id -> find(observed, id) != null)
-                    .forEach(id -> views.add(view(id, QueueUsers.NOBODY, observed, UNUSED, "")));
+                            && !faults.containsKey(id))
+                    .filter(id -> findQueue(observed, id) != null)
+                    .forEach(id -> views.add(createView(id, QueueUsers.NONE, observed, UNUSED, "")));
         }
         return views;
     }
 
     /** Creates one view. Its statistics are null if {@code observed} is null or lacks the queue. */
-    private static NamedQueueView view(
+    private static NamedQueueView createView(
             QueueId id, QueueUsers users, @Nullable ObservedNamedTopology observed, String state, String reason) {
-        QueueInfo actual = observed == null ? null : find(observed, id);
+        QueueInfo info = observed == null ? null : findQueue(observed, id);
         return new NamedQueueView(
                 id.virtualHost(),
                 id.name(),
                 users.readers(),
                 users.writers(),
-                actual == null ? null : actual.messages().orElse(null),
-                actual == null ? null : actual.consumers(),
-                actual == null ? null : actual.publishRate().orElse(null),
-                actual == null ? null : actual.deliverRate().orElse(null),
+                info == null ? null : info.messages().orElse(null),
+                info == null ? null : info.consumers(),
+                info == null ? null : info.publishRate().orElse(null),
+                info == null ? null : info.deliverRate().orElse(null),
                 state,
                 reason);
     }
 
-    private static @Nullable QueueInfo find(ObservedNamedTopology observed, QueueId id) {
-        ObservedNamedTopology.Host host = observed.hosts().get(id.virtualHost());
+    private static @Nullable QueueInfo findQueue(ObservedNamedTopology observed, QueueId id) {
+        ObservedNamedTopology.ObservedHost host = observed.hostDetails().get(id.virtualHost());
         return host == null ? null : host.queues().get(id.name());
     }
 }

@@ -19,48 +19,48 @@ import java.util.function.BiFunction;
 /**
  * The RabbitMQ queues, users and virtual hosts that services.yml names in the {@code env} of microservices.
  *
- * @param own this device's RabbitMQ
+ * @param ownRabbit this device's RabbitMQ
  * @param queues the queues on that RabbitMQ, with their readers and writers
  * @param passwords the passwords from each {@code RABBITMQ_URL}, by user
  * @param access the virtual hosts that each user needs access to
- * @param faults the users that can't be created, with the reason
- * @param ownReads the queues in AION's virtual host that microservices read as AION's default user
+ * @param userErrors the users that can't be created, with the reason
+ * @param defaultUserInputs the queues in AION's virtual host that microservices read as AION's default user
  * @param bridges the helper queues to which microservices with {@code traced: yes} publish. RabbitMQ forwards each
  *     message from there to its target queue and to AION's kanban log
- * @param origins each instance's input queue ({@code QUEUE_ORIGIN}), in file order
- * @param unmade the queues that AION does not create
+ * @param inputQueues each instance's input queue ({@code QUEUE_ORIGIN}), in file order
+ * @param skippedQueues the queues that AION does not create
  */
 public record NamedTopology(
-        OwnRabbit own,
+        OwnRabbit ownRabbit,
         SortedMap<QueueId, QueueUsers> queues,
         SortedMap<String, String> passwords,
         SortedSet<UserAccess> access,
-        SortedMap<String, String> faults,
-        SortedSet<String> ownReads,
+        SortedMap<String, String> userErrors,
+        SortedSet<String> defaultUserInputs,
         SortedMap<QueueId, TracedRoute> bridges,
-        Map<Instance, QueueId> origins,
-        List<SkippedQueue> unmade) {
+        Map<Instance, QueueId> inputQueues,
+        List<SkippedQueue> skippedQueues) {
 
     public NamedTopology {
         queues = Collections.unmodifiableSortedMap(new TreeMap<>(queues));
         passwords = Collections.unmodifiableSortedMap(new TreeMap<>(passwords));
         access = Collections.unmodifiableSortedSet(new TreeSet<>(access));
-        faults = Collections.unmodifiableSortedMap(new TreeMap<>(faults));
-        ownReads = Collections.unmodifiableSortedSet(new TreeSet<>(ownReads));
+        userErrors = Collections.unmodifiableSortedMap(new TreeMap<>(userErrors));
+        defaultUserInputs = Collections.unmodifiableSortedSet(new TreeSet<>(defaultUserInputs));
         bridges = Collections.unmodifiableSortedMap(new TreeMap<>(bridges));
-        origins = Collections.unmodifiableMap(new LinkedHashMap<>(origins));
-        unmade = List.copyOf(unmade);
+        inputQueues = Collections.unmodifiableMap(new LinkedHashMap<>(inputQueues));
+        skippedQueues = List.copyOf(skippedQueues);
     }
 
     /**
      * Derives the topology from services.yml.
      *
-     * @param environment returns the environment of an instance; called only for microservices that name queues
+     * @param environmentOf returns the environment of an instance; called only for microservices that name queues
      */
     public static NamedTopology of(
-            ServicesFile file, OwnRabbit own, BiFunction<Microservice, Integer, InstanceEnv> environment) {
-        NamedTopologyBuilder builder = new NamedTopologyBuilder(own);
-        file.microservices().values().forEach(service -> builder.read(service, environment));
+            ServicesFile file, OwnRabbit ownRabbit, BiFunction<Microservice, Integer, InstanceEnv> environmentOf) {
+        NamedTopologyBuilder builder = new NamedTopologyBuilder(ownRabbit);
+        file.microservices().values().forEach(service -> builder.addService(service, environmentOf));
         return builder.build();
     }
 
@@ -72,7 +72,7 @@ public record NamedTopology(
         SortedSet<String> hosts = new TreeSet<>();
         queues.keySet().forEach(id -> hosts.add(id.virtualHost()));
         if (!bridges.isEmpty()) {
-            hosts.add(own.virtualHost());
+            hosts.add(ownRabbit.virtualHost());
         }
         return hosts;
     }
@@ -81,52 +81,52 @@ public record NamedTopology(
      * Returns the name of the first microservice that reads a queue. For a bridge, the readers of its target count.
      * Without a reader, returns the text {@code queue NAME}.
      */
-    public String receiver(QueueId id) {
+    public String receiverName(QueueId id) {
         String name = bridges.get(id) instanceof TracedRoute bridge ? bridge.target() : id.name();
-        SortedSet<String> readers = queues.getOrDefault(new QueueId(id.virtualHost(), name), QueueUsers.NOBODY)
+        SortedSet<String> readers = queues.getOrDefault(new QueueId(id.virtualHost(), name), QueueUsers.NONE)
                 .readers();
         return readers.isEmpty() ? "queue " + name : readers.getFirst();
     }
 
     /** Returns the queues that a microservice writes, each with the microservices that read it. */
     public Map<String, List<String>> outputsOf(String service) {
-        Map<String, List<String>> next = new TreeMap<>();
+        Map<String, List<String>> readersByQueue = new TreeMap<>();
         queues.forEach((id, users) -> {
             if (users.writers().contains(service)) {
-                next.put(id.name(), List.copyOf(users.readers()));
+                readersByQueue.put(id.name(), List.copyOf(users.readers()));
             }
         });
-        return next;
+        return readersByQueue;
     }
 
     /** Returns whether the virtual host is AION's own. */
-    boolean isOwn(String virtualHost) {
-        return virtualHost.equals(own.virtualHost());
+    boolean isOwnHost(String virtualHost) {
+        return virtualHost.equals(ownRabbit.virtualHost());
     }
 
     /** Returns the name of the queue that collects copies of traced messages in other virtual hosts. */
     public String copyQueue() {
-        return TracedRoute.logCopyQueue(own.virtualHost());
+        return TracedRoute.logCopyQueue(ownRabbit.virtualHost());
     }
 
     /** Returns why one of a queue's users can't be created, or empty if all can. */
-    Optional<String> faultOf(QueueUsers users) {
-        return users.users().stream()
-                .filter(faults::containsKey)
-                .map(faults::get)
+    Optional<String> findUserError(QueueUsers users) {
+        return users.rabbitUsers().stream()
+                .filter(userErrors::containsKey)
+                .map(userErrors::get)
                 .findFirst();
     }
 
     /** Returns whether the user reads or writes the queue. */
-    public boolean uses(String user, QueueId queue) {
+    public boolean isUserOf(String user, QueueId queue) {
         QueueUsers users = queues.get(queue);
-        return users != null && users.users().contains(user);
+        return users != null && users.rabbitUsers().contains(user);
     }
 
     /** Omits the passwords. */
     @Override
     public String toString() {
         return "NamedTopology[queues=" + queues + ", users=" + passwords.keySet() + ", access=" + access + ", unmade="
-                + unmade + "]";
+                + skippedQueues + "]";
     }
 }

@@ -18,61 +18,61 @@ import java.util.function.BiFunction;
 final class NamedTopologyBuilder {
 
     /** This device's RabbitMQ, with AION's virtual host and default user. */
-    private final OwnRabbit own;
+    private final OwnRabbit ownRabbit;
 
     private final SortedMap<QueueId, QueueUsers> queues = new TreeMap<>();
     private final SortedMap<String, String> passwords = new TreeMap<>();
     private final SortedSet<UserAccess> access = new TreeSet<>();
     /** The reason why a user can't be created, by user name. */
-    private final SortedMap<String, String> faults = new TreeMap<>();
+    private final SortedMap<String, String> userErrors = new TreeMap<>();
     /** The queues in AION's virtual host that microservices read as AION's default user. */
-    private final SortedSet<String> ownReads = new TreeSet<>();
+    private final SortedSet<String> defaultUserInputs = new TreeSet<>();
 
     private final SortedMap<QueueId, TracedRoute> bridges = new TreeMap<>();
     /** The input queue of each instance that runs a user's program, as opposed to a built-in connector. */
-    private final Map<Instance, QueueId> origins = new LinkedHashMap<>();
+    private final Map<Instance, QueueId> inputQueues = new LinkedHashMap<>();
 
-    private final Map<QueueId, SkippedQueue> skipped = new LinkedHashMap<>();
+    private final Map<QueueId, SkippedQueue> skippedQueues = new LinkedHashMap<>();
 
-    NamedTopologyBuilder(OwnRabbit own) {
-        this.own = own;
+    NamedTopologyBuilder(OwnRabbit ownRabbit) {
+        this.ownRabbit = ownRabbit;
     }
 
     NamedTopology build() {
         return new NamedTopology(
-                own,
+                ownRabbit,
                 queues,
                 passwords,
                 access,
-                faults,
-                ownReads,
+                userErrors,
+                defaultUserInputs,
                 bridges,
-                origins,
-                skipped.values().stream().toList());
+                inputQueues,
+                skippedQueues.values().stream().toList());
     }
 
     /**
      * Adds a microservice. Each instance may name different queues, as in {@code QUEUE_ORIGIN: camera-$(MS_NUMBER)}.
      */
-    void read(Microservice service, BiFunction<Microservice, Integer, InstanceEnv> environment) {
+    void addService(Microservice service, BiFunction<Microservice, Integer, InstanceEnv> environmentOf) {
         if (NamedQueues.of(service).isEmpty()) {
             return;
         }
         for (int number = 1; number <= service.scale(); number++) {
-            switch (environment.apply(service, number)) {
-                case InstanceEnv.Variables(Map<String, String> all) -> {
+            switch (environmentOf.apply(service, number)) {
+                case InstanceEnv.Resolved(Map<String, String> variables) -> {
                     Instance instance = new Instance(service.name(), number);
-                    NamedQueues.of(Bridges.expandedEnv(service, all)).ifPresent(named -> {
-                        read(service.name(), named);
-                        origin(named)
+                    NamedQueues.of(Bridges.expandedEnv(service, variables)).ifPresent(namedQueues -> {
+                        addService(service.name(), namedQueues);
+                        inputQueueOf(namedQueues)
                                 .filter(_ -> service.readyMade().isEmpty())
-                                .ifPresent(id -> origins.put(instance, id));
+                                .ifPresent(id -> inputQueues.put(instance, id));
                     });
-                    addBridges(service, Bridges.of(own, service, number, all));
+                    addBridges(service, Bridges.of(ownRabbit, service, number, variables));
                 }
                 case InstanceEnv.Unknown(String reason) -> {
                     // Without the environment, the virtual host is unknown.
-                    NamedQueues.of(service).ifPresent(named -> skip(service.name(), named, "", false, reason));
+                    NamedQueues.of(service).ifPresent(namedQueues -> skip(service.name(), namedQueues, "", false, reason));
                     return;
                 }
             }
@@ -80,85 +80,85 @@ final class NamedTopologyBuilder {
     }
 
     /** Returns the instance's named input queue, unless it is on another RabbitMQ or its name is reserved for AION. */
-    private Optional<QueueId> origin(NamedQueues named) {
-        return Bridges.virtualHost(own, named)
-                .flatMap(host -> named.workQueue().map(queue -> new QueueId(host, queue)))
-                .filter(id -> !id.virtualHost().equals(own.virtualHost()) || !Ownership.isReserved(id.name()));
+    private Optional<QueueId> inputQueueOf(NamedQueues namedQueues) {
+        return Bridges.virtualHost(ownRabbit, namedQueues)
+                .flatMap(host -> namedQueues.workQueue().map(queue -> new QueueId(host, queue)))
+                .filter(id -> !id.virtualHost().equals(ownRabbit.virtualHost()) || !Ownership.isReserved(id.name()));
     }
 
     /** Adds the bridges, the queues that log and forward the output of a microservice with {@code traced: yes}. */
-    private void addBridges(Microservice service, Bridges resolved) {
-        bridges.putAll(resolved.bridges());
-        resolved.untraced()
+    private void addBridges(Microservice service, Bridges instanceBridges) {
+        bridges.putAll(instanceBridges.routes());
+        instanceBridges.untracedOutputs()
                 .forEach((id, reason) ->
-                        skipped.put(id, new SkippedQueue(id, QueueUsers.writer(service.name(), ""), false, reason)));
+                        skippedQueues.put(id, new SkippedQueue(id, QueueUsers.ofWriter(service.name(), ""), false, reason)));
     }
 
     /**
      * Adds the queues under the user and virtual host of {@code RABBITMQ_URL}, or under AION's own if it is not set.
      */
-    private void read(String service, NamedQueues named) {
-        if (named.url().isEmpty()) {
-            add(service, named, own.virtualHost(), own.user());
+    private void addService(String service, NamedQueues namedQueues) {
+        if (namedQueues.url().isEmpty()) {
+            addQueues(service, namedQueues, ownRabbit.virtualHost(), ownRabbit.user());
             return;
         }
-        Optional<NamedUrl> parsed = NamedUrl.parse(named.url());
+        Optional<RabbitUrl> parsed = RabbitUrl.parse(namedQueues.url());
         if (parsed.isEmpty()) {
-            skip(service, named, "", false, "the RABBITMQ_URL of " + service + " is not a valid URL");
+            skip(service, namedQueues, "", false, "the RABBITMQ_URL of " + service + " is not a valid URL");
             return;
         }
-        NamedUrl url = parsed.get();
-        if (!own.matches(url.host())) {
+        RabbitUrl url = parsed.get();
+        if (!ownRabbit.matchesHost(url.host())) {
             String reason = "on the RabbitMQ of " + url.host()
                     + ", which does not belong to this device: AION creates nothing there";
-            skip(service, named, url.virtualHost(), true, reason);
+            skip(service, namedQueues, url.virtualHost(), true, reason);
             return;
         }
         addUser(service, url);
-        add(service, named, url.virtualHost(), url.user());
+        addQueues(service, namedQueues, url.virtualHost(), url.user());
     }
 
-    private void addUser(String service, NamedUrl url) {
+    private void addUser(String service, RabbitUrl url) {
         String user = url.user();
-        if (user.isEmpty() || (user.equals(own.user()) && url.virtualHost().equals(own.virtualHost()))) {
+        if (user.isEmpty() || (user.equals(ownRabbit.user()) && url.virtualHost().equals(ownRabbit.virtualHost()))) {
             return;
         }
         access.add(new UserAccess(user, url.virtualHost()));
-        String before = passwords.putIfAbsent(user, url.password());
+        String previousPassword = passwords.putIfAbsent(user, url.password());
         if (url.password().isEmpty()) {
-            faults.putIfAbsent(user, "the RABBITMQ_URL of " + service + " has no password for '" + user + "'");
-        } else if (before != null && !before.equals(url.password())) {
-            faults.putIfAbsent(user, "the file names the user '" + user + "' with different passwords");
+            userErrors.putIfAbsent(user, "the RABBITMQ_URL of " + service + " has no password for '" + user + "'");
+        } else if (previousPassword != null && !previousPassword.equals(url.password())) {
+            userErrors.putIfAbsent(user, "the file names the user '" + user + "' with different passwords");
         }
     }
 
-    private void add(String service, NamedQueues named, String virtualHost, String user) {
-        boolean isOwnUser = virtualHost.equals(own.virtualHost()) && user.equals(own.user());
-        for (String queue : named.inputQueues()) {
-            queues.merge(new QueueId(virtualHost, queue), QueueUsers.reader(service, user), QueueUsers::merge);
-            if (isOwnUser) {
-                ownReads.add(queue);
+    private void addQueues(String service, NamedQueues namedQueues, String virtualHost, String user) {
+        boolean isDefaultUser = virtualHost.equals(ownRabbit.virtualHost()) && user.equals(ownRabbit.user());
+        for (String queue : namedQueues.inputQueues()) {
+            queues.merge(new QueueId(virtualHost, queue), QueueUsers.ofReader(service, user), QueueUsers::merge);
+            if (isDefaultUser) {
+                defaultUserInputs.add(queue);
             }
         }
-        named.outputQueues()
+        namedQueues.outputQueues()
                 .forEach(queue -> queues.merge(
-                        new QueueId(virtualHost, queue), QueueUsers.writer(service, user), QueueUsers::merge));
+                        new QueueId(virtualHost, queue), QueueUsers.ofWriter(service, user), QueueUsers::merge));
     }
 
     /** Records that AION will not create a microservice's queues. */
-    private void skip(String service, NamedQueues named, String virtualHost, boolean elsewhere, String reason) {
-        for (String queue : named.inputQueues()) {
-            skip(new QueueId(virtualHost, queue), QueueUsers.reader(service, ""), elsewhere, reason);
+    private void skip(String service, NamedQueues namedQueues, String virtualHost, boolean isOnOtherRabbit, String reason) {
+        for (String queue : namedQueues.inputQueues()) {
+            skip(new QueueId(virtualHost, queue), QueueUsers.ofReader(service, ""), isOnOtherRabbit, reason);
         }
-        named.outputQueues()
+        namedQueues.outputQueues()
                 .forEach(queue ->
-                        skip(new QueueId(virtualHost, queue), QueueUsers.writer(service, ""), elsewhere, reason));
+                        skip(new QueueId(virtualHost, queue), QueueUsers.ofWriter(service, ""), isOnOtherRabbit, reason));
     }
 
-    private void skip(QueueId id, QueueUsers users, boolean elsewhere, String reason) {
-        skipped.merge(
+    private void skip(QueueId id, QueueUsers users, boolean isOnOtherRabbit, String reason) {
+        skippedQueues.merge(
                 id,
-                new SkippedQueue(id, users, elsewhere, reason),
+                new SkippedQueue(id, users, isOnOtherRabbit, reason),
                 (old, added) -> new SkippedQueue(id, old.ends().merge(added.ends()), old.elsewhere(), old.reason()));
     }
 }

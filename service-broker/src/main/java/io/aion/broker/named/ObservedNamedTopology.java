@@ -16,44 +16,44 @@ import java.util.stream.Collectors;
  * which forward each message through the exchange "traced" to its real queue, with a copy for the kanban log.
  * "dead" is the name of the dead-letter exchange and its queue.
  *
- * @param self AION's user for the management API
- * @param worker AION's user for AMQP, which is often the same
+ * @param managementUser AION's user for the management API
+ * @param amqpUser AION's user for AMQP, which is often the same
  * @param virtualHosts the names of all virtual hosts
  * @param users the stored password of each user, by name
- * @param rights the permissions of each user in each virtual host
- * @param hosts the details of the virtual hosts in which AION manages or needs named queues
+ * @param permissions the permissions of each user in each virtual host
+ * @param hostDetails the details of the virtual hosts in which AION manages or needs named queues
  */
 public record ObservedNamedTopology(
-        String self,
-        String worker,
+        String managementUser,
+        String amqpUser,
         Set<String> virtualHosts,
-        Map<String, Account> users,
-        Map<UserAccess, Rights> rights,
-        Map<String, Host> hosts) {
+        Map<String, StoredPassword> users,
+        Map<UserAccess, UserPermissions> permissions,
+        Map<String, ObservedHost> hostDetails) {
 
     public ObservedNamedTopology {
         virtualHosts = Set.copyOf(virtualHosts);
         users = Map.copyOf(users);
-        rights = Map.copyOf(rights);
-        hosts = Map.copyOf(hosts);
+        permissions = Map.copyOf(permissions);
+        hostDetails = Map.copyOf(hostDetails);
     }
 
     /** Returns the virtual hosts that have the given queue for copies of traced messages. */
-    public Set<String> copies(String queue) {
-        return hosts.entrySet().stream()
-                .filter(host -> host.getValue().copies(queue))
+    public Set<String> hostsWithCopyQueue(String queue) {
+        return hostDetails.entrySet().stream()
+                .filter(host -> host.getValue().hasCopyQueue(queue))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toUnmodifiableSet());
     }
 
     /**
      * Returns the virtual hosts in which AION manages a "dead" queue, except AION's own. Only the desired hosts
-     * and those in {@code before} count.
+     * and those in {@code previousHosts} count.
      */
-    public Set<String> hostsWithDeadQueue(NamedTopology desired, Set<String> before) {
-        return hosts.entrySet().stream()
-                .filter(host -> !desired.isOwn(host.getKey())
-                        && (desired.virtualHosts().contains(host.getKey()) || before.contains(host.getKey()))
+    public Set<String> hostsWithDeadQueue(NamedTopology desired, Set<String> previousHosts) {
+        return hostDetails.entrySet().stream()
+                .filter(host -> !desired.isOwnHost(host.getKey())
+                        && (desired.virtualHosts().contains(host.getKey()) || previousHosts.contains(host.getKey()))
                         && host.getValue().hasDeadQueue())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toUnmodifiableSet());
@@ -62,54 +62,54 @@ public record ObservedNamedTopology(
     /**
      * The observed state of a virtual host.
      *
-     * @param deadExchange the type of the exchange "dead", if it exists
-     * @param deadBound whether the queue "dead" is bound to the exchange "dead"
-     * @param tracedExchange the type of the exchange "traced", if it exists
-     * @param traced the bindings of the exchange "traced"
+     * @param deadExchangeType the type of the exchange "dead", if it exists
+     * @param isDeadQueueBound whether the queue "dead" is bound to the exchange "dead"
+     * @param tracedExchangeType the type of the exchange "traced", if it exists
+     * @param tracedBindings the bindings of the exchange "traced"
      * @param queues the queues by name
      * @param policies the policies by name
      */
-    public record Host(
-            Optional<String> deadExchange,
-            boolean deadBound,
-            Optional<String> tracedExchange,
-            Set<QueueBinding> traced,
+    public record ObservedHost(
+            Optional<String> deadExchangeType,
+            boolean isDeadQueueBound,
+            Optional<String> tracedExchangeType,
+            Set<QueueBinding> tracedBindings,
             Map<String, QueueInfo> queues,
             Map<String, Policy> policies) {
 
         /** A virtual host without any objects. */
-        public static final Host EMPTY =
-                new Host(Optional.empty(), false, Optional.empty(), Set.of(), Map.of(), Map.of());
+        public static final ObservedHost EMPTY =
+                new ObservedHost(Optional.empty(), false, Optional.empty(), Set.of(), Map.of(), Map.of());
 
-        public Host {
-            traced = Set.copyOf(traced);
+        public ObservedHost {
+            tracedBindings = Set.copyOf(tracedBindings);
             queues = Map.copyOf(queues);
             policies = Map.copyOf(policies);
         }
 
         /** Returns the named queues that AION manages, as recorded in its policy's pattern. */
-        SortedSet<String> recorded() {
-            return recorded(Policy.NAMED);
+        SortedSet<String> managedQueues() {
+            return managedQueues(Policy.NAMED);
         }
 
         /** Returns the bridges that AION has created, as recorded in their policy's pattern. */
-        SortedSet<String> recordedBridges() {
-            return recorded(NamedPolicies.BRIDGES);
+        SortedSet<String> managedBridges() {
+            return managedQueues(NamedPolicies.BRIDGE_POLICY);
         }
 
         /** Returns the queues that the pattern of a policy lists. */
-        private SortedSet<String> recorded(String name) {
-            Policy policy = policies.get(name);
-            return QueueNames.names(policy == null ? "" : policy.pattern());
+        private SortedSet<String> managedQueues(String policyName) {
+            Policy policy = policies.get(policyName);
+            return QueueNamePattern.parse(policy == null ? "" : policy.pattern());
         }
 
         private boolean hasDeadQueue() {
-            return hasPolicy(Names.DEAD, NamedPolicies.PARKED);
+            return hasPolicy(Names.DEAD, NamedPolicies.DEAD_LETTER_POLICY);
         }
 
         /** Returns whether the given queue for copies of traced messages exists and is managed by AION. */
-        public boolean copies(String queue) {
-            return hasPolicy(queue, NamedPolicies.copies(queue));
+        public boolean hasCopyQueue(String queue) {
+            return hasPolicy(queue, NamedPolicies.logCopies(queue));
         }
 
         /**
@@ -125,12 +125,12 @@ public record ObservedNamedTopology(
     }
 
     /** A binding to a queue. */
-    public record QueueBinding(String queue, String key) {}
+    public record QueueBinding(String queue, String routingKey) {}
 
     /**
      * The observed state of a queue.
      *
-     * @param plain whether it is a quorum queue without custom arguments. AION applies its policy only to such queues,
+     * @param isPlain whether it is a quorum queue without custom arguments. AION applies its policy only to such queues,
      *     because its size limit combined with a custom argument may drop messages. Besides, the policy sets a delivery
      *     limit, and RabbitMQ 4 applies such a policy only to quorum queues
      * @param policy the effective policy, or empty
@@ -140,7 +140,7 @@ public record ObservedNamedTopology(
      * @param deliverRate delivered messages per second
      */
     public record QueueInfo(
-            boolean plain,
+            boolean isPlain,
             String policy,
             Optional<Long> messages,
             int consumers,

@@ -14,21 +14,21 @@ import java.util.regex.Pattern;
 public record OwnRabbit(String host, String virtualHost, String user) {
 
     /** The host name of RabbitMQ on Kubernetes and in most users' files. */
-    public static final String NAME = "rabbitmq";
+    public static final String DEFAULT_HOST = "rabbitmq";
 
-    private static final Set<String> LOOPBACK = Set.of("localhost", "::1", "[::1]", "0:0:0:0:0:0:0:1", "ip6-localhost");
+    private static final Set<String> LOOPBACK_HOSTS = Set.of("localhost", "::1", "[::1]", "0:0:0:0:0:0:0:1", "ip6-localhost");
     private static final Pattern LOOPBACK_ADDRESS = Pattern.compile("127\\.\\d+\\.\\d+\\.\\d+");
 
     /** Returns whether a host name refers to this RabbitMQ. */
-    public boolean matches(String other) {
-        String name = other.toLowerCase(Locale.ROOT);
-        return name.equals(NAME)
+    public boolean matchesHost(String otherHost) {
+        String name = otherHost.toLowerCase(Locale.ROOT);
+        return name.equals(DEFAULT_HOST)
                 || name.equals(host.toLowerCase(Locale.ROOT))
                 || (isLoopback(name) && isLoopback(host));
     }
 
     private static boolean isLoopback(String name) {
-        return LOOPBACK.contains(name.toLowerCase(Locale.ROOT))
+        return LOOPBACK_HOSTS.contains(name.toLowerCase(Locale.ROOT))
                 || LOOPBACK_ADDRESS.matcher(name).matches();
     }
 }

@@ -16,21 +16,21 @@ import java.util.TreeSet;
 public record QueueUsers(
         SortedSet<String> readers, SortedSet<String> writers, SortedSet<String> readAs, SortedSet<String> writtenAs) {
 
-    static final QueueUsers NOBODY = new QueueUsers(none(), none(), none(), none());
+    static final QueueUsers NONE = new QueueUsers(emptySet(), emptySet(), emptySet(), emptySet());
 
     public QueueUsers {
-        readers = copy(readers);
-        writers = copy(writers);
-        readAs = copy(readAs);
-        writtenAs = copy(writtenAs);
+        readers = unmodifiableCopy(readers);
+        writers = unmodifiableCopy(writers);
+        readAs = unmodifiableCopy(readAs);
+        writtenAs = unmodifiableCopy(writtenAs);
     }
 
-    static QueueUsers reader(String service, String user) {
-        return new QueueUsers(setOf(service), none(), setOf(user), none());
+    static QueueUsers ofReader(String service, String user) {
+        return new QueueUsers(setOf(service), emptySet(), setOf(user), emptySet());
     }
 
-    static QueueUsers writer(String service, String user) {
-        return new QueueUsers(none(), setOf(service), none(), setOf(user));
+    static QueueUsers ofWriter(String service, String user) {
+        return new QueueUsers(emptySet(), setOf(service), emptySet(), setOf(user));
     }
 
     QueueUsers merge(QueueUsers other) {
@@ -47,17 +47,17 @@ public record QueueUsers(
     }
 
     /** Returns the RabbitMQ users that read or write the queue. */
-    SortedSet<String> users() {
+    SortedSet<String> rabbitUsers() {
         return union(readAs, writtenAs);
     }
 
-    private static SortedSet<String> none() {
+    private static SortedSet<String> emptySet() {
         return Collections.emptySortedSet();
     }
 
     /** Returns a set with this name, or an empty set if the name is empty. */
     private static SortedSet<String> setOf(String name) {
-        return name.isEmpty() ? none() : new TreeSet<>(Set.of(name));
+        return name.isEmpty() ? emptySet() : new TreeSet<>(Set.of(name));
     }
 
     private static SortedSet<String> union(Set<String> first, Set<String> second) {
@@ -66,7 +66,7 @@ public record QueueUsers(
         return all;
     }
 
-    private static SortedSet<String> copy(SortedSet<String> names) {
+    private static SortedSet<String> unmodifiableCopy(SortedSet<String> names) {
         return Collections.unmodifiableSortedSet(new TreeSet<>(names));
     }
 }

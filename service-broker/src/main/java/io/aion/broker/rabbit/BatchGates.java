@@ -33,37 +33,37 @@ public final class BatchGates {
      * A queue that is stalled for this long gets no batches. A healthy consumer may acknowledge only every 7 s, as
      * AION's built-in rules do, and RabbitMQ reports an acknowledgement up to 5 s later.
      */
-    private static final Duration STALLED = Duration.ofSeconds(20);
+    private static final Duration STALL_THRESHOLD = Duration.ofSeconds(20);
 
     /** The time after which RabbitMQ's statistics are sure to include a message. */
-    private static final Duration COUNTED = Duration.ofSeconds(10);
+    private static final Duration STATISTICS_DELAY = Duration.ofSeconds(10);
 
     private final TopologyState state;
     private final TopologyObserver observer;
     private final TopologyExecutor executor;
-    private final DeduplicatingLogger complaints = new DeduplicatingLogger(BatchGates.class, "batches");
-    private final UpgradeFiles upgrades;
-    private volatile Optional<Set<String>> marked = Optional.empty();
+    private final DeduplicatingLogger warnings = new DeduplicatingLogger(BatchGates.class, "batches");
+    private final UpgradeFiles upgradeFiles;
+    private volatile Optional<Set<String>> queuesWithBatches = Optional.empty();
     /**
      * When a route for batches was last closed. Starts as the time of the first observation, because a route may have
      * been closed just before it.
      */
-    private Instant closedAt = Instant.MAX;
+    private Instant lastClosedAt = Instant.MAX;
 
     BatchGates(TopologyState state, TopologyObserver observer, TopologyExecutor executor, TopologySettings settings) {
         this.state = state;
         this.executor = executor;
         this.observer = observer;
-        upgrades = new UpgradeFiles(settings.home().root());
+        upgradeFiles = new UpgradeFiles(settings.home().root());
     }
 
     /** Returns the queues that may hold batches, or empty before the first observation. Thread-safe. */
-    public Optional<Set<String>> marked() {
-        return marked;
+    public Optional<Set<String>> queuesWithBatches() {
+        return queuesWithBatches;
     }
 
-    void forget() {
-        marked = Optional.empty();
+    void reset() {
+        queuesWithBatches = Optional.empty();
     }
 
     /**
@@ -73,27 +73,27 @@ public final class BatchGates {
      * @param mayAct whether this service broker may still change RabbitMQ
      * @return whether the topology must be observed again before any other change
      */
-    boolean step(Topology wanted, ObservedTopology observed, Instant now, BooleanSupplier mayAct)
+    boolean reconcile(Topology desired, ObservedTopology observed, Instant now, BooleanSupplier mayAct)
             throws IOException, InterruptedException {
-        if (!(state.fileOf(wanted).orElse(null) instanceof ServicesFile file)) {
+        if (!(state.fileOf(desired).orElse(null) instanceof ServicesFile file)) {
             // Either no services.yml is loaded yet (the "common" topology), or a newer file has replaced this topology.
             // Only the second case needs a new observation.
-            return !state.isCommon(wanted);
+            return !state.isBaseline(desired);
         }
-        BatchPlan plan = new BatchPlan(file, wanted, observed, name -> isUsable(name, now));
-        List<TopologyAction> closing = plan.close();
-        closedAt = closing.isEmpty() && marked.isPresent() ? closedAt : now;
-        marked = Optional.of(BatchPlan.marked(observed));
-        List<TopologyAction> actions = closing.isEmpty() ? plan.maintain(now.minus(COUNTED), closedAt) : closing;
-        if (actions.isEmpty() && plan.wantsMore()) {
-            actions = plan.open(observer.unpackingQueues()::contains);
+        BatchPlan plan = new BatchPlan(file, desired, observed, name -> allowsBatches(name, now));
+        List<TopologyAction> closeActions = plan.planRemovals();
+        lastClosedAt = closeActions.isEmpty() && queuesWithBatches.isPresent() ? lastClosedAt : now;
+        queuesWithBatches = Optional.of(BatchPlan.markedQueues(observed));
+        List<TopologyAction> actions = closeActions.isEmpty() ? plan.planMaintenance(now.minus(STATISTICS_DELAY), lastClosedAt) : closeActions;
+        if (actions.isEmpty() && plan.hasMissingShortcuts()) {
+            actions = plan.planAdditions(observer.batchCapableQueues()::contains);
         }
-        List<String> faults = executor.execute(actions, () -> mayAct.getAsBoolean() && wanted == state.desired())
+        List<String> faults = executor.execute(actions, () -> mayAct.getAsBoolean() && desired == state.desired())
                 .faults();
-        if (!faults.isEmpty() && !closing.isEmpty()) {
+        if (!faults.isEmpty() && !closeActions.isEmpty()) {
             throw new IOException("a route for batches can't be removed: " + faults);
         }
-        complaints.warn(faults);
+        warnings.warn(faults);
         return !actions.isEmpty() && faults.isEmpty();
     }
 
@@ -105,9 +105,9 @@ public final class BatchGates {
      * the plan does not see them. In addition, every AION version to which an upgrade may roll back must be able to
      * read batches.
      */
-    private boolean isUsable(String name, Instant now) {
+    private boolean allowsBatches(String name, Instant now) {
         return observer.loads().get(name) instanceof QueueLoad load
-                ? load.consumers() > 0 && load.bytes() < MAX_READY_BYTES && !load.isStalledSince(now.minus(STALLED))
-                : !observer.hasBindingWithArguments(name) && upgrades.canAllFallbacksRead("batches");
+                ? load.consumers() > 0 && load.bytes() < MAX_READY_BYTES && !load.isStalledSince(now.minus(STALL_THRESHOLD))
+                : !observer.hasBindingWithArguments(name) && upgradeFiles.canAllFallbacksRead("batches");
     }
 }

@@ -25,70 +25,70 @@ public final class BypassedBacklogs {
     private static final Logger log = LoggerFactory.getLogger(BypassedBacklogs.class);
 
     /** Moves a microservice's backlog to {@code dead}. */
-    public interface Emptier {
+    public interface BacklogMover {
         /**
          * Starts the move, and returns once the microservice receives no more kanban.
          *
-         * @param switched opens when the new routes are in effect
+         * @param routesSwitched opens when the new routes are in effect
          */
-        void begin(String service, CountDownLatch switched) throws InterruptedException;
+        void startMove(String service, CountDownLatch routesSwitched) throws InterruptedException;
     }
 
     private final Notices notices;
-    private volatile List<StuckQueue> stuck = List.of();
-    private volatile Emptier emptier = (_, _) -> {};
-    private CountDownLatch switched = new CountDownLatch(0);
+    private volatile List<StuckQueue> stuckQueues = List.of();
+    private volatile BacklogMover backlogMover = (_, _) -> {};
+    private CountDownLatch routesSwitched = new CountDownLatch(0);
 
     BypassedBacklogs(Notices notices) {
         this.notices = notices;
     }
 
     /** Replaces the list of queues whose instance is stuck or reports an outage. Ignores empty queues. Thread-safe. */
-    public void setStuck(List<StuckQueue> queues) {
-        stuck = queues.stream().filter(queue -> queue.waiting() > 0).toList();
+    public void setStuckQueues(List<StuckQueue> queues) {
+        stuckQueues = queues.stream().filter(queue -> queue.waiting() > 0).toList();
     }
 
     /** Sets the mover. Without one, a stalled backlog stays in its queue. */
-    public void setEmptier(Emptier value) {
-        emptier = value;
+    public void setBacklogMover(BacklogMover mover) {
+        backlogMover = mover;
     }
 
     /**
      * Returns the microservices that will not finish their backlog soon, because they are stalled or the backlog has
      * spilled to disk.
      */
-    Map<String, BacklogReason> backlogs(HoldPlan plan) {
-        Map<String, BacklogReason> all = new HashMap<>();
-        stuck.forEach(queue -> all.put(queue.service(), BacklogReason.STALLED));
-        plan.spilled().forEach(service -> all.put(service, BacklogReason.SPILLED));
-        return all;
+    Map<String, BacklogReason> blockingBacklogs(HoldPlan plan) {
+        Map<String, BacklogReason> backlogs = new HashMap<>();
+        stuckQueues.forEach(queue -> backlogs.put(queue.service(), BacklogReason.STALLED));
+        plan.servicesWithSpill().forEach(service -> backlogs.put(service, BacklogReason.SPILLED));
+        return backlogs;
     }
 
     boolean hasOutage(String service) {
-        return stuck.stream()
+        return stuckQueues.stream()
                 .anyMatch(queue ->
                         queue.service().equals(service) && !queue.outage().isEmpty());
     }
 
-    /** Starts moving the backlogs to the dead-letter queue. The moves wait for {@link #routesSwitched}. */
-    void setAside(Set<String> services) throws InterruptedException {
-        switched = new CountDownLatch(services.isEmpty() ? 0 : 1);
-        report(services, "It was stalled, so AION moves its backlog to the dead-letter queue");
+    /** Starts moving the backlogs to the dead-letter queue. The moves wait for {@link #onRoutesSwitched}. */
+    void deadLetterBacklogs(Set<String> services) throws InterruptedException {
+        routesSwitched = new CountDownLatch(services.isEmpty() ? 0 : 1);
+        raiseAlert(services, "It was stalled, so AION moves its backlog to the dead-letter queue");
         for (String service : services) {
-            emptier.begin(service, switched);
+            backlogMover.startMove(service, routesSwitched);
         }
     }
 
-    boolean awaitsRoutes() {
-        return switched.getCount() > 0;
+    boolean isWaitingForRoutes() {
+        return routesSwitched.getCount() > 0;
     }
 
-    void routesSwitched() {
-        switched.countDown();
+    void onRoutesSwitched() {
+        routesSwitched.countDown();
     }
 
     /** Raises the health alert {@code rerouted} for each service. */
-    void report(Set<String> services, String cause) {
+    void raiseAlert(Set<String> services, String cause) {
         for (String service : services) {
             String text = cause + ". Kanban that stay on the old path may skip or repeat a step.";
             log.warn("services.yml does not wait for {}. {}", service, text);

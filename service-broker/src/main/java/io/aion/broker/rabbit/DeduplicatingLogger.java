@@ -10,7 +10,7 @@ final class DeduplicatingLogger {
 
     private final Logger log;
     private final String prefix;
-    private Set<String> logged = Set.of();
+    private Set<String> loggedWarnings = Set.of();
 
     /**
      * Creates the logger.
@@ -26,10 +26,10 @@ final class DeduplicatingLogger {
     /**
      * Sets the current warnings, and logs those that the previous call did not have. An empty collection clears them.
      */
-    void warn(Collection<String> reasons) {
-        reasons.stream()
-                .filter(reason -> !logged.contains(reason))
-                .forEach(reason -> log.warn("{}: {}", prefix, reason));
-        logged = Set.copyOf(reasons);
+    void warn(Collection<String> warnings) {
+        warnings.stream()
+                .filter(warning -> !loggedWarnings.contains(warning))
+                .forEach(warning -> log.warn("{}: {}", prefix, warning));
+        loggedWarnings = Set.copyOf(warnings);
     }
 }

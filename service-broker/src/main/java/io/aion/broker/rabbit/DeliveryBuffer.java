@@ -18,45 +18,45 @@ import java.util.concurrent.TimeUnit;
  */
 final class DeliveryBuffer {
     /** A batch ends with the delivery that reaches this size. */
-    private static final int BATCH_BYTES = 1 << 20;
+    private static final int MAX_BATCH_BYTES = 1 << 20;
 
     private record SpooledDelivery(Envelope envelope, AMQP.BasicProperties properties, Spool.SpooledBody body) {}
 
     private final Spool spool = new Spool();
-    private final BlockingQueue<SpooledDelivery> waiting = new LinkedBlockingQueue<>();
+    private final BlockingQueue<SpooledDelivery> deliveries = new LinkedBlockingQueue<>();
 
     void add(Delivery delivery) {
-        waiting.add(
+        deliveries.add(
                 new SpooledDelivery(delivery.getEnvelope(), delivery.getProperties(), spool.store(delivery.getBody())));
     }
 
     int size() {
-        return waiting.size();
+        return deliveries.size();
     }
 
     boolean isEmpty() {
-        return waiting.isEmpty();
+        return deliveries.isEmpty();
     }
 
     /** Returns the next batch of deliveries in order, or an empty list if nothing arrives within the timeout. */
-    List<Delivery> next(Duration wait) throws InterruptedException {
-        return next(wait, Integer.MAX_VALUE);
+    List<Delivery> nextBatch(Duration timeout) throws InterruptedException {
+        return nextBatch(timeout, Integer.MAX_VALUE);
     }
 
     /** Returns the next batch, with at most the given number of deliveries. */
-    List<Delivery> next(Duration wait, int maxCount) throws InterruptedException {
+    List<Delivery> nextBatch(Duration timeout, int maxCount) throws InterruptedException {
         List<Delivery> batch = new ArrayList<>();
         long bytes = 0;
-        SpooledDelivery next = waiting.poll(wait.toMillis(), TimeUnit.MILLISECONDS);
-        while (next != null) {
-            byte[] body = next.body().readAndRelease();
-            batch.add(new Delivery(next.envelope(), next.properties(), body));
+        SpooledDelivery spooled = deliveries.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        while (spooled != null) {
+            byte[] body = spooled.body().readAndRelease();
+            batch.add(new Delivery(spooled.envelope(), spooled.properties(), body));
             bytes += body.length;
             // A ReadingBatch, a single message that holds many kanban, ends the list. If the caller fails to move the
             // list, it sends all of it again. The list must therefore stay short, because a receiver remembers only a
             // limited number of IDs to detect duplicates.
-            next = bytes < BATCH_BYTES && !ReadingBatch.isBatch(next.properties()) && batch.size() < maxCount
-                    ? waiting.poll()
+            spooled = bytes < MAX_BATCH_BYTES && !ReadingBatch.isBatch(spooled.properties()) && batch.size() < maxCount
+                    ? deliveries.poll()
                     : null;
         }
         return batch;

@@ -41,17 +41,17 @@ public final class KanbanMover {
      * The header that marks a moved kanban as already delivered once, because the copy loses the {@code redelivered}
      * flag. Its value is the queue that delivered it.
      */
-    public static final String DELIVERED_IN = "aion-delivered-in";
+    public static final String DELIVERED_IN_HEADER = "aion-delivered-in";
 
     /** The maximum number of messages, each of up to 1 MB, to move before waiting for confirms. */
-    private static final int BATCH = 64;
+    private static final int BATCH_SIZE = 64;
 
     /**
      * The highest prefetch count of any consumer. A move must fetch all kanban that the previous consumer requeued.
      * Otherwise the order would change, because a quorum queue puts requeued kanban behind those that were requeued
      * earlier.
      */
-    private static final int PREFETCH = 2_000;
+    private static final int PREFETCH_COUNT = 2_000;
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     /**
@@ -59,9 +59,9 @@ public final class KanbanMover {
      */
     private static final int MAX_EMPTY_POLLS = 50;
 
-    private static final String NO_ANSWER = " does not answer; AION tries again";
+    private static final String NO_ANSWER_SUFFIX = " does not answer; AION tries again";
 
-    private final ConnectionFactory connections;
+    private final ConnectionFactory connectionFactory;
     private final Duration confirmTimeout;
     private final Duration timeLimit;
 
@@ -71,39 +71,39 @@ public final class KanbanMover {
      * @param confirmTimeout the maximum wait for publisher confirms
      * @param timeLimit the time limit of one move after its first 2,000 kanban; the rest is left for the next call
      */
-    public KanbanMover(ConnectionFactory connections, Duration confirmTimeout, Duration timeLimit) {
-        this.connections = connections;
+    public KanbanMover(ConnectionFactory connectionFactory, Duration confirmTimeout, Duration timeLimit) {
+        this.connectionFactory = connectionFactory;
         this.confirmTimeout = confirmTimeout;
         this.timeLimit = timeLimit;
     }
 
     /** The destination of moved kanban. */
-    public interface Destination {
+    public interface MoveDestination {
         String exchange();
 
-        String key();
+        String routingKey();
 
         /** Returns the target of one kanban, or empty if it needs no further delivery. */
-        default Optional<PublishTarget> target(Envelope sent) {
-            return Optional.of(new PublishTarget(exchange(), key()));
+        default Optional<PublishTarget> target(Envelope envelope) {
+            return Optional.of(new PublishTarget(exchange(), routingKey()));
         }
 
         /**
          * Returns whether to keep waiting after the confirms have timed out. If the move gives up, the last batch may
          * be duplicated.
          */
-        default boolean keepsWaiting() {
+        default boolean shouldKeepWaiting() {
             return false;
         }
 
         /** Returns the headers of a moved kanban. RabbitMQ's own headers have already been removed. */
-        default Map<String, Object> headers(Map<String, Object> headers) {
+        default Map<String, Object> adaptHeaders(Map<String, Object> headers) {
             return headers;
         }
     }
 
     /** A queue that is addressed through the default exchange. */
-    record ToQueue(String key) implements Destination {
+    record QueueDestination(String routingKey) implements MoveDestination {
         @Override
         public String exchange() {
             return "";
@@ -114,10 +114,10 @@ public final class KanbanMover {
      * The result of a move.
      *
      * @param count the number of kanban moved
-     * @param trouble why the move is incomplete. An empty string means that only new arrivals remain, or that the queue
+     * @param incompleteReason why the move is incomplete. An empty string means that only new arrivals remain, or that the queue
      *     was skipped because it has a consumer
      */
-    public record MoveResult(int count, String trouble) {}
+    public record MoveResult(int count, String incompleteReason) {}
 
     /**
      * Moves the waiting kanban of a queue.
@@ -126,7 +126,7 @@ public final class KanbanMover {
      *     problem
      * @throws IOException if RabbitMQ is unreachable
      */
-    public MoveResult move(String from, Destination to, boolean skipIfConsumed)
+    public MoveResult move(String from, MoveDestination to, boolean skipIfConsumed)
             throws IOException, InterruptedException {
         return move(from, to, skipIfConsumed, () -> false);
     }
@@ -141,13 +141,13 @@ public final class KanbanMover {
      * Moves the waiting kanban, and opens the bypass once the queue is nearly empty. Consumption continues meanwhile,
      * to minimize reordering.
      */
-    MoveResult move(String from, Destination to, boolean skipIfConsumed, Bypass bypass)
+    MoveResult move(String from, MoveDestination to, boolean skipIfConsumed, Bypass bypass)
             throws IOException, InterruptedException {
-        Channel channel = channel();
+        Channel channel = openChannel();
         try {
             Optional<Depth> depth = QueueDepths.readBeforeConsuming(channel, from);
             if (depth.isEmpty()) {
-                return new MoveResult(0, from + NO_ANSWER);
+                return new MoveResult(0, from + NO_ANSWER_SUFFIX);
             }
             if (depth.get().consumers() > 0) {
                 return new MoveResult(
@@ -172,72 +172,72 @@ public final class KanbanMover {
      * Moves kanban until the queue is nearly empty, and then opens the bypass. If that changed a route, the time limit
      * is doubled, so that the rest can be moved.
      *
-     * @param waiting the number of ready messages at the start
+     * @param initialDepth the number of ready messages at the start
      */
-    private MoveResult move(Channel channel, String from, Destination to, int waiting, Bypass bypass)
+    private MoveResult move(Channel channel, String from, MoveDestination to, int initialDepth, Bypass bypass)
             throws IOException, InterruptedException {
         DeliveryBuffer buffer = new DeliveryBuffer();
-        AtomicReference<@Nullable Return> returned = new AtomicReference<>();
+        AtomicReference<@Nullable Return> returnedMessage = new AtomicReference<>();
         channel.confirmSelect();
-        channel.addReturnListener(returned::set);
-        channel.basicQos(PREFETCH);
-        BufferingConsumer receiver = new BufferingConsumer(channel, from, buffer);
-        String consumerTag = channel.basicConsume(from, false, receiver);
-        int prefetched = receiver.await(Math.min(waiting, PREFETCH));
+        channel.addReturnListener(returnedMessage::set);
+        channel.basicQos(PREFETCH_COUNT);
+        BufferingConsumer consumer = new BufferingConsumer(channel, from, buffer);
+        String consumerTag = channel.basicConsume(from, false, consumer);
+        int prefetchedCount = consumer.awaitDeliveries(Math.min(initialDepth, PREFETCH_COUNT));
         long deadline = System.nanoTime() + timeLimit.toNanos();
-        int count = 0;
-        int messages = 0;
+        int kanbanCount = 0;
+        int messageCount = 0;
         int emptyPolls = 0;
-        boolean bypassed = false;
+        boolean isBypassOpen = false;
         // Always move the whole first prefetch, so that the next call does not have to fetch it again.
-        while (messages < prefetched || System.nanoTime() < deadline + (bypassed ? timeLimit.toNanos() : 0)) {
-            List<Delivery> batch = buffer.next(POLL_INTERVAL, BATCH);
+        while (messageCount < prefetchedCount || System.nanoTime() < deadline + (isBypassOpen ? timeLimit.toNanos() : 0)) {
+            List<Delivery> batch = buffer.nextBatch(POLL_INTERVAL, BATCH_SIZE);
             if (batch.isEmpty()) {
-                OptionalInt left = QueueDepths.readWhileConsuming(channel, from);
-                boolean empty = left.isPresent() && left.getAsInt() == 0 && buffer.isEmpty();
+                OptionalInt remaining = QueueDepths.readWhileConsuming(channel, from);
+                boolean isEmpty = remaining.isPresent() && remaining.getAsInt() == 0 && buffer.isEmpty();
                 // RabbitMQ's count excludes messages in transit to this consumer. So trust "empty" only once the
                 // expected number has arrived, or after the last poll.
-                if (empty && (messages >= waiting || emptyPolls == MAX_EMPTY_POLLS)) {
-                    if (bypassed || !bypass.open()) {
-                        return finish(receiver, consumerTag, to, returned, count);
+                if (isEmpty && (messageCount >= initialDepth || emptyPolls == MAX_EMPTY_POLLS)) {
+                    if (isBypassOpen || !bypass.open()) {
+                        return finish(consumer, consumerTag, to, returnedMessage, kanbanCount);
                     }
-                    bypassed = true;
+                    isBypassOpen = true;
                 }
                 if (++emptyPolls > MAX_EMPTY_POLLS) {
                     return new MoveResult(
-                            count,
+                            kanbanCount,
                             from
-                                    + (left.isEmpty()
-                                            ? NO_ANSWER
+                                    + (remaining.isEmpty()
+                                            ? NO_ANSWER_SUFFIX
                                             : " has kanban that another consumer is handling; AION tries again"));
                 }
                 continue;
             }
             emptyPolls = 0;
-            String trouble = publish(channel, batch, to, returned);
-            if (!trouble.isEmpty()) {
-                return new MoveResult(count, from + " was not moved: " + trouble);
+            String error = publish(channel, batch, to, returnedMessage);
+            if (!error.isEmpty()) {
+                return new MoveResult(kanbanCount, from + " was not moved: " + error);
             }
             channel.basicAck(batch.getLast().getEnvelope().getDeliveryTag(), true);
-            if (messages < prefetched) {
+            if (messageCount < prefetchedCount) {
                 // Start the time limit only after the first prefetch has been moved. That leaves time for the kanban
                 // that arrive while the bypass opens.
                 deadline = System.nanoTime() + timeLimit.toNanos();
             }
-            messages += batch.size();
-            count += ReadingBatch.countKanban(batch);
+            messageCount += batch.size();
+            kanbanCount += ReadingBatch.countKanban(batch);
             // With a continuous sender the queue is never empty, so it is enough to have caught up.
-            if (!bypassed
-                    && messages >= waiting
+            if (!isBypassOpen
+                    && messageCount >= initialDepth
                     && buffer.isEmpty()
-                    && QueueDepths.readWhileConsuming(channel, from).orElse(BATCH) < BATCH) {
+                    && QueueDepths.readWhileConsuming(channel, from).orElse(BATCH_SIZE) < BATCH_SIZE) {
                 if (!bypass.open()) {
-                    return finish(receiver, consumerTag, to, returned, count);
+                    return finish(consumer, consumerTag, to, returnedMessage, kanbanCount);
                 }
-                bypassed = true;
+                isBypassOpen = true;
             }
         }
-        return new MoveResult(count, from + " is being moved, " + count + " so far");
+        return new MoveResult(kanbanCount, from + " is being moved, " + kanbanCount + " so far");
     }
 
     /**
@@ -245,25 +245,25 @@ public final class KanbanMover {
      * the next move could still see this consumer or overtake its kanban.
      */
     private MoveResult finish(
-            BufferingConsumer receiver,
+            BufferingConsumer consumer,
             String consumerTag,
-            Destination to,
-            AtomicReference<@Nullable Return> returned,
-            int count)
+            MoveDestination to,
+            AtomicReference<@Nullable Return> returnedMessage,
+            int countSoFar)
             throws IOException, InterruptedException {
-        Channel channel = receiver.getChannel();
+        Channel channel = consumer.getChannel();
         channel.basicCancel(consumerTag);
-        boolean _ = receiver.cancelled.await(confirmTimeout.toMillis(), TimeUnit.MILLISECONDS);
-        int moved = count;
-        while (!receiver.buffer.isEmpty()) {
-            List<Delivery> batch = receiver.buffer.next(Duration.ZERO, BATCH);
-            if (!publish(channel, batch, to, returned).isEmpty()) {
+        boolean _ = consumer.cancelled.await(confirmTimeout.toMillis(), TimeUnit.MILLISECONDS);
+        int kanbanCount = countSoFar;
+        while (!consumer.buffer.isEmpty()) {
+            List<Delivery> batch = consumer.buffer.nextBatch(Duration.ZERO, BATCH_SIZE);
+            if (!publish(channel, batch, to, returnedMessage).isEmpty()) {
                 break;
             }
             channel.basicAck(batch.getLast().getEnvelope().getDeliveryTag(), true);
-            moved += ReadingBatch.countKanban(batch);
+            kanbanCount += ReadingBatch.countKanban(batch);
         }
-        return new MoveResult(moved, "");
+        return new MoveResult(kanbanCount, "");
     }
 
     /** Buffers deliveries. The client reports the cancellation only after the last of them. */
@@ -283,9 +283,9 @@ public final class KanbanMover {
          * Waits for the given number of deliveries, or until none arrives for a second, and returns how many arrived.
          * Without this wait, a publisher confirm would queue behind the deliveries and could time out.
          */
-        private int await(int kanban) throws InterruptedException {
+        private int awaitDeliveries(int expectedCount) throws InterruptedException {
             int arrived = 0;
-            while (arrived < kanban && arrivals.tryAcquire(1, TimeUnit.SECONDS)) {
+            while (arrived < expectedCount && arrivals.tryAcquire(1, TimeUnit.SECONDS)) {
                 arrived++;
             }
             return arrived;
@@ -293,10 +293,10 @@ public final class KanbanMover {
 
         @Override
         public void handleDelivery(String tag, Envelope envelope, AMQP.BasicProperties properties, byte[] body) {
-            Map<String, Object> headers = headers(properties);
+            Map<String, Object> headers = copyHeaders(properties);
             // Only the input queue of an instance has an instance number above 0.
             if (envelope.isRedeliver() && Names.instanceOf(queue).number() > 0) {
-                headers.putIfAbsent(DELIVERED_IN, queue);
+                headers.putIfAbsent(DELIVERED_IN_HEADER, queue);
             }
             buffer.add(
                     new Delivery(envelope, properties.builder().headers(headers).build(), body));
@@ -310,25 +310,25 @@ public final class KanbanMover {
     }
 
     /** Publishes a batch and waits for the confirms. Returns the reason for a failure, or an empty string. */
-    String publish(Channel channel, List<Delivery> batch, Destination to, AtomicReference<@Nullable Return> returned)
+    String publish(Channel channel, List<Delivery> batch, MoveDestination to, AtomicReference<@Nullable Return> returnedMessage)
             throws IOException, InterruptedException {
         for (Delivery delivery : batch) {
             if (to.target(delivery.getEnvelope()).orElse(null) instanceof PublishTarget(String exchange, String key)) {
                 for (Delivery kanban : ReadingBatch.unpack(delivery)) {
                     // Publish as mandatory, so that RabbitMQ returns a message that reaches no queue.
-                    channel.basicPublish(exchange, key, true, properties(kanban.getProperties(), to), kanban.getBody());
+                    channel.basicPublish(exchange, key, true, copyProperties(kanban.getProperties(), to), kanban.getBody());
                 }
             }
         }
-        String description = to.exchange().isEmpty() ? to.key() : to.exchange() + " " + to.key();
+        String description = to.exchange().isEmpty() ? to.routingKey() : to.exchange() + " " + to.routingKey();
         while (true) {
             try {
                 if (!channel.waitForConfirms(confirmTimeout.toMillis())) {
                     return description + " is full";
                 }
-                return returned.get() == null ? "" : description + " leads to no queue";
+                return returnedMessage.get() == null ? "" : description + " leads to no queue";
             } catch (TimeoutException e) {
-                if (!to.keepsWaiting()) {
+                if (!to.shouldKeepWaiting()) {
                     return description + " did not confirm within " + confirmTimeout.toSeconds() + " s";
                 }
             }
@@ -339,8 +339,8 @@ public final class KanbanMover {
      * Copies the properties for a persistent message. Omits those that RabbitMQ would act on again: CC and BCC keys,
      * the user ID, the delivery counts, and the expiration, which would remove the kanban from the dead-letter queue.
      */
-    static AMQP.BasicProperties properties(AMQP.BasicProperties properties, Destination to) {
-        Map<String, Object> headers = headers(properties);
+    static AMQP.BasicProperties copyProperties(AMQP.BasicProperties properties, MoveDestination to) {
+        Map<String, Object> headers = copyHeaders(properties);
         headers.keySet()
                 .removeIf(name -> name.equals("CC")
                         || name.equals("BCC")
@@ -348,18 +348,18 @@ public final class KanbanMover {
                         || name.equals("x-acquired-count"));
         return properties
                 .builder()
-                .headers(to.headers(headers))
+                .headers(to.adaptHeaders(headers))
                 .userId(null)
                 .expiration(null)
                 .deliveryMode(2)
                 .build();
     }
 
-    private static Map<String, Object> headers(AMQP.BasicProperties properties) {
+    private static Map<String, Object> copyHeaders(AMQP.BasicProperties properties) {
         return new HashMap<>(properties.getHeaders() == null ? Map.of() : properties.getHeaders());
     }
 
-    Channel channel() throws IOException {
-        return Connections.uncachedChannel(connections);
+    Channel openChannel() throws IOException {
+        return RabbitConnections.openUncachedChannel(connectionFactory);
     }
 }

@@ -49,7 +49,7 @@ final class KanbanPack {
         List<Delivery> kanban = new ArrayList<>();
         try (DataInputStream in =
                 new DataInputStream(new BufferedInputStream(new GZIPInputStream(new ByteArrayInputStream(pack))))) {
-            for (int left = in.readInt(); left > 0; left--) {
+            for (int remaining = in.readInt(); remaining > 0; remaining--) {
                 DataInputStream header = new DataInputStream(new ByteArrayInputStream(in.readNBytes(in.readInt())));
                 header.skipNBytes(Short.BYTES); // The class id, which the constructor does not read.
                 kanban.add(new Delivery(null, new AMQP.BasicProperties(header), in.readNBytes(in.readInt())));

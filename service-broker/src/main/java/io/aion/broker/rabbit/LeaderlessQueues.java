@@ -15,25 +15,25 @@ import org.springframework.core.NestedExceptionUtils;
  */
 final class LeaderlessQueues {
 
-    private final Set<String> failed = new HashSet<>();
+    private final Set<String> failedQueues = new HashSet<>();
 
     /** Records the failed declaration of a missing queue, if the failure is an internal error of RabbitMQ. */
     void recordFailure(String queue, Exception failure) {
         if (NestedExceptionUtils.getMostSpecificCause(failure) instanceof ShutdownSignalException signal
                 && signal.getReason() instanceof AMQP.Connection.Close close
                 && close.getReplyCode() == AMQP.INTERNAL_ERROR) {
-            failed.add(queue);
+            failedQueues.add(queue);
         }
     }
 
     /** Returns the broken queues, which should be deleted. They hold no kanban, because they have no bindings. */
     Set<String> findBroken(ObservedTopology observed) {
         // Forget a queue that is gone, is bound, or works. Its message count is -1 until RabbitMQ has counted it.
-        failed.removeIf(name -> !(observed.queues().get(name) instanceof ObservedQueue queue)
+        failedQueues.removeIf(name -> !(observed.queues().get(name) instanceof ObservedQueue queue)
                 || queue.messages() >= 0
                 || observed.bindings().stream()
                         .anyMatch(binding ->
                                 binding.toQueue() && binding.destination().equals(name)));
-        return Set.copyOf(failed);
+        return Set.copyOf(failedQueues);
     }
 }

@@ -35,10 +35,10 @@ final class ManagementApi implements AutoCloseable {
     private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
     private final JsonMapper json = JsonMapper.shared();
-    private final URI base;
+    private final URI baseUri;
     private final String authorization;
     private final Duration timeout;
-    private final @Nullable SSLSocketFactory tls;
+    private final @Nullable SSLSocketFactory sslSocketFactory;
     /** Runs requests on virtual threads, because only those can be interrupted in socket I/O. */
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
 
@@ -53,32 +53,32 @@ final class ManagementApi implements AutoCloseable {
     ManagementApi(URI url, Duration timeout) {
         ManagementAddress address = new ManagementAddress(url);
         this.authorization = address.authorization();
-        this.base = address.apiUrl();
+        this.baseUri = address.apiUrl();
         this.timeout = timeout;
         try {
-            tls = "https".equals(url.getScheme()) ? BrokerTls.createSslContext(url).getSocketFactory() : null;
+            sslSocketFactory = "https".equals(url.getScheme()) ? BrokerTls.createSslContext(url).getSocketFactory() : null;
         } catch (IOException e) {
             throw new IllegalArgumentException("aion.rabbitmq.management-url: " + e.getMessage(), e);
         }
     }
 
     /** Encodes a text as one path segment. */
-    static String segment(String text) {
+    static String encodeSegment(String text) {
         return UriText.encode(text);
     }
 
     JsonNode get(String path) throws IOException, InterruptedException {
-        return read(path, getWithRetry(path));
+        return parseJson(path, getWithRetry(path));
     }
 
     /** Returns a resource, or empty if it does not exist. */
     Optional<JsonNode> find(String path) throws IOException, InterruptedException {
         Response response = getWithRetry(path);
-        return response.statusCode() == NOT_FOUND ? Optional.empty() : Optional.of(read(path, response));
+        return response.statusCode() == NOT_FOUND ? Optional.empty() : Optional.of(parseJson(path, response));
     }
 
-    private JsonNode read(String path, Response response) throws IOException {
-        check("GET", path, response);
+    private JsonNode parseJson(String path, Response response) throws IOException {
+        checkStatus("GET", path, response);
         try {
             return json.readTree(response.body());
         } catch (JacksonException e) {
@@ -93,46 +93,46 @@ final class ManagementApi implements AutoCloseable {
 
     /** Creates or replaces a resource. */
     void put(String path, Map<String, ?> body) throws IOException, InterruptedException {
-        check("PUT", path, request("PUT", path, json.writeValueAsBytes(body)));
+        checkStatus("PUT", path, sendWithTimeout("PUT", path, json.writeValueAsBytes(body)));
     }
 
     /** Creates an unnamed resource, such as a binding. */
     void post(String path, Map<String, ?> body) throws IOException, InterruptedException {
-        check("POST", path, request("POST", path, json.writeValueAsBytes(body)));
+        checkStatus("POST", path, sendWithTimeout("POST", path, json.writeValueAsBytes(body)));
     }
 
     /** Deletes a resource if it exists. */
     void delete(String path) throws IOException, InterruptedException {
-        Response response = request("DELETE", path, new byte[0]);
+        Response response = sendWithTimeout("DELETE", path, new byte[0]);
         if (response.statusCode() != NOT_FOUND) {
-            check("DELETE", path, response);
+            checkStatus("DELETE", path, response);
         }
     }
 
     private Response getWithRetry(String path) throws IOException, InterruptedException {
-        Response response = request("GET", path, new byte[0]);
+        Response response = sendWithTimeout("GET", path, new byte[0]);
         // RabbitMQ 3.10 returns 500 when listing queues during a declaration, or users during a deletion.
         for (int retries = 0; response.statusCode() == SERVER_ERROR && retries < MAX_RETRIES; retries++) {
             Thread.sleep(RETRY_DELAY);
-            response = request("GET", path, new byte[0]);
+            response = sendWithTimeout("GET", path, new byte[0]);
         }
         return response;
     }
 
-    private Response request(String method, String path, byte[] body) throws IOException, InterruptedException {
+    private Response sendWithTimeout(String method, String path, byte[] body) throws IOException, InterruptedException {
         if (executor.isShutdown()) {
             throw new IOException("the service broker stops");
         }
-        Future<Response> response = executor.submit(() -> call(method, path, body));
+        Future<Response> future = executor.submit(() -> send(method, path, body));
         try {
-            return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            return future.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            throw unreachable(reason(e), e);
+            throw unreachable(causeMessage(e), e);
         } catch (TimeoutException e) {
             throw unreachable("no whole answer within " + timeout.toMillis() + " ms", e);
         } finally {
             // Aborts the request after a timeout or interrupt. It has no effect on a completed one.
-            response.cancel(true);
+            future.cancel(true);
         }
     }
 
@@ -140,10 +140,10 @@ final class ManagementApi implements AutoCloseable {
      * Sends a request with {@link HttpURLConnection}, which uses less CPU than {@code HttpClient}. All requests are
      * safe to repeat.
      */
-    private Response call(String method, String path, byte[] body) throws IOException {
-        var http = (HttpURLConnection) URI.create(base + path).toURL().openConnection();
-        if (tls != null && http instanceof HttpsURLConnection https) {
-            https.setSSLSocketFactory(tls);
+    private Response send(String method, String path, byte[] body) throws IOException {
+        var http = (HttpURLConnection) URI.create(baseUri + path).toURL().openConnection();
+        if (sslSocketFactory != null && http instanceof HttpsURLConnection https) {
+            https.setSSLSocketFactory(sslSocketFactory);
         }
         http.setInstanceFollowRedirects(false);
         http.setRequestMethod(method);
@@ -161,19 +161,19 @@ final class ManagementApi implements AutoCloseable {
     }
 
     private IOException unreachable(String reason, Exception cause) {
-        return new IOException("RabbitMQ's management API at " + base + " does not answer: " + reason, cause);
+        return new IOException("RabbitMQ's management API at " + baseUri + " does not answer: " + reason, cause);
     }
 
-    private static String reason(ExecutionException failed) {
-        Throwable e = Objects.requireNonNullElse(failed.getCause(), failed);
-        return e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
+    private static String causeMessage(ExecutionException failure) {
+        Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+        return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
     }
 
-    private void check(String method, String path, Response response) throws IOException {
+    private void checkStatus(String method, String path, Response response) throws IOException {
         int status = response.statusCode();
         // For other methods, 401 can also mean a forbidden operation, such as declaring a queue named "amq.*".
         if (status == UNAUTHORIZED && method.equals("GET")) {
-            throw new ManagementRefusedException("RabbitMQ's management API at " + base
+            throw new ManagementRefusedException("RabbitMQ's management API at " + baseUri
                     + " refuses the user: aion.rabbitmq.management-url needs one with the tag administrator");
         }
         if (status < 200 || status >= 300) {

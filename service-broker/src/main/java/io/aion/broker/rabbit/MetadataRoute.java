@@ -4,7 +4,7 @@ import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.MessageProperties;
 import io.aion.broker.named.QueueId;
-import io.aion.broker.rabbit.QueueRelay.Outgoing;
+import io.aion.broker.rabbit.QueueRelay.OutgoingMessage;
 import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanLimits;
@@ -24,31 +24,31 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param source the queue to which AION routes the instance's kanban
  * @param targetHost the virtual host of the named queue
- * @param target the named queue
- * @param open tests whether kanban may be relayed now
+ * @param targetQueue the named queue
+ * @param mayRelay tests whether kanban may be relayed now
  */
-record MetadataRoute(QueueId source, String targetHost, String target, BooleanSupplier open)
-        implements QueueRelay.Route {
+record MetadataRoute(QueueId source, String targetHost, String targetQueue, BooleanSupplier mayRelay)
+        implements QueueRelay.RelayRoute {
 
     private static final Logger log = LoggerFactory.getLogger(MetadataRoute.class);
 
     @Override
-    public Optional<Outgoing> convert(Delivery delivery) {
+    public Optional<OutgoingMessage> convert(Delivery delivery) {
         AMQP.BasicProperties original = delivery.getProperties();
-        String trace = TrailHeaders.stringValue(original, TrailHeaders.TRACEPARENT);
+        String traceparent = TrailHeaders.stringValue(original, TrailHeaders.TRACEPARENT);
         AMQP.BasicProperties properties = MessageProperties.MINIMAL_PERSISTENT_BASIC
                 .builder()
                 .contentType(KanbanCodec.JSON_CONTENT_TYPE)
                 .messageId(original.getMessageId())
                 .correlationId(original.getCorrelationId())
-                .headers(trace.isEmpty() ? Map.of() : Map.of(TrailHeaders.TRACEPARENT, trace))
+                .headers(traceparent.isEmpty() ? Map.of() : Map.of(TrailHeaders.TRACEPARENT, traceparent))
                 .build();
         try {
             // Decode with exact numbers, so that decimals pass unchanged.
             var kanban = KanbanCodec.decode(original.getContentType(), delivery.getBody(), KanbanLimits.GRPC, true)
                     .kanban();
             return Optional.of(
-                    new Outgoing("", target, properties, JsonMapper.shared().writeValueAsBytes(kanban.metadata())));
+                    new OutgoingMessage("", targetQueue, properties, JsonMapper.shared().writeValueAsBytes(kanban.metadata())));
         } catch (InvalidKanbanException | JacksonException e) {
             KanbanLogLine.withIds(log.atWarn(), original)
                     .log(
@@ -62,7 +62,7 @@ record MetadataRoute(QueueId source, String targetHost, String target, BooleanSu
 
     @Override
     public boolean isOpen() {
-        return open.getAsBoolean();
+        return mayRelay.getAsBoolean();
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.aion.broker.rabbit;
 
-import io.aion.broker.named.Rights;
+import io.aion.broker.named.UserPermissions;
 import io.aion.broker.named.UserAccess;
 import io.aion.spring.AtomicFile;
 import java.io.IOException;
@@ -21,35 +21,35 @@ final class MicroserviceUser {
     private final ManagementApi api;
     private final VirtualHostAddress address;
     private final Path passwordFile;
-    private final String amqpAddr;
+    private final String amqpHostAndPort;
 
     /**
-     * Creates an instance. Nothing changes on RabbitMQ before {@link #ensure}.
+     * Creates an instance. Nothing changes on RabbitMQ before {@link #createOrUpdate}.
      *
-     * @param amqpAddr the {@code host:port} at which microservices reach RabbitMQ, or empty to use the same as the
+     * @param amqpHostAndPort the {@code host:port} at which microservices reach RabbitMQ, or empty to use the same as the
      *     service broker
      */
-    MicroserviceUser(ManagementApi api, VirtualHostAddress address, Path passwordFile, String amqpAddr) {
+    MicroserviceUser(ManagementApi api, VirtualHostAddress address, Path passwordFile, String amqpHostAndPort) {
         this.api = api;
         this.address = address;
         this.passwordFile = passwordFile;
-        this.amqpAddr = amqpAddr;
+        this.amqpHostAndPort = amqpHostAndPort;
     }
 
     /**
      * Creates the user or resets its password, and returns its AMQP URL. Also resets missing or customized permissions.
      */
-    String ensure() throws IOException, InterruptedException {
+    String createOrUpdate() throws IOException, InterruptedException {
         String name = name(address.virtualHost());
-        String password = password();
-        api.put("/users/" + ManagementApi.segment(name), Map.of("password", password, "tags", ""));
-        String path = Permissions.path(new UserAccess(name, address.virtualHost()));
+        String password = loadOrCreatePassword();
+        api.put("/users/" + ManagementApi.encodeSegment(name), Map.of("password", password, "tags", ""));
+        String permissionsPath = PermissionsResource.path(new UserAccess(name, address.virtualHost()));
         // Keep the permissions if they are AION's. NamedQueuesReconciler may have added read access to queues that
         // services.yml names, and a reset would remove that access.
-        if (!Permissions.read(api, path).filter(Rights::ofMicroservices).isPresent()) {
-            api.put(path, Permissions.body(Rights.ofMicroservices(List.of())));
+        if (!PermissionsResource.read(api, permissionsPath).filter(UserPermissions::ofMicroservices).isPresent()) {
+            api.put(permissionsPath, PermissionsResource.toBody(UserPermissions.ofMicroservices(List.of())));
         }
-        return address.forUser(name, password, amqpAddr);
+        return address.urlForUser(name, password, amqpHostAndPort);
     }
 
     /** Returns the name of the user for a virtual host. */
@@ -58,7 +58,7 @@ final class MicroserviceUser {
     }
 
     /** Returns the stored password, which running microservices still use, or generates one. */
-    private String password() throws IOException {
+    private String loadOrCreatePassword() throws IOException {
         // A power cut during the first write may leave only NUL bytes, which trim() removes. No microservice has got
         // that password, so a new one is safe.
         String stored =
@@ -66,9 +66,9 @@ final class MicroserviceUser {
         if (!stored.isEmpty()) {
             return stored;
         }
-        byte[] random = new byte[PASSWORD_BYTES];
-        new SecureRandom().nextBytes(random);
-        String password = HexFormat.of().formatHex(random);
+        byte[] randomBytes = new byte[PASSWORD_BYTES];
+        new SecureRandom().nextBytes(randomBytes);
+        String password = HexFormat.of().formatHex(randomBytes);
         AtomicFile.secret(passwordFile.toAbsolutePath()).write(password + "\n");
         return password;
     }

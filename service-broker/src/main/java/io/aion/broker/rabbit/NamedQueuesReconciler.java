@@ -2,8 +2,8 @@ package io.aion.broker.rabbit;
 
 import io.aion.broker.named.Bridges;
 import io.aion.broker.named.InstanceEnv;
-import io.aion.broker.named.NamedBudget;
-import io.aion.broker.named.NamedPlan;
+import io.aion.broker.named.NamedQueueBudget;
+import io.aion.broker.named.NamedQueuePlan;
 import io.aion.broker.named.NamedQueueView;
 import io.aion.broker.named.NamedTopology;
 import io.aion.broker.named.ObservedNamedTopology;
@@ -47,13 +47,13 @@ public final class NamedQueuesReconciler implements AutoCloseable {
      */
     private static final int MAX_ROUNDS = 5;
 
-    final NamedSettings settings;
-    private final OwnRabbit own;
+    final NamedQueueSettings settings;
+    private final OwnRabbit ownRabbit;
     private final LongSupplier leaderTerm;
-    private final Function<ServicesFile, BiFunction<Microservice, Integer, InstanceEnv>> environments;
+    private final Function<ServicesFile, BiFunction<Microservice, Integer, InstanceEnv>> environmentResolver;
     private final ManagementApi api;
-    final NamedObserver observer;
-    private final NamedExecutor executor;
+    final NamedQueueObserver observer;
+    private final NamedQueueExecutor executor;
     /**
      * Moves the copies of logged ({@code traced}) messages from other virtual hosts to the kanban log, with one relay
      * per host.
@@ -62,42 +62,42 @@ public final class NamedQueuesReconciler implements AutoCloseable {
 
     private final ReconcilerThread thread;
     private final DeduplicatingLogger warnings = new DeduplicatingLogger(NamedQueuesReconciler.class, "named queues");
-    private volatile @Nullable ServicesFile file;
+    private volatile @Nullable ServicesFile desiredFile;
     /** The size limit of each named queue, or empty before the first {@link #applyBudget}. */
-    private volatile Optional<QueueSize> limit = Optional.empty();
+    private volatile Optional<QueueSize> sizeLimit = Optional.empty();
 
-    private volatile Optional<NamedTopology> topology = Optional.empty();
-    private volatile boolean unreachable;
+    private volatile Optional<NamedTopology> lastTopology = Optional.empty();
+    private volatile boolean isUnreachable;
     /**
      * Whether a bridge is still being set up. A bridge is a queue that forwards and logs the output of a microservice
      * with {@code traced: yes}.
      */
-    private volatile boolean bridgesPending;
+    private volatile boolean hasPendingBridges;
 
     private volatile Set<String> deadLetterHosts = Set.of();
     private volatile Set<QueueId> readyBridges = Set.of();
-    private volatile Runnable onChange = () -> {};
+    private volatile Runnable changeListener = () -> {};
     /** The reasons for the actions that RabbitMQ rejected in the last round, by affected queue. */
-    private volatile Map<QueueId, String> failed = Map.of();
+    private volatile Map<QueueId, String> failureReasons = Map.of();
 
     private @Nullable CachedViews cachedViews;
 
     private NamedQueuesReconciler(
             BrokerAddress address,
-            NamedSettings settings,
-            Function<ServicesFile, BiFunction<Microservice, Integer, InstanceEnv>> environments,
+            NamedQueueSettings settings,
+            Function<ServicesFile, BiFunction<Microservice, Integer, InstanceEnv>> environmentResolver,
             LongSupplier leaderTerm) {
-        VirtualHostAddress parts = VirtualHostAddress.of(address);
-        this.own = own(address);
+        VirtualHostAddress hostAddress = VirtualHostAddress.of(address);
+        this.ownRabbit = ownRabbitAt(address);
         this.settings = settings;
-        this.environments = environments;
+        this.environmentResolver = environmentResolver;
         this.leaderTerm = leaderTerm;
         this.api = new ManagementApi(settings.managementUrl(), settings.requestTimeout());
-        this.observer = new NamedObserver(api, parts.virtualHost(), parts.user());
-        this.executor = new NamedExecutor(api);
+        this.observer = new NamedQueueObserver(api, hostAddress.virtualHost(), hostAddress.user());
+        this.executor = new NamedQueueExecutor(api);
         this.copyRelays = new QueueRelays<>(
                 address,
-                settings.retry(),
+                settings.retryInterval(),
                 settings.requestTimeout(),
                 host -> new TracedCopyConverter(host, address.virtualHost(), Clock.systemUTC()));
         this.thread = new ReconcilerThread("named queues", this::reconcile, this::nextDelay);
@@ -106,29 +106,29 @@ public final class NamedQueuesReconciler implements AutoCloseable {
     /**
      * Starts the reconciler, which is idle until {@link #setDesired} is called.
      *
-     * @param environments returns, for a services.yml, the function that computes the environment of an instance
+     * @param environmentResolver returns, for a services.yml, the function that computes the environment of an instance
      * @param leaderTerm supplies the current leadership term, or 0 on standby
      */
     public static NamedQueuesReconciler open(
             BrokerAddress address,
-            NamedSettings settings,
-            Function<ServicesFile, BiFunction<Microservice, Integer, InstanceEnv>> environments,
+            NamedQueueSettings settings,
+            Function<ServicesFile, BiFunction<Microservice, Integer, InstanceEnv>> environmentResolver,
             LongSupplier leaderTerm) {
-        NamedQueuesReconciler reconciler = new NamedQueuesReconciler(address, settings, environments, leaderTerm);
+        NamedQueuesReconciler reconciler = new NamedQueuesReconciler(address, settings, environmentResolver, leaderTerm);
         reconciler.thread.start();
         return reconciler;
     }
 
     /** Returns the identity of this device's RabbitMQ. */
-    public static OwnRabbit own(BrokerAddress address) {
-        VirtualHostAddress parts = VirtualHostAddress.of(address);
+    public static OwnRabbit ownRabbitAt(BrokerAddress address) {
+        VirtualHostAddress hostAddress = VirtualHostAddress.of(address);
         return new OwnRabbit(
-                String.valueOf(parts.uri().getHost()), parts.virtualHost(), MicroserviceUser.name(parts.virtualHost()));
+                String.valueOf(hostAddress.uri().getHost()), hostAddress.virtualHost(), MicroserviceUser.name(hostAddress.virtualHost()));
     }
 
     /** Sets the single listener that is called when the set of ready bridges changes. */
-    public void onChange(Runnable onChange) {
-        this.onChange = onChange;
+    public void setChangeListener(Runnable onChange) {
+        this.changeListener = onChange;
     }
 
     /**
@@ -146,7 +146,7 @@ public final class NamedQueuesReconciler implements AutoCloseable {
      */
     public Optional<String> bridgeWaitReason(Bridges bridges) {
         Set<QueueId> ready = readyBridges;
-        return bridges.bridges().keySet().stream()
+        return bridges.routes().keySet().stream()
                 .filter(id -> !ready.contains(id))
                 .map(id -> "'traced' needs the queue " + id.name() + " in the virtual host " + id.virtualHost()
                         + ", which does not work yet; 'aionctl get queues' says why")
@@ -155,7 +155,7 @@ public final class NamedQueuesReconciler implements AutoCloseable {
 
     /** Sets the desired state. Does not block. */
     public void setDesired(ServicesFile file) {
-        this.file = file;
+        this.desiredFile = file;
         thread.wake();
     }
 
@@ -170,36 +170,36 @@ public final class NamedQueuesReconciler implements AutoCloseable {
      * @throws IOException if RabbitMQ does not respond
      */
     public synchronized List<NamedQueueView> queues() throws IOException, InterruptedException {
-        ServicesFile current = file;
-        CachedViews last = cachedViews;
-        if (last == null
-                || last.file() != current
-                || System.nanoTime() - last.nanos() > settings.retry().toNanos()) {
-            last = new CachedViews(current, fetchViews(current), System.nanoTime());
-            cachedViews = last;
+        ServicesFile currentFile = desiredFile;
+        CachedViews cached = cachedViews;
+        if (cached == null
+                || cached.file() != currentFile
+                || System.nanoTime() - cached.fetchedAtNanos() > settings.retryInterval().toNanos()) {
+            cached = new CachedViews(currentFile, fetchViews(currentFile), System.nanoTime());
+            cachedViews = cached;
         }
-        return last.queues();
+        return cached.queues();
     }
 
     /** Returns the desired queues and bridges without querying RabbitMQ, or an empty list on standby. */
     public List<QueueId> desiredQueues() {
-        ServicesFile current = file;
-        if (current == null || leaderTerm.getAsLong() == 0) {
+        ServicesFile currentFile = desiredFile;
+        if (currentFile == null || leaderTerm.getAsLong() == 0) {
             return List.of();
         }
-        NamedTopology desired = topologyOf(current);
+        NamedTopology desired = topologyOf(currentFile);
         return Stream.concat(desired.queues().keySet().stream(), desired.bridges().keySet().stream())
                 .toList();
     }
 
-    private record CachedViews(@Nullable ServicesFile file, List<NamedQueueView> queues, long nanos) {}
+    private record CachedViews(@Nullable ServicesFile file, List<NamedQueueView> queues, long fetchedAtNanos) {}
 
-    private List<NamedQueueView> fetchViews(@Nullable ServicesFile current) throws IOException, InterruptedException {
-        NamedTopology desired = topologyOf(current == null ? ServicesFile.empty() : current);
+    private List<NamedQueueView> fetchViews(@Nullable ServicesFile currentFile) throws IOException, InterruptedException {
+        NamedTopology desired = topologyOf(currentFile == null ? ServicesFile.empty() : currentFile);
         ObservedNamedTopology observed = observer.observe(desired.virtualHosts());
         Map<QueueId, String> reasons = new TreeMap<>(
-                NamedPlan.plan(desired, observed, settings.limits(), limit).refused());
-        failed.forEach(reasons::putIfAbsent);
+                NamedQueuePlan.plan(desired, observed, settings.limits(), sizeLimit).conflicts());
+        failureReasons.forEach(reasons::putIfAbsent);
         return NamedQueueView.of(desired, observed, reasons);
     }
 
@@ -219,43 +219,43 @@ public final class NamedQueuesReconciler implements AutoCloseable {
     /** Returns the file, or null unless this service broker is active. */
     @Nullable
     ServicesFile activeFile() {
-        return thread.stopped() || leaderTerm.getAsLong() == 0 ? null : file;
+        return thread.isStopped() || leaderTerm.getAsLong() == 0 ? null : desiredFile;
     }
 
     /** Limits the named queues according to this budget. Returns at once. */
-    void applyBudget(NamedBudget budget) {
-        Optional<QueueSize> next = Optional.of(budget.limit(limit.orElse(QueueSize.ZERO)));
-        if (!next.equals(limit)) {
-            limit = next;
+    void applyBudget(NamedQueueBudget budget) {
+        Optional<QueueSize> newLimit = Optional.of(budget.nextLimit(sizeLimit.orElse(QueueSize.ZERO)));
+        if (!newLimit.equals(sizeLimit)) {
+            sizeLimit = newLimit;
             thread.wake();
         }
     }
 
     /** Returns the named queues that a microservice writes, each with its readers. */
     public Map<String, List<String>> outputsOf(String service) {
-        return topology.map(last -> last.outputsOf(service)).orElse(Map.of());
+        return lastTopology.map(last -> last.outputsOf(service)).orElse(Map.of());
     }
 
     NamedTopology topologyOf(ServicesFile file) {
-        return NamedTopology.of(file, own, environments.apply(file));
+        return NamedTopology.of(file, ownRabbit, environmentResolver.apply(file));
     }
 
     private Duration nextDelay() {
-        return unreachable || bridgesPending ? settings.retry() : settings.resync();
+        return isUnreachable || hasPendingBridges ? settings.retryInterval() : settings.resyncInterval();
     }
 
     /** Reconciles once and returns whether services.yml has changed in the meantime. */
     private boolean reconcile() throws InterruptedException {
-        ServicesFile current = file;
+        ServicesFile currentFile = desiredFile;
         long term = leaderTerm.getAsLong();
         if (term == 0) {
             copyRelays.update(Set.of());
         }
-        if (current == null || term == 0) {
+        if (currentFile == null || term == 0) {
             return false;
         }
         try {
-            runRounds(current, term);
+            runRounds(currentFile, term);
         } catch (IOException e) {
             reportOutage(e);
             return false;
@@ -264,75 +264,75 @@ public final class NamedQueuesReconciler implements AutoCloseable {
             log.error("named queues can't be looked after: {}", e, e);
             return false;
         }
-        return current != file;
+        return currentFile != desiredFile;
     }
 
-    private void runRounds(ServicesFile current, long term) throws IOException, InterruptedException {
-        for (int round = 0; round < MAX_ROUNDS && current == file && mayAct(term); round++) {
-            NamedTopology desired = topologyOf(current);
-            topology = Optional.of(desired);
+    private void runRounds(ServicesFile currentFile, long term) throws IOException, InterruptedException {
+        for (int round = 0; round < MAX_ROUNDS && currentFile == desiredFile && mayAct(term); round++) {
+            NamedTopology desired = topologyOf(currentFile);
+            lastTopology = Optional.of(desired);
             ObservedNamedTopology observed = observer.observe(desired.virtualHosts());
-            NamedPlan plan = NamedPlan.plan(desired, observed, settings.limits(), limit);
+            NamedQueuePlan plan = NamedQueuePlan.plan(desired, observed, settings.limits(), sizeLimit);
             updateBridges(desired, observed, plan);
             deadLetterHosts = observed.hostsWithDeadQueue(desired, deadLetterHosts);
-            NamedExecutor.Outcome outcome = executor.execute(plan.actions(), () -> mayAct(term));
-            if (unreachable) {
-                unreachable = false;
+            NamedQueueExecutor.ExecutionResult result = executor.execute(plan.actions(), () -> mayAct(term));
+            if (isUnreachable) {
+                isUnreachable = false;
                 log.info("RabbitMQ's management answers again: queues that the file names are looked after");
             }
-            if (outcome.done() > 0) {
-                log.info("named queues: made {}", NamedSummary.describe(plan.actions()));
+            if (result.successCount() > 0) {
+                log.info("named queues: made {}", NamedActionSummary.describe(plan.actions()));
             }
-            reportFailures(desired, plan, outcome);
-            if (outcome.done() == 0) {
+            reportFailures(desired, plan, result);
+            if (result.successCount() == 0) {
                 return;
             }
         }
     }
 
     /** Records which bridges are ready, and runs a relay to the log for each virtual host that collects copies. */
-    private void updateBridges(NamedTopology desired, ObservedNamedTopology observed, NamedPlan plan) {
-        bridgesPending = desired.bridges().keySet().stream()
-                .anyMatch(id -> !plan.standing().contains(id) && !plan.refused().containsKey(id));
-        copyRelays.update(observed.copies(desired.copyQueue()));
-        if (!plan.standing().equals(readyBridges)) {
-            readyBridges = Set.copyOf(plan.standing());
-            onChange.run();
+    private void updateBridges(NamedTopology desired, ObservedNamedTopology observed, NamedQueuePlan plan) {
+        hasPendingBridges = desired.bridges().keySet().stream()
+                .anyMatch(id -> !plan.readyBridges().contains(id) && !plan.conflicts().containsKey(id));
+        copyRelays.update(observed.hostsWithCopyQueue(desired.copyQueue()));
+        if (!plan.readyBridges().equals(readyBridges)) {
+            readyBridges = Set.copyOf(plan.readyBridges());
+            changeListener.run();
         }
     }
 
     private boolean mayAct(long term) {
-        return !thread.stopped() && leaderTerm.getAsLong() == term;
+        return !thread.isStopped() && leaderTerm.getAsLong() == term;
     }
 
-    private void reportFailures(NamedTopology desired, NamedPlan plan, NamedExecutor.Outcome outcome) {
+    private void reportFailures(NamedTopology desired, NamedQueuePlan plan, NamedQueueExecutor.ExecutionResult result) {
         Map<QueueId, String> reasons = new TreeMap<>();
-        List<String> lines = new ArrayList<>();
-        for (NamedExecutor.Failed failure : outcome.failed()) {
-            lines.add(NamedSummary.describe(failure.action()) + ": " + failure.reason());
+        List<String> messages = new ArrayList<>();
+        for (NamedQueueExecutor.FailedAction failure : result.failures()) {
+            messages.add(NamedActionSummary.describe(failure.action()) + ": " + failure.reason());
             Stream.concat(desired.queues().keySet().stream(), desired.bridges().keySet().stream())
-                    .filter(id -> NamedSummary.affects(failure.action(), id, desired))
+                    .filter(id -> NamedActionSummary.affects(failure.action(), id, desired))
                     .forEach(id -> reasons.putIfAbsent(id, failure.reason()));
         }
-        failed = Map.copyOf(reasons);
-        plan.refused()
-                .forEach((id, why) ->
-                        lines.add("queue " + id.name() + " in the virtual host " + id.virtualHost() + ": " + why));
-        desired.unmade()
-                .forEach(skipped -> lines.add("queue " + skipped.id().name() + " of "
+        failureReasons = Map.copyOf(reasons);
+        plan.conflicts()
+                .forEach((id, reason) ->
+                        messages.add("queue " + id.name() + " in the virtual host " + id.virtualHost() + ": " + reason));
+        desired.skippedQueues()
+                .forEach(skipped -> messages.add("queue " + skipped.id().name() + " of "
                         + String.join(", ", skipped.ends().services()) + ": " + skipped.reason()));
-        warnings.warn(lines);
+        warnings.warn(messages);
     }
 
     /** Logs an outage of RabbitMQ, once per outage. */
     private void reportOutage(IOException e) {
-        if (unreachable || thread.stopped()) {
+        if (isUnreachable || thread.isStopped()) {
             return;
         }
-        unreachable = true;
+        isUnreachable = true;
         log.warn(
                 "queues that the file names can't be looked after: {}. Trying again every {} s; nothing else is to be done here",
                 e.getMessage(),
-                settings.retry().toSeconds());
+                settings.retryInterval().toSeconds());
     }
 }

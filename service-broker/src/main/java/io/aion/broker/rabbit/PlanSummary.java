@@ -16,14 +16,14 @@ import java.util.TreeSet;
  */
 final class PlanSummary {
 
-    private static final int MAX_NAMES = 8;
+    private static final int MAX_LISTED_CHANGES = 8;
 
     private PlanSummary() {}
 
     static String of(List<TopologyAction> actions) {
-        Set<String> names = new TreeSet<>();
+        Set<String> changes = new TreeSet<>();
         for (TopologyAction action : actions) {
-            names.add(
+            changes.add(
                     switch (action) {
                         case TopologyAction.DeclareExchange(Exchange exchange) -> "+" + exchange.name();
                         case TopologyAction.DeclareQueue(Queue queue) -> "+" + queue.name();
@@ -38,7 +38,7 @@ final class PlanSummary {
                         case TopologyAction.DeletePolicy(String name) -> "-" + name;
                     });
         }
-        String shown = String.join(", ", names.stream().limit(MAX_NAMES).toList());
-        return names.size() > MAX_NAMES ? shown + " and " + (names.size() - MAX_NAMES) + " more" : shown;
+        String shown = String.join(", ", changes.stream().limit(MAX_LISTED_CHANGES).toList());
+        return changes.size() > MAX_LISTED_CHANGES ? shown + " and " + (changes.size() - MAX_LISTED_CHANGES) + " more" : shown;
     }
 }

@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
 final class QueueRelay implements AutoCloseable {
 
     /** The source and the target of a relay, and the conversion between them. */
-    interface Route {
+    interface RelayRoute {
 
         QueueId source();
 
         String targetHost();
 
         /** Returns the message to publish, or empty to reject the delivery. */
-        Optional<Outgoing> convert(Delivery delivery);
+        Optional<OutgoingMessage> convert(Delivery delivery);
 
         /** Returns whether messages may move now. */
         default boolean isOpen() {
@@ -49,37 +49,37 @@ final class QueueRelay implements AutoCloseable {
         default void onRollback() {}
     }
 
-    record Outgoing(String exchange, String key, AMQP.BasicProperties properties, byte[] body) {}
+    record OutgoingMessage(String exchange, String routingKey, AMQP.BasicProperties properties, byte[] body) {}
     /** Allows a few thousand messages per second, and limits the memory that large messages take. */
-    private static final int PREFETCH = 32;
+    private static final int PREFETCH_COUNT = 32;
     /** The maximum body size of RabbitMQ 3.10. */
-    private static final int MAX_BODY = 128 * 1024 * 1024;
+    private static final int MAX_BODY_BYTES = 128 * 1024 * 1024;
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-    private static final int ABORT_MILLIS = 2_000;
+    private static final int ABORT_TIMEOUT_MILLIS = 2_000;
 
     private final BrokerAddress address;
 
-    private final String queue;
+    private final String sourceQueue;
     private final Duration timeout;
-    private final Route route;
+    private final RelayRoute route;
     private final ReconcilerThread thread;
     private final DeduplicatingLogger warnings;
 
-    private QueueRelay(BrokerAddress address, Route route, Duration retry, Duration timeout) {
+    private QueueRelay(BrokerAddress address, RelayRoute route, Duration retryDelay, Duration timeout) {
         this.address = address;
-        this.queue = route.source().name();
+        this.sourceQueue = route.source().name();
         this.timeout = timeout;
         this.route = route;
         this.warnings = new DeduplicatingLogger(
                 QueueRelay.class,
                 "messages can't be relayed from the virtual host "
                         + route.source().virtualHost());
-        this.thread = new ReconcilerThread("relay " + queue, this::relay, () -> retry);
+        this.thread = new ReconcilerThread("relay " + sourceQueue, this::relay, () -> retryDelay);
     }
 
-    static QueueRelay open(BrokerAddress address, Route route, Duration retry, Duration timeout) {
-        QueueRelay relay = new QueueRelay(address, route, retry, timeout);
+    static QueueRelay open(BrokerAddress address, RelayRoute route, Duration retryDelay, Duration timeout) {
+        QueueRelay relay = new QueueRelay(address, route, retryDelay, timeout);
         relay.thread.start();
         return relay;
     }
@@ -98,21 +98,21 @@ final class QueueRelay implements AutoCloseable {
         if (!route.isOpen()) {
             return false;
         }
-        Connection from = null;
-        Connection to = null;
+        Connection sourceConnection = null;
+        Connection targetConnection = null;
         try {
-            from = connect(route.source().virtualHost());
-            to = connect(route.targetHost());
-            move(channel(from), channel(to));
+            sourceConnection = connect(route.source().virtualHost());
+            targetConnection = connect(route.targetHost());
+            move(openChannel(sourceConnection), openChannel(targetConnection));
         } catch (IOException | TimeoutException | ShutdownSignalException e) {
-            if (!thread.stopped()) {
+            if (!thread.isStopped()) {
                 warnings.warn(
-                        List.of(BrokerConnection.describe(e) + "; they wait in " + queue + " there, trying again"));
+                        List.of(BrokerConnection.describe(e) + "; they wait in " + sourceQueue + " there, trying again"));
             }
         } finally {
             // Closing requeues the unacknowledged messages at the head of the queue, in order.
-            abort(from);
-            abort(to);
+            abort(sourceConnection);
+            abort(targetConnection);
             route.onRollback();
         }
         return false;
@@ -123,19 +123,19 @@ final class QueueRelay implements AutoCloseable {
             return;
         }
         DeliveryBuffer buffer = new DeliveryBuffer();
-        AtomicReference<@Nullable Return> returned = new AtomicReference<>();
+        AtomicReference<@Nullable Return> returnedMessage = new AtomicReference<>();
         to.confirmSelect();
-        to.addReturnListener(returned::set);
-        from.basicQos(PREFETCH);
+        to.addReturnListener(returnedMessage::set);
+        from.basicQos(PREFETCH_COUNT);
         // Deleting the queue cancels the consumer. The next attempt subscribes again if the queue exists.
-        from.basicConsume(queue, false, (tag, delivery) -> buffer.add(delivery), tag -> from.abort());
-        while (!thread.stopped() && from.isOpen()) {
-            List<Delivery> messages = buffer.next(POLL_INTERVAL);
+        from.basicConsume(sourceQueue, false, (tag, delivery) -> buffer.add(delivery), tag -> from.abort());
+        while (!thread.isStopped() && from.isOpen()) {
+            List<Delivery> messages = buffer.nextBatch(POLL_INTERVAL);
             if (!mayMove(from, 1)) {
                 return;
             }
             long lastTag = publish(messages, from, to);
-            if (!to.waitForConfirms(timeout.toMillis()) || returned.get() != null) {
+            if (!to.waitForConfirms(timeout.toMillis()) || returnedMessage.get() != null) {
                 throw new IOException("their target in the virtual host " + route.targetHost() + " is full or missing");
             }
             if (lastTag > 0) {
@@ -145,7 +145,7 @@ final class QueueRelay implements AutoCloseable {
                 warnings.warn(List.of());
             }
         }
-        if (!thread.stopped()) {
+        if (!thread.isStopped()) {
             throw new IOException("the channel has ended: " + from.getCloseReason());
         }
     }
@@ -156,7 +156,7 @@ final class QueueRelay implements AutoCloseable {
      * @param ownConsumers 1 once this relay has subscribed, and 0 before
      */
     private boolean mayMove(Channel from, int ownConsumers) throws IOException {
-        return route.isOpen() && !(route.yieldsToConsumers() && from.consumerCount(queue) > ownConsumers);
+        return route.isOpen() && !(route.yieldsToConsumers() && from.consumerCount(sourceQueue) > ownConsumers);
     }
 
     /**
@@ -167,14 +167,14 @@ final class QueueRelay implements AutoCloseable {
         long lastTag = 0;
         for (Delivery delivery : messages) {
             List<Delivery> kanban = ReadingBatch.unpack(delivery);
-            List<Outgoing> copies = kanban.stream()
+            List<OutgoingMessage> copies = kanban.stream()
                     .map(route::convert)
                     .flatMap(Optional::stream)
                     .toList();
             if (copies.size() == kanban.size()) {
-                for (Outgoing copy : copies) {
+                for (OutgoingMessage copy : copies) {
                     // Publish as mandatory, so that RabbitMQ returns a message that reaches no queue.
-                    to.basicPublish(copy.exchange(), copy.key(), true, copy.properties(), copy.body());
+                    to.basicPublish(copy.exchange(), copy.routingKey(), true, copy.properties(), copy.body());
                 }
                 lastTag = delivery.getEnvelope().getDeliveryTag();
             } else {
@@ -191,11 +191,11 @@ final class QueueRelay implements AutoCloseable {
         factory.setConnectionTimeout((int) timeout.toMillis());
         factory.setHandshakeTimeout((int) timeout.toMillis());
         factory.setChannelRpcTimeout((int) timeout.toMillis());
-        factory.setMaxInboundMessageBodySize(MAX_BODY);
+        factory.setMaxInboundMessageBodySize(MAX_BODY_BYTES);
         return factory.newConnection("aion service-broker relay");
     }
 
-    private static Channel channel(Connection connection) throws IOException {
+    private static Channel openChannel(Connection connection) throws IOException {
         Channel channel = connection.createChannel();
         if (channel == null) {
             throw new IOException("RabbitMQ allows no more channels on this connection");
@@ -205,7 +205,7 @@ final class QueueRelay implements AutoCloseable {
 
     private static void abort(@Nullable Connection connection) {
         if (connection != null) {
-            connection.abort(ABORT_MILLIS);
+            connection.abort(ABORT_TIMEOUT_MILLIS);
         }
     }
 }

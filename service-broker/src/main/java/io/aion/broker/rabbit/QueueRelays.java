@@ -11,36 +11,36 @@ import java.util.function.Function;
 final class QueueRelays<K> implements AutoCloseable {
 
     private final BrokerAddress address;
-    private final Duration retry;
+    private final Duration retryDelay;
     private final Duration timeout;
     private final Map<K, QueueRelay> relays = new HashMap<>();
-    private final Function<K, QueueRelay.Route> routes;
+    private final Function<K, QueueRelay.RelayRoute> routeFactory;
     private boolean closed;
 
     /**
      * Creates an empty set of relays.
      *
      * @param address the address of AION's own virtual host
-     * @param retry the delay before retrying after a failure
+     * @param retryDelay the delay before retrying after a failure
      * @param timeout the timeout of requests to RabbitMQ
      */
-    QueueRelays(BrokerAddress address, Duration retry, Duration timeout, Function<K, QueueRelay.Route> routes) {
-        this.routes = routes;
+    QueueRelays(BrokerAddress address, Duration retryDelay, Duration timeout, Function<K, QueueRelay.RelayRoute> routeFactory) {
+        this.routeFactory = routeFactory;
         this.address = address;
-        this.retry = retry;
+        this.retryDelay = retryDelay;
         this.timeout = timeout;
     }
 
     /** Starts and stops relays so that exactly the given keys have one. */
     synchronized void update(Set<K> keys) {
-        for (K existing : Set.copyOf(relays.keySet())) {
-            if (!keys.contains(existing) && relays.remove(existing) instanceof QueueRelay relay) {
+        for (K existingKey : Set.copyOf(relays.keySet())) {
+            if (!keys.contains(existingKey) && relays.remove(existingKey) instanceof QueueRelay relay) {
                 relay.close();
             }
         }
         if (!closed) {
             keys.forEach(key ->
-                    relays.computeIfAbsent(key, _ -> QueueRelay.open(address, routes.apply(key), retry, timeout)));
+                    relays.computeIfAbsent(key, _ -> QueueRelay.open(address, routeFactory.apply(key), retryDelay, timeout)));
         }
     }
 

@@ -31,14 +31,14 @@ public record QueueState(String name, long messages, int consumers, Optional<Ins
      * of the queue that they will go to. The spill's intake queue, through which kanban enter the buffer, is omitted.
      */
     static Map<String, QueueState> of(ObservedTopology observed, Collection<String> draining, List<Spill> spills) {
-        Set<String> drains = Set.copyOf(draining);
+        Set<String> drainingNames = Set.copyOf(draining);
         Map<String, QueueState> states = new LinkedHashMap<>();
         observed.queues().forEach((name, queue) -> {
             if (Ownership.owns(queue.queue())) {
                 states.put(
                         name,
                         new QueueState(
-                                name, queue.messages(), queue.consumers(), queue.emptySince(), drains.contains(name)));
+                                name, queue.messages(), queue.consumers(), queue.emptySince(), drainingNames.contains(name)));
             }
         });
         for (Spill spill : spills) {
@@ -50,9 +50,9 @@ public record QueueState(String name, long messages, int consumers, Optional<Ins
         return states;
     }
 
-    private QueueState plusSpilled(long spilled) {
-        return spilled == 0 || messages < 0
+    private QueueState plusSpilled(long spilledCount) {
+        return spilledCount == 0 || messages < 0
                 ? this
-                : new QueueState(name, messages + spilled, consumers, Optional.empty(), draining);
+                : new QueueState(name, messages + spilledCount, consumers, Optional.empty(), draining);
     }
 }

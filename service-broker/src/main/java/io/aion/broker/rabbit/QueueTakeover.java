@@ -5,7 +5,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.Return;
 import com.rabbitmq.client.ShutdownSignalException;
-import io.aion.broker.rabbit.KanbanMover.Destination;
+import io.aion.broker.rabbit.KanbanMover.MoveDestination;
 import io.aion.broker.rabbit.KanbanMover.MoveResult;
 import io.aion.log.PurgeNotice;
 import io.aion.messaging.connection.QueueDepths;
@@ -29,17 +29,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QueueTakeover implements AutoCloseable {
 
-    private static final int BATCH = 64;
+    private static final int PREFETCH_COUNT = 64;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     /**
      * The number of polls before a queue counts as empty. RabbitMQ's count excludes kanban that are in transit to this
      * consumer.
      */
-    private static final int POLLS_IF_EMPTY = 5;
+    private static final int MIN_EMPTY_POLLS = 5;
 
     private static final int MAX_POLLS = 50;
     /** The number of attempts to read the depth. Each takes 250 ms if the queue does not respond. */
-    private static final int DEPTH_ATTEMPTS = 10;
+    private static final int MAX_DEPTH_ATTEMPTS = 10;
 
     private final KanbanMover mover;
     private final String queue;
@@ -49,13 +49,13 @@ public final class QueueTakeover implements AutoCloseable {
 
     private final Channel channel;
     private final DeliveryBuffer buffer = new DeliveryBuffer();
-    private final AtomicReference<@Nullable Return> returned = new AtomicReference<>();
+    private final AtomicReference<@Nullable Return> returnedMessage = new AtomicReference<>();
     /** The number of messages that were waiting for delivery at the takeover. */
-    private int ready;
+    private int readyAtTakeover;
 
-    private final boolean hadReader;
+    private final boolean hadConsumer;
     /** The number of ready kanban at the last poll, or empty if the queue did not respond. */
-    private OptionalInt remaining = OptionalInt.empty();
+    private OptionalInt readyAtLastPoll = OptionalInt.empty();
 
     /** Subscribes to the queue. */
     public QueueTakeover(KanbanMover mover, String queue, Clock clock) throws IOException {
@@ -63,14 +63,14 @@ public final class QueueTakeover implements AutoCloseable {
         this.queue = queue;
         this.clock = clock;
         cutoffMicros = Micros.now(clock);
-        channel = mover.channel();
+        channel = mover.openChannel();
         try {
-            Depth before = depth(channel, queue);
-            ready = before.ready();
-            hadReader = before.consumers() > 0;
+            Depth initialDepth = readDepth(channel, queue);
+            readyAtTakeover = initialDepth.ready();
+            hadConsumer = initialDepth.consumers() > 0;
             channel.confirmSelect();
-            channel.addReturnListener(returned::set);
-            channel.basicQos(BATCH);
+            channel.addReturnListener(returnedMessage::set);
+            channel.basicQos(PREFETCH_COUNT);
             channel.basicConsume(queue, false, (tag, delivery) -> buffer.add(delivery), tag -> {});
         } catch (IOException | ShutdownSignalException e) {
             channel.abort();
@@ -78,8 +78,8 @@ public final class QueueTakeover implements AutoCloseable {
         }
     }
 
-    private static Depth depth(Channel channel, String queue) throws IOException {
-        for (int attempt = 0; attempt < DEPTH_ATTEMPTS; attempt++) {
+    private static Depth readDepth(Channel channel, String queue) throws IOException {
+        for (int attempt = 0; attempt < MAX_DEPTH_ATTEMPTS; attempt++) {
             Optional<Depth> depth = QueueDepths.readBeforeConsuming(channel, queue);
             if (depth.isPresent()) {
                 return depth.get();
@@ -89,26 +89,26 @@ public final class QueueTakeover implements AutoCloseable {
     }
 
     /** Returns whether the queue already had a consumer, which the caller must stop. */
-    public boolean hadReader() {
-        return hadReader;
+    public boolean hadConsumer() {
+        return hadConsumer;
     }
 
     /** Extends the takeover to exactly the kanban that are queued now. Call this after the other consumer has gone. */
     public void extendToNow() throws IOException {
-        ready = depth(channel, queue).ready() + buffer.size();
+        readyAtTakeover = readDepth(channel, queue).ready() + buffer.size();
         // Go by the count alone. A third-party message has no timestamp, so it would always seem older than the
         // takeover.
         cutoffMicros = Long.MIN_VALUE;
     }
 
     /** Records the deletion of a kanban. */
-    public interface DropRecorder {
+    public interface DeletionRecorder {
         /**
          * Records one deletion.
          *
          * @param channel the channel on which to publish the record
          */
-        void record(Channel channel, AMQP.BasicProperties kanban) throws IOException;
+        void record(Channel channel, AMQP.BasicProperties properties) throws IOException;
     }
 
     private interface BatchAction {
@@ -117,12 +117,12 @@ public final class QueueTakeover implements AutoCloseable {
     }
 
     /** Moves the kanban that were queued at the takeover. Each is acknowledged only after its copy is confirmed. */
-    public MoveResult moveTo(Destination to) throws IOException, InterruptedException {
-        return process(batch -> mover.publish(channel, batch, to, returned));
+    public MoveResult moveTo(MoveDestination to) throws IOException, InterruptedException {
+        return process(batch -> mover.publish(channel, batch, to, returnedMessage));
     }
 
     /** Deletes the kanban that were queued at the takeover. */
-    public MoveResult drop(DropRecorder recorder) throws IOException, InterruptedException {
+    public MoveResult delete(DeletionRecorder recorder) throws IOException, InterruptedException {
         return process(batch -> {
             for (Delivery message : batch) {
                 for (Delivery kanban : ReadingBatch.unpack(message)) {
@@ -135,48 +135,48 @@ public final class QueueTakeover implements AutoCloseable {
 
     private MoveResult process(BatchAction action) throws IOException, InterruptedException {
         // The two counts differ, because one message may pack several kanban.
-        int count = 0;
-        int messages = 0;
-        for (List<Delivery> batch = next(); !batch.isEmpty(); batch = next()) {
-            List<Delivery> old = batch.subList(0, firstNew(batch, messages));
-            if (!old.isEmpty()) {
-                String error = action.apply(old);
+        int kanbanCount = 0;
+        int messageCount = 0;
+        for (List<Delivery> batch = nextBatch(); !batch.isEmpty(); batch = nextBatch()) {
+            List<Delivery> oldMessages = batch.subList(0, indexOfFirstNew(batch, messageCount));
+            if (!oldMessages.isEmpty()) {
+                String error = action.apply(oldMessages);
                 if (!error.isEmpty()) {
-                    return new MoveResult(count, error + ", so the rest stays in " + queue);
+                    return new MoveResult(kanbanCount, error + ", so the rest stays in " + queue);
                 }
-                channel.basicAck(old.getLast().getEnvelope().getDeliveryTag(), true);
-                messages += old.size();
-                count += ReadingBatch.countKanban(old);
+                channel.basicAck(oldMessages.getLast().getEnvelope().getDeliveryTag(), true);
+                messageCount += oldMessages.size();
+                kanbanCount += ReadingBatch.countKanban(oldMessages);
             }
-            if (old.size() < batch.size()) {
-                return new MoveResult(count, "");
+            if (oldMessages.size() < batch.size()) {
+                return new MoveResult(kanbanCount, "");
             }
         }
-        if (remaining.isEmpty()) {
-            return new MoveResult(count, queue + " does not answer; try again");
+        if (readyAtLastPoll.isEmpty()) {
+            return new MoveResult(kanbanCount, queue + " does not answer; try again");
         }
         // If kanban are waiting but none arrived here, another consumer must still be the active one.
-        boolean held = count == 0 && ready > 0 && remaining.getAsInt() > 0;
+        boolean isHeldByOtherConsumer = kanbanCount == 0 && readyAtTakeover > 0 && readyAtLastPoll.getAsInt() > 0;
         return new MoveResult(
-                count, held ? "a consumer that AION did not start reads " + queue + "; end it and try again" : "");
+                kanbanCount, isHeldByOtherConsumer ? "a consumer that AION did not start reads " + queue + "; end it and try again" : "");
     }
 
     /**
      * Tells the service status-kanban, which would otherwise report them as lost, that the microservice's kanban were
      * removed deliberately.
      */
-    public void publishNotice(String service) throws IOException {
+    public void publishEmptiedNotice(String service) throws IOException {
         PurgeNotice.publish(channel, service, clock);
     }
 
     /**
-     * Returns the index of the first message that arrived after the takeover. The first {@code ready} messages count as
+     * Returns the index of the first message that arrived after the takeover. The first {@code readyAtTakeover} messages count as
      * old regardless of their timestamps, in case the clock was set back.
      *
-     * @param count the number of messages processed before this batch
+     * @param processedCount the number of messages processed before this batch
      */
-    private int firstNew(List<Delivery> batch, int count) {
-        int index = Math.clamp(ready - count, 0, batch.size());
+    private int indexOfFirstNew(List<Delivery> batch, int processedCount) {
+        int index = Math.clamp(readyAtTakeover - processedCount, 0, batch.size());
         while (index < batch.size()
                 && TrailHeaders.read(batch.get(index).getProperties(), clock).sent() <= cutoffMicros) {
             index++;
@@ -185,15 +185,15 @@ public final class QueueTakeover implements AutoCloseable {
     }
 
     /** Returns the next batch, or an empty list if the queue is empty or delivers nothing to this consumer. */
-    private List<Delivery> next() throws IOException, InterruptedException {
+    private List<Delivery> nextBatch() throws IOException, InterruptedException {
         for (int polls = 1; polls <= MAX_POLLS; polls++) {
-            List<Delivery> batch = buffer.next(POLL_INTERVAL);
+            List<Delivery> batch = buffer.nextBatch(POLL_INTERVAL);
             if (!batch.isEmpty()) {
                 return batch;
             }
-            if (polls >= POLLS_IF_EMPTY) {
-                remaining = QueueDepths.readWhileConsuming(channel, queue);
-                if (remaining.equals(OptionalInt.of(0)) && buffer.isEmpty()) {
+            if (polls >= MIN_EMPTY_POLLS) {
+                readyAtLastPoll = QueueDepths.readWhileConsuming(channel, queue);
+                if (readyAtLastPoll.equals(OptionalInt.of(0)) && buffer.isEmpty()) {
                     break;
                 }
             }

@@ -20,14 +20,14 @@ final class ReconcilerThread {
     }
 
     private final ReconcileTask task;
-    private final Supplier<Duration> delay;
-    private final Semaphore wake = new Semaphore(0);
+    private final Supplier<Duration> delaySupplier;
+    private final Semaphore wakeSignal = new Semaphore(0);
     private final Thread thread;
     private volatile boolean stopped;
 
-    ReconcilerThread(String name, ReconcileTask task, Supplier<Duration> delay) {
+    ReconcilerThread(String name, ReconcileTask task, Supplier<Duration> delaySupplier) {
         this.task = task;
-        this.delay = delay;
+        this.delaySupplier = delaySupplier;
         this.thread = Thread.ofPlatform().name(name).daemon().unstarted(this::run);
     }
 
@@ -37,10 +37,10 @@ final class ReconcilerThread {
 
     /** Triggers a run without blocking. */
     void wake() {
-        wake.release();
+        wakeSignal.release();
     }
 
-    boolean stopped() {
+    boolean isStopped() {
         return stopped;
     }
 
@@ -65,9 +65,9 @@ final class ReconcilerThread {
         while (!stopped) {
             try {
                 if (!runOnce()) {
-                    boolean _ = wake.tryAcquire(delay.get().toMillis(), TimeUnit.MILLISECONDS);
+                    boolean _ = wakeSignal.tryAcquire(delaySupplier.get().toMillis(), TimeUnit.MILLISECONDS);
                 }
-                wake.drainPermits();
+                wakeSignal.drainPermits();
             } catch (InterruptedException e) {
                 return;
             }

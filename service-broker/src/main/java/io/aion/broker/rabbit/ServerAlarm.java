@@ -8,9 +8,9 @@ final class ServerAlarm {
     /**
      * The message for an unreachable RabbitMQ. Do not change its first words, because AION's web page looks for them.
      */
-    static final String UNREACHABLE = "RabbitMQ takes no kanban: it does not answer";
+    static final String UNREACHABLE_MESSAGE = "RabbitMQ takes no kanban: it does not answer";
 
-    private static final long MEGABYTE = 1_000_000;
+    private static final long BYTES_PER_MEGABYTE = 1_000_000;
 
     private ServerAlarm() {}
 
@@ -22,18 +22,18 @@ final class ServerAlarm {
     static String describe(JsonNode nodes) {
         for (JsonNode node : nodes) {
             if (node.path("disk_free_alarm").asBoolean(false)) {
-                return "RabbitMQ takes no kanban: its disk has " + megabytes(node, "disk_free") + " free, and it needs "
-                        + megabytes(node, "disk_free_limit");
+                return "RabbitMQ takes no kanban: its disk has " + formatMegabytes(node, "disk_free") + " free, and it needs "
+                        + formatMegabytes(node, "disk_free_limit");
             }
             if (node.path("mem_alarm").asBoolean(false)) {
-                return "RabbitMQ takes no kanban: it uses " + megabytes(node, "mem_used")
-                        + " of memory, and its limit is " + megabytes(node, "mem_limit");
+                return "RabbitMQ takes no kanban: it uses " + formatMegabytes(node, "mem_used")
+                        + " of memory, and its limit is " + formatMegabytes(node, "mem_limit");
             }
         }
         return "";
     }
 
-    private static String megabytes(JsonNode node, String field) {
-        return node.path(field).asLong(0) / MEGABYTE + " MB";
+    private static String formatMegabytes(JsonNode node, String field) {
+        return node.path(field).asLong(0) / BYTES_PER_MEGABYTE + " MB";
     }
 }

@@ -8,19 +8,19 @@ import java.util.TreeSet;
 /** Compares the settings of the running RabbitMQ with those that AION ships. */
 final class ServerSettings {
 
-    private static final Set<String> PLUGINS = new TreeSet<>(Set.of("rabbitmq_management", "rabbitmq_stream"));
+    private static final Set<String> REQUIRED_PLUGINS = new TreeSet<>(Set.of("rabbitmq_management", "rabbitmq_stream"));
     /**
      * The limits that AION ships, in bytes. Each is accepted in decimal units (GB, MB) and in binary units (GiB, MiB).
      */
-    private static final long DISK_FREE_LIMIT = 1_000_000_000L;
+    private static final long DISK_FREE_LIMIT_DECIMAL = 1_000_000_000L;
 
-    private static final long DISK_FREE_BINARY = 1L << 30;
-    private static final long MEMORY_LIMIT = 400_000_000L;
-    private static final long MEMORY_BINARY = 400L << 20;
+    private static final long DISK_FREE_LIMIT_BINARY = 1L << 30;
+    private static final long MEMORY_LIMIT_DECIMAL = 400_000_000L;
+    private static final long MEMORY_LIMIT_BINARY = 400L << 20;
     /** RabbitMQ 3.10, as major * 1000 + minor. */
     private static final int MIN_VERSION = 3010;
     /** The settings that the management API does not expose in any version from 3.10 to 4.3. */
-    static final List<String> UNCHECKABLE = List.of(
+    static final List<String> UNCHECKABLE_SETTINGS = List.of(
             "consumer timeout: RabbitMQ does not tell it over its management API; 'rabbitmqctl environment' shows "
                     + "consumer_timeout, which is to be 604800000 (7 days)",
             "size of the write-ahead log: RabbitMQ does not tell it over its management API; 'rabbitmqctl environment' "
@@ -36,29 +36,29 @@ final class ServerSettings {
      * @param diskFreeLimit the free disk space in bytes below which publishers are blocked; 0 if unknown
      * @param memoryLimit the memory use in bytes above which publishers are blocked; 0 if unknown
      */
-    record Facts(String version, Set<String> plugins, long diskFreeLimit, long memoryLimit) {}
+    record ActualSettings(String version, Set<String> plugins, long diskFreeLimit, long memoryLimit) {}
 
     /** Returns one sentence for each setting that differs. */
-    static List<String> differences(Facts facts) {
+    static List<String> differences(ActualSettings actual) {
         List<String> differences = new ArrayList<>();
-        if (versionNumber(facts.version()) < MIN_VERSION) {
-            differences.add("RabbitMQ " + facts.version()
+        if (versionNumber(actual.version()) < MIN_VERSION) {
+            differences.add("RabbitMQ " + actual.version()
                     + " is older than 3.10: a bridge (to.<service>.<NNN>) needs its message TTL of quorum queues");
         }
         // Skip the check while RabbitMQ reports no plugins at all.
-        for (String plugin : facts.plugins().isEmpty() ? Set.<String>of() : PLUGINS) {
-            if (!facts.plugins().contains(plugin)) {
+        for (String plugin : actual.plugins().isEmpty() ? Set.<String>of() : REQUIRED_PLUGINS) {
+            if (!actual.plugins().contains(plugin)) {
                 differences.add("plugin " + plugin + " is not enabled: rabbitmq-plugins enable " + plugin);
             }
         }
-        if (facts.diskFreeLimit() > 0
-                && facts.diskFreeLimit() != DISK_FREE_LIMIT
-                && facts.diskFreeLimit() != DISK_FREE_BINARY) {
+        if (actual.diskFreeLimit() > 0
+                && actual.diskFreeLimit() != DISK_FREE_LIMIT_DECIMAL
+                && actual.diskFreeLimit() != DISK_FREE_LIMIT_BINARY) {
             differences.add(
-                    "free-disk limit is " + facts.diskFreeLimit() + " bytes, not 1 GB: disk_free_limit.absolute = 1GB");
+                    "free-disk limit is " + actual.diskFreeLimit() + " bytes, not 1 GB: disk_free_limit.absolute = 1GB");
         }
-        if (facts.memoryLimit() > 0 && facts.memoryLimit() != MEMORY_LIMIT && facts.memoryLimit() != MEMORY_BINARY) {
-            differences.add("memory limit is " + facts.memoryLimit()
+        if (actual.memoryLimit() > 0 && actual.memoryLimit() != MEMORY_LIMIT_DECIMAL && actual.memoryLimit() != MEMORY_LIMIT_BINARY) {
+            differences.add("memory limit is " + actual.memoryLimit()
                     + " bytes, not 400 MB: vm_memory_high_watermark.absolute = 400MB");
         }
         return differences;

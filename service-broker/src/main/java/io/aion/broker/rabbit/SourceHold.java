@@ -42,25 +42,25 @@ final class SourceHold {
     private static final Logger log = LoggerFactory.getLogger(SourceHold.class);
 
     /** How long until all queue counts are fresh. RabbitMQ updates each every 5 s, but not simultaneously. */
-    private static final Duration COUNT_DELAY = Duration.ofSeconds(10);
+    private static final Duration STATISTICS_DELAY = Duration.ofSeconds(10);
 
     /** How long a sender may still retry a rejected kanban. Clients retry within 5 s. */
     private static final Duration RETRY_WINDOW = Duration.ofSeconds(8);
     /** The maximum wait for users' programs. It is short, because the change may be meant to bypass a stuck program. */
-    private static final Duration PROGRAM_LIMIT = Duration.ofMinutes(1);
+    private static final Duration PROGRAM_TIMEOUT = Duration.ofMinutes(1);
 
     /**
      * The maximum wait for AION's own parts: its routes, and its rules (microservices that run inside AION). These
      * parts recover by themselves after an outage.
      */
-    private static final Duration AION_LIMIT = Duration.ofMinutes(3);
+    private static final Duration INTERNAL_TIMEOUT = Duration.ofMinutes(3);
 
     /**
      * The maximum wait for the rules to adopt the new file. Rules need the file, because they pass kanban to each other
      * directly. They run in the service status-kanban. If they have not adopted the file by this time, that service
      * must be down or paused, and will read the file before its next kanban.
      */
-    private static final Duration RULE_LIMIT = Duration.ofSeconds(30);
+    private static final Duration RULE_UPDATE_TIMEOUT = Duration.ofSeconds(30);
 
     /**
      * Delays the release until the next reconciliation, because the file may have taken effect during the current one.
@@ -68,7 +68,7 @@ final class SourceHold {
     private static final Duration RELEASE_DELAY = Duration.ofMillis(500);
 
     /** What the change is waiting for. */
-    private enum Phase {
+    private enum HoldPhase {
         NONE,
         /** A disk buffer on the old path must empty. */
         SPILLED,
@@ -84,110 +84,110 @@ final class SourceHold {
 
     private final TopologyExecutor executor;
     private final KanbanMover mover;
-    private final BypassedBacklogs bypassed;
+    private final BypassedBacklogs bypassedBacklogs;
     private final SteadyClock clock;
     private final Duration newQueuePause;
     private final BooleanSupplier mayAct;
     private final DeduplicatingLogger warnings = new DeduplicatingLogger(SourceHold.class, "held kanban");
-    private Phase phase = Phase.NONE;
-    private Instant since = Instant.EPOCH;
+    private HoldPhase phase = HoldPhase.NONE;
+    private Instant waitStart = Instant.EPOCH;
     /**
      * The backlog of each microservice at the start of the wait. The wait restarts as long as rules reduce their
      * backlog.
      */
-    private Map<String, Long> backlogs = Map.of();
+    private Map<String, Long> initialBacklogs = Map.of();
 
     /** The last time at which a queue may have rejected a kanban, by sender. */
-    private final Map<String, Instant> lastRefused = new HashMap<>();
+    private final Map<String, Instant> lastRejectedAt = new HashMap<>();
     /** Whether the last release stopped before it had sent on all held kanban. */
-    private boolean halfReleased;
+    private boolean isPartlyReleased;
 
     SourceHold(
             TopologyExecutor executor,
             KanbanMover mover,
-            BypassedBacklogs bypassed,
+            BypassedBacklogs bypassedBacklogs,
             SteadyClock clock,
             Duration newQueuePause,
             BooleanSupplier mayAct) {
         this.executor = executor;
         this.mover = mover;
-        this.bypassed = bypassed;
+        this.bypassedBacklogs = bypassedBacklogs;
         this.clock = clock;
         this.newQueuePause = newQueuePause;
         this.mayAct = mayAct;
     }
 
     /** Records the senders whose kanban may be rejected now, and returns all senders that may still be retrying one. */
-    Set<String> trackRefused(Set<String> senders) {
-        senders.forEach(sender -> lastRefused.put(sender, clock.now()));
-        lastRefused.values().removeIf(last -> last.plus(RETRY_WINDOW).isBefore(clock.now()));
-        return Set.copyOf(lastRefused.keySet());
+    Set<String> trackRejectedSenders(Set<String> senders) {
+        senders.forEach(sender -> lastRejectedAt.put(sender, clock.now()));
+        lastRejectedAt.values().removeIf(last -> last.plus(RETRY_WINDOW).isBefore(clock.now()));
+        return Set.copyOf(lastRejectedAt.keySet());
     }
 
     /**
      * Returns whether the previous change must be completed before the next one. For example, an interrupted release
      * must be retried on the same routes, since some receivers may already have the kanban.
      */
-    boolean mustRelease(HoldPlan plan, MovedEdges next) {
-        return halfReleased || bypassed.awaitsRoutes() || plan.holdsOthers(next.sources());
+    boolean mustRelease(HoldPlan plan, MovedEdges nextMove) {
+        return isPartlyReleased || bypassedBacklogs.isWaitingForRoutes() || plan.isHoldingOtherThan(nextMove.sources());
     }
 
     /**
      * Takes the next step in draining the old path, and returns whether the new file may take effect. If a wait times
      * out, the change goes ahead, and the operator gets an alert.
      */
-    boolean drain(HoldPlan plan, MovedEdges moved, ServicesFile file) throws IOException, InterruptedException {
-        if (moved.awaitsSpill()) {
-            phase = Phase.SPILLED;
+    boolean drain(HoldPlan plan, MovedEdges movedEdges, ServicesFile file) throws IOException, InterruptedException {
+        if (movedEdges.awaitsSpill()) {
+            phase = HoldPhase.SPILLED;
             return false;
         }
-        boolean holding = phase == Phase.CLOSING || phase == Phase.DRAINING;
+        boolean isHolding = phase == HoldPhase.CLOSING || phase == HoldPhase.DRAINING;
         // Before the hold starts, let senders finish retrying kanban that a full queue rejected. Other receivers
         // recognize a retry as a duplicate only if it takes the same path.
-        if (!holding && moved.senders().stream().anyMatch(lastRefused::containsKey) && !plan.hasQueue()) {
-            if (!hasLasted(Phase.REFUSED, AION_LIMIT)) {
+        if (!isHolding && movedEdges.senders().stream().anyMatch(lastRejectedAt::containsKey) && !plan.hasHoldQueue()) {
+            if (!enterAndCheckElapsed(HoldPhase.REFUSED, INTERNAL_TIMEOUT)) {
                 return false;
             }
-            bypassed.report(moved.senders(), "A queue after it stayed half full");
+            bypassedBacklogs.raiseAlert(movedEdges.senders(), "A queue after it stayed half full");
         }
-        if (moved.sources().isEmpty()) {
+        if (movedEdges.sources().isEmpty()) {
             return true;
         }
-        if (!plan.holds(moved.sources())) {
-            execute(plan.hold(moved.sources(), clock.now().minus(newQueuePause)));
-            if (!hasLasted(Phase.CLOSING, AION_LIMIT)) {
+        if (!plan.isHoldingAll(movedEdges.sources())) {
+            execute(plan.planHold(movedEdges.sources(), clock.now().minus(newQueuePause)));
+            if (!enterAndCheckElapsed(HoldPhase.CLOSING, INTERNAL_TIMEOUT)) {
                 return false;
             }
-            bypassed.report(moved.sources(), "AION could not hold its new kanban back");
+            bypassedBacklogs.raiseAlert(movedEdges.sources(), "AION could not hold its new kanban back");
             return true;
         }
         // The hold is in place. Wait until the microservices on the old path have finished their backlogs.
-        Map<String, Long> busy = plan.busy(moved.intermediates(), file, clock.now().minus(COUNT_DELAY));
-        if (!hasLasted(Phase.DRAINING, COUNT_DELAY)) {
-            backlogs = busy;
+        Map<String, Long> currentBacklogs = plan.backlogs(movedEdges.intermediates(), file, clock.now().minus(STATISTICS_DELAY));
+        if (!enterAndCheckElapsed(HoldPhase.DRAINING, STATISTICS_DELAY)) {
+            initialBacklogs = currentBacklogs;
             return false;
         }
-        if (busy.keySet().stream().allMatch(bypassed::hasOutage)) {
+        if (currentBacklogs.keySet().stream().allMatch(bypassedBacklogs::hasOutage)) {
             // No microservice is busy, except those that report an outage.
-            bypassed.report(busy.keySet(), "It reports an outage");
+            bypassedBacklogs.raiseAlert(currentBacklogs.keySet(), "It reports an outage");
             return true;
         }
-        boolean programsBusy = busy.keySet().stream()
+        boolean isAnyProgramBusy = currentBacklogs.keySet().stream()
                 .flatMap(name -> file.microservice(name).stream())
                 .anyMatch(service -> !service.isRule());
-        if (!hasLasted(Phase.DRAINING, programsBusy ? PROGRAM_LIMIT : AION_LIMIT)) {
+        if (!enterAndCheckElapsed(HoldPhase.DRAINING, isAnyProgramBusy ? PROGRAM_TIMEOUT : INTERNAL_TIMEOUT)) {
             return false;
         }
         // Only rules are busy and a backlog has shrunk, so wait for another period.
-        if (!programsBusy
-                && backlogs.entrySet().stream()
-                        .anyMatch(earlier -> busy.getOrDefault(earlier.getKey(), 0L) < earlier.getValue())) {
-            backlogs = busy;
-            since = clock.now();
+        if (!isAnyProgramBusy
+                && initialBacklogs.entrySet().stream()
+                        .anyMatch(earlier -> currentBacklogs.getOrDefault(earlier.getKey(), 0L) < earlier.getValue())) {
+            initialBacklogs = currentBacklogs;
+            waitStart = clock.now();
             return false;
         }
-        busy.forEach(
-                (name, left) -> bypassed.report(Set.of(name), "It still had " + left + " kanban at the time limit"));
+        currentBacklogs.forEach(
+                (name, remaining) -> bypassedBacklogs.raiseAlert(Set.of(name), "It still had " + remaining + " kanban at the time limit"));
         return true;
     }
 
@@ -195,52 +195,52 @@ final class SourceHold {
      * Takes the next step in ending a hold, and returns whether to run again immediately. It waits for the new routes
      * and for the rules, sends the held kanban on, and then removes the hold.
      *
-     * @param routesChange whether the routes on RabbitMQ still differ from those in the file
+     * @param areRoutesPending whether the routes on RabbitMQ still differ from those in the file
      * @param rulesUpdated whether the rules have adopted the current file
-     * @param blocked whether RabbitMQ is blocking publishers
+     * @param isBlocked whether RabbitMQ is blocking publishers
      */
     boolean release(
             HoldPlan plan,
-            boolean routesChange,
+            boolean areRoutesPending,
             BooleanSupplier rulesUpdated,
-            BooleanSupplier blocked,
+            BooleanSupplier isBlocked,
             ServicesFile file)
             throws IOException, InterruptedException {
         // Without a queue of held kanban or a backlog that waits for the new routes, only the cleanup remains.
-        if (!plan.hasQueue() && !bypassed.awaitsRoutes()) {
+        if (!plan.hasHoldQueue() && !bypassedBacklogs.isWaitingForRoutes()) {
             reset();
-            return execute(plan.remove());
+            return execute(plan.planRemoval());
         }
-        if (!hasLasted(Phase.RELEASING, routesChange ? AION_LIMIT : RELEASE_DELAY)) {
+        if (!enterAndCheckElapsed(HoldPhase.RELEASING, areRoutesPending ? INTERNAL_TIMEOUT : RELEASE_DELAY)) {
             return false;
         }
-        if (!hasLasted(Phase.RELEASING, RULE_LIMIT)
+        if (!enterAndCheckElapsed(HoldPhase.RELEASING, RULE_UPDATE_TIMEOUT)
                 && file.microservices().values().stream().anyMatch(Microservice::isRule)
                 && !rulesUpdated.getAsBoolean()) {
             return false;
         }
-        bypassed.routesSwitched();
-        if (!plan.hasQueue()) {
+        bypassedBacklogs.onRoutesSwitched();
+        if (!plan.hasHoldQueue()) {
             return true;
         }
-        KanbanMover.MoveResult moved =
-                mover.move(Names.HOLD_QUEUE, new ToRoutes(file, blocked), false, () -> execute(plan.release()));
-        halfReleased = !moved.trouble().isEmpty();
-        if (halfReleased) {
-            return moved.count() > 0;
+        KanbanMover.MoveResult result =
+                mover.move(Names.HOLD_QUEUE, new CurrentRoutes(file, isBlocked), false, () -> execute(plan.planRelease()));
+        isPartlyReleased = !result.incompleteReason().isEmpty();
+        if (isPartlyReleased) {
+            return result.count() > 0;
         }
-        return !plan.release().isEmpty() || execute(plan.remove());
+        return !plan.planRelease().isEmpty() || execute(plan.planRemoval());
     }
 
     /** Describes the change in progress for the operator. */
-    List<String> pending() {
-        if (phase == Phase.SPILLED) {
+    List<String> describePending() {
+        if (phase == HoldPhase.SPILLED) {
             return List.of("services.yml moves an edge, and waits for the end of a spill on the old path");
         }
-        if (phase == Phase.REFUSED) {
-            return List.of("services.yml waits for room in a queue after " + String.join(", ", lastRefused.keySet()));
+        if (phase == HoldPhase.REFUSED) {
+            return List.of("services.yml waits for room in a queue after " + String.join(", ", lastRejectedAt.keySet()));
         }
-        return phase == Phase.NONE
+        return phase == HoldPhase.NONE
                 ? List.of()
                 : List.of("an edge is being moved: new kanban wait in " + Names.HOLD_QUEUE
                         + " until those under way have arrived");
@@ -250,51 +250,51 @@ final class SourceHold {
      * Restarts the current wait. Call this while RabbitMQ blocks publishers, because no kanban can be finished then.
      */
     void restartWait() {
-        since = clock.now();
+        waitStart = clock.now();
     }
 
     /** Resets the state, so that all waits start over. */
     void reset() {
-        bypassed.routesSwitched();
-        phase = Phase.NONE;
-        halfReleased = false;
+        bypassedBacklogs.onRoutesSwitched();
+        phase = HoldPhase.NONE;
+        isPartlyReleased = false;
     }
 
     /**
      * Enters the phase, which restarts the timer if the phase is new, and returns whether it has lasted for the given
      * time.
      */
-    private boolean hasLasted(Phase current, Duration length) {
-        if (phase != current) {
-            phase = current;
-            since = clock.now();
+    private boolean enterAndCheckElapsed(HoldPhase newPhase, Duration duration) {
+        if (phase != newPhase) {
+            phase = newPhase;
+            waitStart = clock.now();
         }
-        return !since.plus(length).isAfter(clock.now());
+        return !waitStart.plus(duration).isAfter(clock.now());
     }
 
     /** Executes the actions, and returns whether any of them changed something. */
     private boolean execute(List<TopologyAction> actions) throws IOException, InterruptedException {
-        TopologyExecutor.Outcome outcome = executor.execute(actions, mayAct);
-        warnings.warn(outcome.faults());
-        if (outcome.done() > 0) {
+        TopologyExecutor.TopologyResult result = executor.execute(actions, mayAct);
+        warnings.warn(result.faults());
+        if (result.changeCount() > 0) {
             log.info("held kanban: {}", PlanSummary.of(actions));
         }
-        return outcome.done() > 0;
+        return result.changeCount() > 0;
     }
 
     /**
      * Sends each held kanban along the current routes of its source, which may have been renamed or scaled. If the
      * source is gone, the kanban goes to {@code unrouted}.
      */
-    private record ToRoutes(ServicesFile file, BooleanSupplier blocked) implements KanbanMover.Destination {
+    private record CurrentRoutes(ServicesFile file, BooleanSupplier isBlocked) implements KanbanMover.MoveDestination {
 
         /**
          * Keeps waiting while RabbitMQ blocks publishers. A retry might take a newer route, and its kanban would get a
          * different ID.
          */
         @Override
-        public boolean keepsWaiting() {
-            return blocked.getAsBoolean();
+        public boolean shouldKeepWaiting() {
+            return isBlocked.getAsBoolean();
         }
 
         @Override
@@ -303,19 +303,19 @@ final class SourceHold {
         }
 
         @Override
-        public String key() {
+        public String routingKey() {
             return "";
         }
 
         @Override
-        public Optional<PublishTarget> target(Envelope sent) {
+        public Optional<PublishTarget> target(Envelope envelope) {
             // The exchange is named after the source, as in "after.camera".
-            String name = Names.unescape(
-                    sent.getExchange().substring(sent.getExchange().indexOf('.') + 1));
-            Microservice source = file.microservice(name).orElse(file.servicesByFormerName().get(name));
-            OutputRoutingKey key = OutputRoutingKey.parse(sent.getRoutingKey()).orElse(null);
+            String sourceName = Names.unescape(
+                    envelope.getExchange().substring(envelope.getExchange().indexOf('.') + 1));
+            Microservice source = file.microservice(sourceName).orElse(file.servicesByFormerName().get(sourceName));
+            OutputRoutingKey key = OutputRoutingKey.parse(envelope.getRoutingKey()).orElse(null);
             if (source == null || key == null) {
-                return Optional.of(new PublishTarget(exchange(), sent.getRoutingKey()));
+                return Optional.of(new PublishTarget(exchange(), envelope.getRoutingKey()));
             }
             // A kanban that ends its flow is routed only to the log, which already has it.
             return InstanceRoutes.of(file).endsFlow(source.name(), key.connectionKey())

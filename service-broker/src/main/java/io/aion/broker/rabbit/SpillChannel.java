@@ -27,7 +27,7 @@ final class SpillChannel {
      * The maximum number of kanban per pack. Receivers remember far more IDs, so they deduplicate a pack that is sent
      * twice.
      */
-    static final int MAX_PER_PACK = 256;
+    static final int MAX_KANBAN_PER_PACK = 256;
     /** How long to wait for a previous channel to requeue its pack. Only one channel at a time may serve a spill. */
     private static final Duration HANDOVER_WAIT = Duration.ofSeconds(1);
 
@@ -39,13 +39,13 @@ final class SpillChannel {
     private final Duration confirmTimeout;
     private final DeliveryBuffer buffer = new DeliveryBuffer();
     /** The oldest kanban of the intake queue, received but not yet acknowledged. */
-    private final List<Delivery> held = new ArrayList<>();
+    private final List<Delivery> unacknowledged = new ArrayList<>();
 
     private String consumerTag = "";
     /** Whether RabbitMQ has returned a message as unroutable, which means that its queue does not exist. */
-    private volatile boolean returned;
+    private volatile boolean wasReturned;
 
-    private volatile boolean cancelled;
+    private volatile boolean isCancelled;
 
     SpillChannel(Channel channel, Spill spill, long packBytes, Duration confirmTimeout) {
         this.channel = channel;
@@ -57,15 +57,15 @@ final class SpillChannel {
     /** Subscribes to the intake queue, and fails unless this channel is its only consumer. */
     void subscribe() throws IOException, InterruptedException {
         channel.confirmSelect();
-        channel.addReturnListener(_ -> returned = true);
-        channel.basicQos(2 * MAX_PER_PACK);
-        if (channel.consumerCount(spill.intake()) == 0) {
+        channel.addReturnListener(_ -> wasReturned = true);
+        channel.basicQos(2 * MAX_KANBAN_PER_PACK);
+        if (channel.consumerCount(spill.intakeQueue()) == 0) {
             consumerTag = channel.basicConsume(
-                    spill.intake(), false, (_, delivery) -> buffer.add(delivery), _ -> cancelled = true);
+                    spill.intakeQueue(), false, (_, delivery) -> buffer.add(delivery), _ -> isCancelled = true);
             Thread.sleep(HANDOVER_WAIT);
         }
-        if (consumerTag.isEmpty() || channel.consumerCount(spill.intake()) != 1) {
-            throw new IOException("another consumer reads " + spill.intake());
+        if (consumerTag.isEmpty() || channel.consumerCount(spill.intakeQueue()) != 1) {
+            throw new IOException("another consumer reads " + spill.intakeQueue());
         }
     }
 
@@ -77,42 +77,42 @@ final class SpillChannel {
     /**
      * Receives more kanban, unless there are enough for a pack already. Returns the size of the new kanban in bytes.
      */
-    long receive(Duration wait) throws IOException, InterruptedException {
-        if (cancelled || !channel.isOpen()) {
-            throw new IOException("RabbitMQ has ended the subscription to " + spill.intake());
+    long receive(Duration timeout) throws IOException, InterruptedException {
+        if (isCancelled || !channel.isOpen()) {
+            throw new IOException("RabbitMQ has ended the subscription to " + spill.intakeQueue());
         }
-        if (holdsPack()) {
-            Thread.sleep(wait);
+        if (hasFullPack()) {
+            Thread.sleep(timeout);
             return 0;
         }
-        List<Delivery> received = buffer.next(wait);
-        held.addAll(received);
-        return bytes(received);
+        List<Delivery> received = buffer.nextBatch(timeout);
+        unacknowledged.addAll(received);
+        return totalBytes(received);
     }
 
     /** Returns whether enough kanban have been received to fill a pack. */
-    boolean holdsPack() {
-        return held.size() >= MAX_PER_PACK || bytes(held) >= packBytes;
+    boolean hasFullPack() {
+        return unacknowledged.size() >= MAX_KANBAN_PER_PACK || totalBytes(unacknowledged) >= packBytes;
     }
 
     /** Returns whether all kanban that this channel has received from the intake queue have been acknowledged. */
-    boolean holdsNothing() {
-        return held.isEmpty() && buffer.isEmpty();
+    boolean isEmpty() {
+        return unacknowledged.isEmpty() && buffer.isEmpty();
     }
 
     /** Returns the oldest unacknowledged kanban, as many as fit into one pack. */
-    List<Delivery> oldest() {
+    List<Delivery> oldestKanban() {
         int count = 0;
-        for (long bytes = 0; count < Math.min(MAX_PER_PACK, held.size()) && bytes < packBytes; count++) {
-            bytes += held.get(count).getBody().length;
+        for (long bytes = 0; count < Math.min(MAX_KANBAN_PER_PACK, unacknowledged.size()) && bytes < packBytes; count++) {
+            bytes += unacknowledged.get(count).getBody().length;
         }
-        return List.copyOf(held.subList(0, count));
+        return List.copyOf(unacknowledged.subList(0, count));
     }
 
-    /** Removes the kanban returned by {@link #oldest} from the intake queue. */
+    /** Removes the kanban returned by {@link #oldestKanban} from the intake queue. */
     void acknowledge(List<Delivery> oldest) throws IOException {
         channel.basicAck(oldest.getLast().getEnvelope().getDeliveryTag(), true);
-        held.subList(0, oldest.size()).clear();
+        unacknowledged.subList(0, oldest.size()).clear();
     }
 
     /**
@@ -122,8 +122,8 @@ final class SpillChannel {
      * <p>Acknowledge the pack before calling {@link #acknowledge(List)}. That method acknowledges all earlier
      * deliveries on the channel, which could include the pack.
      */
-    Optional<GetResponse> firstPack() throws IOException {
-        return Optional.ofNullable(channel.basicGet(spill.packs(), false));
+    Optional<GetResponse> fetchOldestPack() throws IOException {
+        return Optional.ofNullable(channel.basicGet(spill.packQueue(), false));
     }
 
     void acknowledge(GetResponse pack) throws IOException {
@@ -132,9 +132,9 @@ final class SpillChannel {
 
     /** Stores a pack and waits for the confirm. */
     void store(byte[] pack) throws IOException, InterruptedException {
-        channel.basicPublish("", spill.packs(), true, KanbanPack.PROPERTIES, pack);
-        if (!confirmed(spill.packs())) {
-            throw new IOException(spill.packs() + " refuses kanban: does a policy of yours limit it?");
+        channel.basicPublish("", spill.packQueue(), true, KanbanPack.PROPERTIES, pack);
+        if (!awaitConfirms(spill.packQueue())) {
+            throw new IOException(spill.packQueue() + " refuses kanban: does a policy of yours limit it?");
         }
     }
 
@@ -153,9 +153,9 @@ final class SpillChannel {
     }
 
     /** Returns whether a queue has at most the given number of ready kanban. */
-    boolean hasAtMost(String queue, long kanban) throws IOException {
+    boolean hasAtMost(String queue, long maxCount) throws IOException {
         return QueueDepths.readBeforeConsuming(channel, queue)
-                .filter(depth -> depth.ready() <= kanban)
+                .filter(depth -> depth.ready() <= maxCount)
                 .isPresent();
     }
 
@@ -165,8 +165,8 @@ final class SpillChannel {
      * confirms the cancellation after their deliveries.
      */
     void awaitRouted() throws IOException, InterruptedException {
-        CountDownLatch ended = new CountDownLatch(1);
-        channel.basicCancel(channel.basicConsume(spill.intake(), false, new DefaultConsumer(channel) {
+        CountDownLatch cancelOk = new CountDownLatch(1);
+        channel.basicCancel(channel.basicConsume(spill.intakeQueue(), false, new DefaultConsumer(channel) {
             @Override
             public void handleDelivery(String tag, Envelope envelope, AMQP.BasicProperties properties, byte[] body) {
                 buffer.add(new Delivery(envelope, properties, body));
@@ -174,35 +174,35 @@ final class SpillChannel {
 
             @Override
             public void handleCancelOk(String tag) {
-                ended.countDown();
+                cancelOk.countDown();
             }
         }));
-        if (!ended.await(confirmTimeout.toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new IOException(spill.intake() + " does not answer");
+        if (!cancelOk.await(confirmTimeout.toMillis(), TimeUnit.MILLISECONDS)) {
+            throw new IOException(spill.intakeQueue() + " does not answer");
         }
     }
 
-    static long bytes(List<Delivery> kanban) {
+    static long totalBytes(List<Delivery> kanban) {
         return kanban.stream().mapToLong(delivery -> delivery.getBody().length).sum();
     }
 
     /** Publishes kanban as mandatory, and returns whether the queue has accepted all of them. */
     private boolean publish(List<Delivery> kanban, String queue) throws IOException, InterruptedException {
-        KanbanMover.Destination to = new KanbanMover.ToQueue(queue);
+        KanbanMover.MoveDestination to = new KanbanMover.QueueDestination(queue);
         for (Delivery delivery : kanban) {
             channel.basicPublish(
-                    "", queue, true, KanbanMover.properties(delivery.getProperties(), to), delivery.getBody());
+                    "", queue, true, KanbanMover.copyProperties(delivery.getProperties(), to), delivery.getBody());
         }
-        return confirmed(queue);
+        return awaitConfirms(queue);
     }
 
-    private boolean confirmed(String queue) throws IOException, InterruptedException {
+    private boolean awaitConfirms(String queue) throws IOException, InterruptedException {
         try {
-            boolean all = channel.waitForConfirms(confirmTimeout.toMillis());
-            if (returned) {
+            boolean allAccepted = channel.waitForConfirms(confirmTimeout.toMillis());
+            if (wasReturned) {
                 throw new IOException(queue + " does not exist");
             }
-            return all;
+            return allAccepted;
         } catch (TimeoutException e) {
             throw new IOException(queue + " did not confirm within " + confirmTimeout.toSeconds() + " s", e);
         }

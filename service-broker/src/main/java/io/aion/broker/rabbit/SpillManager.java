@@ -1,9 +1,9 @@
 package io.aion.broker.rabbit;
 
 import com.rabbitmq.client.Channel;
-import io.aion.broker.rabbit.SpillPump.Orders;
-import io.aion.broker.rabbit.SpillPump.Stats;
-import io.aion.broker.rabbit.SpillPump.Surplus;
+import io.aion.broker.rabbit.SpillPump.Instructions;
+import io.aion.broker.rabbit.SpillPump.PumpStats;
+import io.aion.broker.rabbit.SpillPump.SurplusPolicy;
 import io.aion.broker.topology.Ownership;
 import io.aion.broker.topology.RouteSwitch;
 import io.aion.broker.topology.SpillBudget;
@@ -48,10 +48,10 @@ public final class SpillManager {
      * The arguments of a queue that rejects every kanban. It is declared exclusive, so it disappears if the service
      * broker is killed.
      */
-    private static final Map<String, Object> REJECT_ALL =
+    private static final Map<String, Object> REJECTING_QUEUE_ARGUMENTS =
             Map.of("x-queue-type", "classic", "x-max-length", 0, "x-overflow", "reject-publish", "x-expires", 10_000);
     /** The time within which every active sender gets a rejection. Clients then back off for 50 ms, 500 ms and 5 s. */
-    private static final Duration REJECT_TIME = Duration.ofMillis(150);
+    private static final Duration REJECTION_PERIOD = Duration.ofMillis(150);
 
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
     /** The pause after a route switch, which lets kanban on the old route finish routing. */
@@ -67,38 +67,38 @@ public final class SpillManager {
     private final CachingConnectionFactory pumpConnection;
 
     private final TopologySettings settings;
-    private final SteadyClock steady;
+    private final SteadyClock steadyClock;
     private final Clock clock;
     private final BooleanSupplier mayAct;
     private final SpillReport report;
     private final DeduplicatingLogger warnings = new DeduplicatingLogger(SpillManager.class, "spill");
     private final Map<String, SpillPump> pumps = new ConcurrentHashMap<>();
-    private volatile Set<String> stuck = Set.of();
+    private volatile Set<String> stuckQueues = Set.of();
     private volatile long spilledBytes;
-    private volatile long namedBytes;
-    private Instant nextRestore = Instant.MIN;
+    private volatile long namedQueueBytes;
+    private Instant nextRestoreAt = Instant.MIN;
 
     SpillManager(
             TopologyExecutor executor,
             KanbanMover mover,
             BrokerAddress address,
             TopologySettings settings,
-            SteadyClock steady,
+            SteadyClock steadyClock,
             Clock clock,
             BooleanSupplier mayAct) {
         this.executor = executor;
         this.mover = mover;
-        this.pumpConnection = Connections.named(address.connections(), "spills", settings.requestTimeout());
+        this.pumpConnection = RabbitConnections.createFactory(address.connections(), "spills", settings.requestTimeout());
         this.settings = settings;
-        this.steady = steady;
+        this.steadyClock = steadyClock;
         this.clock = clock;
         this.mayAct = mayAct;
         report = new SpillReport(settings, clock);
     }
 
     /** Replaces the list of queues whose instance is stuck or reports an outage. Thread-safe. */
-    public void setStuck(List<StuckQueue> queues) {
-        stuck = queues.stream()
+    public void setStuckQueues(List<StuckQueue> queues) {
+        stuckQueues = queues.stream()
                 .map(queue -> Names.beforeQueue(queue.service(), queue.number()))
                 .collect(Collectors.toUnmodifiableSet());
     }
@@ -106,16 +106,16 @@ public final class SpillManager {
     /**
      * Shares the disk budget with the queues that services.yml names in {@code env}. Thread-safe.
      *
-     * @param used the bytes that those queues hold
+     * @param usedBytes the bytes that those queues hold
      * @return the bytes that they may hold, or empty until the disk has been measured
      */
-    public OptionalLong shareBudget(long used) {
-        namedBytes = used;
+    public OptionalLong shareBudget(long usedBytes) {
+        namedQueueBytes = usedBytes;
         SpillBudget disk = report.diskSpace();
-        long spilled = spilledBytes;
-        return disk.free() == 0
+        long spillBytes = spilledBytes;
+        return disk.freeBytes() == 0
                 ? OptionalLong.empty()
-                : OptionalLong.of(Math.max(0, disk.budget(spilled + used, settings.spillBytes()) - spilled));
+                : OptionalLong.of(Math.max(0, disk.budgetBytes(spillBytes + usedBytes, settings.maxSpillBytes()) - spillBytes));
     }
 
     /** Returns the report on spills and full queues. */
@@ -124,39 +124,39 @@ public final class SpillManager {
     }
 
     /** Returns whether the queue may have spilled kanban, which refill it as it empties. Thread-safe. */
-    public boolean holdsKanban(String queue) {
+    public boolean hasSpilledKanban(String queue) {
         return pumps.get(queue) instanceof SpillPump pump && !pump.isEmpty();
     }
 
     /**
      * Takes the next step and returns whether it changed the topology.
      *
-     * @param settled whether the topology is unchanged since it was observed
+     * @param isObservationCurrent whether the topology is unchanged since it was observed
      */
-    boolean reconcile(SpillObservation observed, boolean settled) throws IOException, InterruptedException {
+    boolean reconcile(SpillObservation observed, boolean isObservationCurrent) throws IOException, InterruptedException {
         List<Spill> spills = observed.plan().spills();
         spilledBytes = spills.stream()
-                .mapToLong(one -> observed.load(one.packs()).bytes())
+                .mapToLong(spill -> observed.load(spill.packQueue()).bytes())
                 .sum();
-        long freeBytes = observed.room().remaining(spilledBytes + namedBytes, settings.spillBytes());
+        long freeBytes = observed.diskSpace().remainingBytes(spilledBytes + namedQueueBytes, settings.maxSpillBytes());
         for (String queue : pumps.keySet()) {
-            if (spills.stream().noneMatch(one -> one.queue().equals(queue))) {
+            if (spills.stream().noneMatch(spill -> spill.queue().equals(queue))) {
                 stop(queue);
             }
         }
-        spills.stream().filter(observed.plan()::isReady).forEach(one -> controlPump(one, observed, freeBytes));
+        spills.stream().filter(observed.plan()::isReady).forEach(spill -> controlPump(spill, observed, freeBytes));
         report(observed, freeBytes);
-        if (!settled) {
+        if (!isObservationCurrent) {
             return false;
         }
         for (Spill spill : spills) {
-            if (step(spill, observed, freeBytes)) {
+            if (advance(spill, observed, freeBytes)) {
                 return true;
             }
         }
         for (String queue : observed.loads().keySet()) {
             if (needsSpill(queue, observed, freeBytes)
-                    && execute(observed.plan().begin(queue))) {
+                    && execute(observed.plan().planStart(queue))) {
                 log.warn("nobody works off {}: its further kanban wait on disk", queue);
                 return true;
             }
@@ -193,57 +193,57 @@ public final class SpillManager {
      */
     private void controlPump(Spill spill, SpillObservation observed, long freeBytes) {
         SpillPump pump = pumps.computeIfAbsent(spill.queue(), queue -> {
-            Optional<SpillFile.Spill> known = report.findActive(queue);
+            Optional<SpillFile.Spill> savedState = report.findActive(queue);
             // Resume from the saved count of packed kanban. RabbitMQ counts each pack as one message, so its count is
             // only a lower bound.
-            long packed = Math.max(
-                    observed.load(spill.packs()).kanban(),
-                    known.map(SpillFile.Spill::packed).orElse(0L));
-            Stats figures =
-                    new Stats(packed, known.map(SpillFile.Spill::dropped).orElse(null), 0, 1);
-            SpillPump fresh = new SpillPump(spill, figures, pumpConnection, settings, clock);
-            fresh.start();
-            return fresh;
+            long packedCount = Math.max(
+                    observed.load(spill.packQueue()).kanbanCount(),
+                    savedState.map(SpillFile.Spill::packed).orElse(0L));
+            PumpStats initialStats =
+                    new PumpStats(packedCount, savedState.map(SpillFile.Spill::dropped).orElse(null), 0, 1);
+            SpillPump newPump = new SpillPump(spill, initialStats, pumpConnection, settings, clock);
+            newPump.start();
+            return newPump;
         });
-        Surplus whenFull = observed.dropsOldest(spill.target()) ? Surplus.DROP_OLDEST : Surplus.HOLD;
+        SurplusPolicy whenDiskFull = observed.dropsOldest(spill.target()) ? SurplusPolicy.DROP_OLDEST : SurplusPolicy.HOLD;
         // An empty target tells the pump not to refill the receiver's queue yet.
-        pump.setOrders(new Orders(
-                observed.plan().mayFeed(spill) ? spill.target() : "",
-                !isStalled(spill.target(), observed) ? Surplus.HOLD : freeBytes > 0 ? Surplus.PACK : whenFull));
+        pump.setInstructions(new Instructions(
+                observed.plan().mayRefillTarget(spill) ? spill.target() : "",
+                !isStalled(spill.target(), observed) ? SurplusPolicy.HOLD : freeBytes > 0 ? SurplusPolicy.PACK : whenDiskFull));
     }
 
     /**
      * Advances a spill: declares its objects, diverts the route while the receiver is stalled, restores the route once
      * the pump has caught up, and finally deletes the empty queues. Returns whether the topology may have changed.
      */
-    private boolean step(Spill spill, SpillObservation observed, long freeBytes)
+    private boolean advance(Spill spill, SpillObservation observed, long freeBytes)
             throws IOException, InterruptedException {
         SpillPlan plan = observed.plan();
         if (!(pumps.get(spill.queue()) instanceof SpillPump pump)
-                || !plan.declareMissing(spill).isEmpty()) {
-            return execute(plan.declareMissing(spill));
+                || !plan.planMissingQueues(spill).isEmpty()) {
+            return execute(plan.planMissingQueues(spill));
         }
         if (needsSpill(spill.target(), observed, freeBytes)) {
-            return !plan.isDiverted(spill) && execute(plan.divert(spill));
+            return !plan.isDiverted(spill) && execute(plan.planDiversion(spill));
         }
-        if (!pump.keepsUp() || !plan.mayFeed(spill)) {
+        if (!pump.isKeepingUp() || !plan.mayRefillTarget(spill)) {
             return false;
         }
         if (plan.isDiverted(spill)) {
-            return observed.load(spill.intake()).kanban() < SpillChannel.MAX_PER_PACK
-                    && restoreRoute(plan.prepareReturn(spill), pump);
+            return observed.load(spill.intakeQueue()).kanbanCount() < SpillChannel.MAX_KANBAN_PER_PACK
+                    && restoreRoute(plan.planDirectRoute(spill), pump);
         }
-        List<TopologyAction> removal = plan.remove(spill, steady.now().minus(settings.drainQuiet()));
-        if (removal.isEmpty() || !pump.isEmpty()) {
+        List<TopologyAction> deletions = plan.planRemoval(spill, steadyClock.now().minus(settings.drainQuietPeriod()));
+        if (deletions.isEmpty() || !pump.isEmpty()) {
             return false;
         }
         stop(spill.queue());
         // Delete the intake queue first and the queue of packs last, because the plan recognizes a spill by the latter.
-        boolean intakeDeleted = execute(removal.subList(0, 1));
-        if (intakeDeleted && execute(removal.subList(1, 2))) {
+        boolean isIntakeDeleted = execute(deletions.subList(0, 1));
+        if (isIntakeDeleted && execute(deletions.subList(1, 2))) {
             log.info("{} has all kanban that waited on disk", spill.target());
         }
-        return intakeDeleted;
+        return isIntakeDeleted;
     }
 
     /**
@@ -253,29 +253,29 @@ public final class SpillManager {
      * they do for a full queue. Meanwhile the pump forwards all confirmed kanban, and then the route is switched. The
      * next plan completes or reverts the switch. Returns whether the topology may have changed.
      */
-    private boolean restoreRoute(List<TopologyAction> prepare, SpillPump pump)
+    private boolean restoreRoute(List<TopologyAction> preparation, SpillPump pump)
             throws IOException, InterruptedException {
-        if (prepare.isEmpty() || steady.now().isBefore(nextRestore)) {
+        if (preparation.isEmpty() || steadyClock.now().isBefore(nextRestoreAt)) {
             return false;
         }
-        nextRestore = steady.now().plus(RESTORE_INTERVAL);
-        if (!execute(prepare)) {
+        nextRestoreAt = steadyClock.now().plus(RESTORE_INTERVAL);
+        if (!execute(preparation)) {
             return true;
         }
-        Channel channel = mover.channel();
+        Channel channel = mover.openChannel();
         try {
             // Declare an exclusive, non-durable queue with a generated name.
-            String rejecting =
-                    channel.queueDeclare("", false, true, false, REJECT_ALL).getQueue();
+            String rejectingQueue =
+                    channel.queueDeclare("", false, true, false, REJECTING_QUEUE_ARGUMENTS).getQueue();
             try {
-                channel.queueBind(rejecting, RouteSwitch.OLD, "");
-                Thread.sleep(REJECT_TIME);
-                if (pump.catchUp(CATCH_UP_TIMEOUT) && execute(List.of(RouteSwitch.CUT_OVER))) {
-                    nextRestore = Instant.MIN;
+                channel.queueBind(rejectingQueue, RouteSwitch.OLD, "");
+                Thread.sleep(REJECTION_PERIOD);
+                if (pump.awaitCaughtUp(CATCH_UP_TIMEOUT) && execute(List.of(RouteSwitch.CUT_OVER))) {
+                    nextRestoreAt = Instant.MIN;
                     Thread.sleep(ROUTING_DELAY);
                 }
             } finally {
-                channel.queueDelete(rejecting);
+                channel.queueDelete(rejectingQueue);
             }
         } finally {
             channel.abort();
@@ -300,30 +300,30 @@ public final class SpillManager {
     private boolean isStalled(String queue, SpillObservation observed) {
         return hasNoProgress(queue, observed)
                 && (observed.load(queue).consumers() == 0
-                        || stuck.contains(queue)
+                        || stuckQueues.contains(queue)
                         || !Names.deviceOf(queue).isEmpty());
     }
 
     private boolean hasNoProgress(String queue, SpillObservation observed) {
-        return observed.load(queue).isStalledSince(steady.now().minus(settings.drainQuiet()))
+        return observed.load(queue).isStalledSince(steadyClock.now().minus(settings.drainQuietPeriod()))
                 && Ownership.hasReader(queue);
     }
 
     /** Reports the full queues, and for each spill its size and the hours until the disk budget is used up. */
     private void report(SpillObservation observed, long freeBytes) {
-        List<SpillReport.FullQueue> full = new ArrayList<>();
-        boolean sendersWait = observed.blocked();
+        List<SpillReport.FullQueue> fullQueues = new ArrayList<>();
+        boolean areSendersBlocked = observed.isBlocked();
         for (String queue : observed.loads().keySet()) {
-            if (observed.load(queue).kanban() > 0
+            if (observed.load(queue).kanbanCount() > 0
                     && Ownership.hasReader(queue)
                     && observed.load(observed.plan().entryQueue(queue))
                             .isFull(settings.limits().queueBytes())) {
                 boolean staysFull = isStalled(queue, observed) && freeBytes == 0 && !observed.dropsOldest(queue);
-                full.add(new SpillReport.FullQueue(queue, staysFull));
-                sendersWait |= hasNoProgress(queue, observed);
+                fullQueues.add(new SpillReport.FullQueue(queue, staysFull));
+                areSendersBlocked |= hasNoProgress(queue, observed);
             }
         }
-        double perHour = observed.plan().spills().stream()
+        double bytesPerHour = observed.plan().spills().stream()
                 .filter(spill -> isStalled(spill.target(), observed))
                 .mapToDouble(spill -> pumps.get(spill.queue()) instanceof SpillPump pump ? pump.bytesPerHour() : 0)
                 .sum();
@@ -332,10 +332,10 @@ public final class SpillManager {
             spills.add(report.toEntry(
                     spill,
                     Optional.ofNullable(pumps.get(spill.queue())).map(SpillPump::stats),
-                    observed.load(spill.intake()).kanban(),
-                    perHour > 0 && isStalled(spill.target(), observed) ? freeBytes / perHour : null));
+                    observed.load(spill.intakeQueue()).kanbanCount(),
+                    bytesPerHour > 0 && isStalled(spill.target(), observed) ? freeBytes / bytesPerHour : null));
         }
-        report.update(spills, full, sendersWait, observed.room());
+        report.update(spills, fullQueues, areSendersBlocked, observed.diskSpace());
     }
 
     /** Executes the actions, and returns whether there were any and all of them took effect. */
@@ -343,8 +343,8 @@ public final class SpillManager {
         if (actions.isEmpty()) {
             return false;
         }
-        TopologyExecutor.Outcome outcome = executor.execute(actions, mayAct);
-        warnings.warn(outcome.faults());
-        return outcome.done() == actions.size();
+        TopologyExecutor.TopologyResult result = executor.execute(actions, mayAct);
+        warnings.warn(result.faults());
+        return result.changeCount() == actions.size();
     }
 }

@@ -17,11 +17,11 @@ import tools.jackson.databind.JsonNode;
  *
  * @param plan plans the steps of each spill
  * @param loads the load of each queue, by name
- * @param room the space on RabbitMQ's disk
- * @param blocked whether RabbitMQ is blocking all publishers
+ * @param diskSpace the space on RabbitMQ's disk
+ * @param isBlocked whether RabbitMQ is blocking all publishers
  */
 record SpillObservation(
-        SpillPlan plan, ServicesFile file, Map<String, QueueLoad> loads, SpillBudget room, boolean blocked) {
+        SpillPlan plan, ServicesFile file, Map<String, QueueLoad> loads, SpillBudget diskSpace, boolean isBlocked) {
     /**
      * Creates the snapshot.
      *
@@ -30,8 +30,8 @@ record SpillObservation(
      */
     static SpillObservation of(
             SpillPlan plan, ServicesFile file, Map<String, QueueLoad> loads, JsonNode nodes, File home) {
-        boolean blocked = !ServerAlarm.describe(nodes).isEmpty();
-        return new SpillObservation(plan, file, loads, room(nodes, home), blocked);
+        boolean isBlocked = !ServerAlarm.describe(nodes).isEmpty();
+        return new SpillObservation(plan, file, loads, measureDiskSpace(nodes, home), isBlocked);
     }
 
     QueueLoad load(String queue) {
@@ -52,12 +52,12 @@ record SpillObservation(
      * same free space within 10%, both are assumed to be on the same disk, and the size of the home's disk is used.
      * Otherwise the size is 0, which means unknown.
      */
-    private static SpillBudget room(JsonNode nodes, File home) {
+    private static SpillBudget measureDiskSpace(JsonNode nodes, File home) {
         long homeFree = home.getUsableSpace();
-        long measured = nodes.path(0).path("disk_free").asLong(0);
-        long free = measured > 0 ? measured : homeFree;
-        boolean sameDisk = Math.abs(free - homeFree) < free / 10;
+        long reportedFree = nodes.path(0).path("disk_free").asLong(0);
+        long free = reportedFree > 0 ? reportedFree : homeFree;
+        boolean isSameDisk = Math.abs(free - homeFree) < free / 10;
         return new SpillBudget(
-                free, nodes.path(0).path("disk_free_limit").asLong(0), sameDisk ? home.getTotalSpace() : 0);
+                free, nodes.path(0).path("disk_free_limit").asLong(0), isSameDisk ? home.getTotalSpace() : 0);
     }
 }

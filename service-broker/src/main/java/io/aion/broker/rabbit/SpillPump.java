@@ -32,16 +32,16 @@ import org.springframework.amqp.rabbit.connection.ConnectionFactory;
  */
 final class SpillPump {
     /** The size of a pack before compression. A pump uses about four times as much heap. */
-    private static final long PACK_BYTES = 512 << 10;
+    private static final long MAX_PACK_BYTES = 512 << 10;
 
-    private static final Duration BUSY_POLL = Duration.ofMillis(5);
-    private static final Duration IDLE_POLL = Duration.ofMillis(100);
+    private static final Duration BUSY_POLL_INTERVAL = Duration.ofMillis(5);
+    private static final Duration IDLE_POLL_INTERVAL = Duration.ofMillis(100);
     /** How long an event, such as the pump being empty, counts as recent. */
-    private static final Duration RECENT = Duration.ofSeconds(1);
-    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final Duration RECENT_WINDOW = Duration.ofSeconds(1);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     /** What the pump does with kanban that the receiver can't take yet. */
-    enum Surplus {
+    enum SurplusPolicy {
         /** Stores them in packs. */
         PACK,
         /** Packs them and drops the oldest pack. */
@@ -55,10 +55,10 @@ final class SpillPump {
      *
      * @param target the queue to refill, or empty for none
      */
-    record Orders(String target, Surplus surplus) {}
+    record Instructions(String target, SurplusPolicy surplusPolicy) {}
 
     private final Spill spill;
-    private final ConnectionFactory connection;
+    private final ConnectionFactory connectionFactory;
     private final long packBytes;
     private final Duration confirmTimeout;
     private final Clock clock;
@@ -66,98 +66,98 @@ final class SpillPump {
     private final Thread thread;
     private final long startNanos = System.nanoTime();
 
-    private volatile Orders orders = new Orders("", Surplus.HOLD);
+    private volatile Instructions instructions = new Instructions("", SurplusPolicy.HOLD);
     private volatile boolean stopped;
-    /** The latch on which {@link #catchUp(Duration)} is waiting, or null. */
-    private volatile @Nullable CountDownLatch catchUp;
+    /** The latch on which {@link #awaitCaughtUp(Duration)} is waiting, or null. */
+    private volatile @Nullable CountDownLatch catchUpRequest;
 
-    private volatile Stats stats;
+    private volatile PumpStats stats;
     private volatile boolean mayHavePacks = true;
-    private volatile long emptyAt = startNanos - RECENT.toNanos();
-    private volatile long caughtUpAt = emptyAt;
+    private volatile long lastEmptyNanos = startNanos - RECENT_WINDOW.toNanos();
+    private volatile long lastCaughtUpNanos = lastEmptyNanos;
 
     /**
      * The depth at or below which the target is refilled. The target then holds about two packs at most, well below
      * AION's queue limit.
      */
-    private long refillDepth;
+    private long refillThreshold;
 
-    /** How many kanban {@link Surplus#HOLD} may still pack. Each kanban forwarded from a pack adds one. */
-    private long credit;
+    /** How many kanban {@link SurplusPolicy#HOLD} may still pack. Each kanban forwarded from a pack adds one. */
+    private long packCredit;
 
-    private long fedAt;
-    private long nextCheckAt = startNanos;
+    private long lastRefillNanos;
+    private long nextDepthCheckNanos = startNanos;
 
     /**
      * The statistics of a pump.
      *
-     * @param packed the number of kanban in packs. A crash loses the last seconds of this count, which then stays
+     * @param packedCount the number of kanban in packs. A crash loses the last seconds of this count, which then stays
      *     inexact until the spill is empty
      * @param dropped the kanban that were dropped for lack of disk space, or null if there are none
-     * @param takenBytes the bytes received from the intake queue since the start
-     * @param shrink the compressed size of the last pack as a fraction of its original size
+     * @param receivedBytes the bytes received from the intake queue since the start
+     * @param compressionRatio the compressed size of the last pack as a fraction of its original size
      */
-    record Stats(long packed, @Nullable Dropped dropped, long takenBytes, double shrink) {}
+    record PumpStats(long packedCount, @Nullable Dropped dropped, long receivedBytes, double compressionRatio) {}
 
-    SpillPump(Spill spill, Stats stats, ConnectionFactory connection, TopologySettings settings, Clock clock) {
+    SpillPump(Spill spill, PumpStats stats, ConnectionFactory connectionFactory, TopologySettings settings, Clock clock) {
         this.spill = spill;
         this.stats = stats;
-        this.connection = connection;
+        this.connectionFactory = connectionFactory;
         this.clock = clock;
-        packBytes = Math.clamp(settings.limits().queueBytes() / 8, 1, PACK_BYTES);
+        packBytes = Math.clamp(settings.limits().queueBytes() / 8, 1, MAX_PACK_BYTES);
         confirmTimeout = settings.requestTimeout();
-        warnings = new DeduplicatingLogger(SpillPump.class, spill.packs());
-        thread = Thread.ofVirtual().name(spill.packs()).unstarted(this::run);
+        warnings = new DeduplicatingLogger(SpillPump.class, spill.packQueue());
+        thread = Thread.ofVirtual().name(spill.packQueue()).unstarted(this::run);
     }
 
     void start() {
         thread.start();
     }
 
-    void setOrders(Orders next) {
-        orders = next;
+    void setInstructions(Instructions newInstructions) {
+        instructions = newInstructions;
     }
 
-    Stats stats() {
+    PumpStats stats() {
         return stats;
     }
 
     /** Returns the rate at which the packs grow while the receiver is stalled. */
     double bytesPerHour() {
-        return stats.takenBytes() * stats.shrink() * TimeUnit.HOURS.toNanos(1) / (System.nanoTime() - startNanos);
+        return stats.receivedBytes() * stats.compressionRatio() * TimeUnit.HOURS.toNanos(1) / (System.nanoTime() - startNanos);
     }
 
     /** Returns whether there are no packs and the pump has recently forwarded everything. */
     boolean isEmpty() {
-        return !mayHavePacks && System.nanoTime() - emptyAt < RECENT.toNanos();
+        return !mayHavePacks && System.nanoTime() - lastEmptyNanos < RECENT_WINDOW.toNanos();
     }
 
     /**
      * Returns whether there are no packs and the pump was recently less than one pack behind. This is a weaker test
      * than {@link #isEmpty}, which may never be true with a continuous sender.
      */
-    boolean keepsUp() {
-        return isEmpty() || (!mayHavePacks && System.nanoTime() - caughtUpAt < RECENT.toNanos());
+    boolean isKeepingUp() {
+        return isEmpty() || (!mayHavePacks && System.nanoTime() - lastCaughtUpNanos < RECENT_WINDOW.toNanos());
     }
 
     /**
      * Waits until all kanban routed to the intake before this call are in the receiver's queue. Returns {@code false}
      * on timeout.
      */
-    boolean catchUp(Duration timeout) throws InterruptedException {
+    boolean awaitCaughtUp(Duration timeout) throws InterruptedException {
         CountDownLatch done = new CountDownLatch(1);
-        catchUp = done;
+        catchUpRequest = done;
         try {
             return done.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } finally {
-            catchUp = null;
+            catchUpRequest = null;
         }
     }
 
     /** Stops the pump. It gets time to finish its current step, so that no pack is forwarded twice. */
     void stop() {
         stopped = true;
-        Threads.join(thread, RETRY);
+        Threads.join(thread, RETRY_DELAY);
         thread.interrupt();
     }
 
@@ -165,10 +165,10 @@ final class SpillPump {
         try {
             while (!stopped) {
                 try {
-                    serve(Connections.uncachedChannel(connection));
+                    pumpUntilStopped(RabbitConnections.openUncachedChannel(connectionFactory));
                 } catch (IOException | RuntimeException | OutOfMemoryError e) {
                     warnings.warn(stopped ? List.of() : List.of(BrokerConnection.describe(e) + "; trying again"));
-                    Thread.sleep(RETRY);
+                    Thread.sleep(RETRY_DELAY);
                 }
             }
         } catch (InterruptedException e) {
@@ -176,30 +176,30 @@ final class SpillPump {
         }
     }
 
-    private void serve(Channel channel) throws IOException, InterruptedException {
+    private void pumpUntilStopped(Channel channel) throws IOException, InterruptedException {
         try {
-            SpillChannel queues = new SpillChannel(channel, spill, packBytes, confirmTimeout);
-            queues.subscribe();
-            CountDownLatch handled = null;
-            for (boolean worked = true; !stopped; ) {
-                CountDownLatch requested = catchUp;
-                if (requested != null && requested != handled) {
-                    queues.awaitRouted();
-                    handled = requested;
+            SpillChannel spillChannel = new SpillChannel(channel, spill, packBytes, confirmTimeout);
+            spillChannel.subscribe();
+            CountDownLatch lastRequest = null;
+            for (boolean madeProgress = true; !stopped; ) {
+                CountDownLatch request = catchUpRequest;
+                if (request != null && request != lastRequest) {
+                    spillChannel.awaitRouted();
+                    lastRequest = request;
                 }
-                addToStats(0, queues.receive(worked ? Duration.ZERO : pollInterval()));
-                Orders current = orders;
-                worked = feed(queues, current.target()) || pack(queues, current.surplus(), channel);
-                if (!mayHavePacks && queues.holdsNothing()) {
-                    emptyAt = System.nanoTime();
+                addToStats(0, spillChannel.receive(madeProgress ? Duration.ZERO : pollInterval()));
+                Instructions current = instructions;
+                madeProgress = refill(spillChannel, current.target()) || storePack(spillChannel, current.surplusPolicy(), channel);
+                if (!mayHavePacks && spillChannel.isEmpty()) {
+                    lastEmptyNanos = System.nanoTime();
                     // Check the channel again, because a kanban may have been delivered while the intake queue was
                     // counted.
-                    if (requested != null && queues.hasAtMost(spill.intake(), 0) && queues.holdsNothing()) {
-                        requested.countDown();
+                    if (request != null && spillChannel.hasAtMost(spill.intakeQueue(), 0) && spillChannel.isEmpty()) {
+                        request.countDown();
                     }
                 }
             }
-            queues.unsubscribe();
+            spillChannel.unsubscribe();
         } finally {
             // An unacknowledged pack is requeued.
             mayHavePacks = true;
@@ -208,40 +208,40 @@ final class SpillPump {
     }
 
     private Duration pollInterval() {
-        return System.nanoTime() - fedAt < RECENT.toNanos() ? BUSY_POLL : IDLE_POLL;
+        return System.nanoTime() - lastRefillNanos < RECENT_WINDOW.toNanos() ? BUSY_POLL_INTERVAL : IDLE_POLL_INTERVAL;
     }
 
     /**
      * Forwards the oldest pack, or else the oldest kanban of the intake queue, if the target is nearly empty. Returns
      * whether anything was forwarded.
      */
-    private boolean feed(SpillChannel queues, String target) throws IOException, InterruptedException {
-        if (target.isEmpty() || System.nanoTime() - nextCheckAt < 0 || (!mayHavePacks && queues.holdsNothing())) {
+    private boolean refill(SpillChannel spillChannel, String target) throws IOException, InterruptedException {
+        if (target.isEmpty() || System.nanoTime() - nextDepthCheckNanos < 0 || (!mayHavePacks && spillChannel.isEmpty())) {
             return false;
         }
-        if (!queues.hasAtMost(target, refillDepth)) {
-            nextCheckAt = System.nanoTime() + pollInterval().toNanos();
+        if (!spillChannel.hasAtMost(target, refillThreshold)) {
+            nextDepthCheckNanos = System.nanoTime() + pollInterval().toNanos();
             return false;
         }
-        Optional<GetResponse> pack = mayHavePacks ? firstPack(queues) : Optional.empty();
-        List<Delivery> kanban = pack.isPresent() ? KanbanPack.read(pack.get().getBody()) : queues.oldest();
+        Optional<GetResponse> pack = mayHavePacks ? fetchOldestPack(spillChannel) : Optional.empty();
+        List<Delivery> kanban = pack.isPresent() ? KanbanPack.read(pack.get().getBody()) : spillChannel.oldestKanban();
         if (kanban.isEmpty()) {
             return false;
         }
-        queues.send(kanban, target);
+        spillChannel.send(kanban, target);
         if (pack.isPresent()) {
-            queues.acknowledge(pack.get());
+            spillChannel.acknowledge(pack.get());
             addToStats(-kanban.size(), 0);
-            credit += kanban.size();
+            packCredit += kanban.size();
         } else {
-            if (!queues.holdsPack()) {
-                caughtUpAt = System.nanoTime();
+            if (!spillChannel.hasFullPack()) {
+                lastCaughtUpNanos = System.nanoTime();
             }
-            queues.acknowledge(kanban);
+            spillChannel.acknowledge(kanban);
         }
         // Estimate how many kanban of this average size fill one pack. The + 1 avoids a division by zero.
-        refillDepth = Math.min(SpillChannel.MAX_PER_PACK, packBytes * kanban.size() / (SpillChannel.bytes(kanban) + 1));
-        fedAt = System.nanoTime();
+        refillThreshold = Math.min(SpillChannel.MAX_KANBAN_PER_PACK, packBytes * kanban.size() / (SpillChannel.totalBytes(kanban) + 1));
+        lastRefillNanos = System.nanoTime();
         warnings.warn(List.of());
         return true;
     }
@@ -250,41 +250,41 @@ final class SpillPump {
      * Stores the oldest kanban of the intake queue if they fill a pack and the policy allows it. Returns whether a pack
      * was stored.
      */
-    private boolean pack(SpillChannel queues, Surplus surplus, Channel channel)
+    private boolean storePack(SpillChannel spillChannel, SurplusPolicy policy, Channel channel)
             throws IOException, InterruptedException {
-        if (!queues.holdsPack() || (surplus == Surplus.HOLD && credit <= 0)) {
+        if (!spillChannel.hasFullPack() || (policy == SurplusPolicy.HOLD && packCredit <= 0)) {
             return false;
         }
-        List<Delivery> kanban = queues.oldest();
+        List<Delivery> kanban = spillChannel.oldestKanban();
         byte[] pack = KanbanPack.write(kanban);
         mayHavePacks = true;
-        queues.store(pack);
-        queues.acknowledge(kanban);
-        credit = surplus == Surplus.HOLD ? credit - kanban.size() : 0;
-        double shrink = pack.length / (SpillChannel.bytes(kanban) + 1.0);
-        stats = new Stats(stats.packed() + kanban.size(), stats.dropped(), stats.takenBytes(), shrink);
-        if (surplus == Surplus.DROP_OLDEST && firstPack(queues).orElse(null) instanceof GetResponse oldest) {
+        spillChannel.store(pack);
+        spillChannel.acknowledge(kanban);
+        packCredit = policy == SurplusPolicy.HOLD ? packCredit - kanban.size() : 0;
+        double compressionRatio = pack.length / (SpillChannel.totalBytes(kanban) + 1.0);
+        stats = new PumpStats(stats.packedCount() + kanban.size(), stats.dropped(), stats.receivedBytes(), compressionRatio);
+        if (policy == SurplusPolicy.DROP_OLDEST && fetchOldestPack(spillChannel).orElse(null) instanceof GetResponse oldest) {
             List<Delivery> discarded = KanbanPack.read(oldest.getBody());
             // Without this notice, the service status-kanban would report these kanban as lost.
-            PurgeNotice.publish(channel, Names.instanceOf(orders.target()).service(), clock);
-            queues.acknowledge(oldest);
+            PurgeNotice.publish(channel, Names.instanceOf(instructions.target()).service(), clock);
+            spillChannel.acknowledge(oldest);
             Dropped dropped = new Dropped(discarded.size(), sentAt(discarded.getFirst()), sentAt(discarded.getLast()));
-            stats = new Stats(
-                    Math.max(0, stats.packed() - discarded.size()),
+            stats = new PumpStats(
+                    Math.max(0, stats.packedCount() - discarded.size()),
                     stats.dropped() instanceof Dropped earlier ? earlier.plus(dropped) : dropped,
-                    stats.takenBytes(),
-                    shrink);
+                    stats.receivedBytes(),
+                    compressionRatio);
         }
         return true;
     }
 
     /** Fetches the oldest pack. If there is none, resets the count of packed kanban. */
-    private Optional<GetResponse> firstPack(SpillChannel queues) throws IOException {
-        Optional<GetResponse> pack = queues.firstPack();
+    private Optional<GetResponse> fetchOldestPack(SpillChannel spillChannel) throws IOException {
+        Optional<GetResponse> pack = spillChannel.fetchOldestPack();
         if (pack.isEmpty()) {
             mayHavePacks = false;
-            credit = 0;
-            addToStats(-stats.packed(), 0);
+            packCredit = 0;
+            addToStats(-stats.packedCount(), 0);
         }
         return pack;
     }
@@ -293,10 +293,10 @@ final class SpillPump {
      * Adds these amounts to the statistics. The change of the packed count is negative for kanban that have left the
      * packs.
      */
-    private void addToStats(long packed, long takenBytes) {
-        Stats old = stats;
-        stats = new Stats(
-                Math.max(0, old.packed() + packed), old.dropped(), old.takenBytes() + takenBytes, old.shrink());
+    private void addToStats(long packedDelta, long receivedBytes) {
+        PumpStats old = stats;
+        stats = new PumpStats(
+                Math.max(0, old.packedCount() + packedDelta), old.dropped(), old.receivedBytes() + receivedBytes, old.compressionRatio());
     }
 
     /** Returns when a kanban was sent, or the current time for a plain AMQP message without that header. */

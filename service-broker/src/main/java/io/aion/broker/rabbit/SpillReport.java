@@ -1,6 +1,6 @@
 package io.aion.broker.rabbit;
 
-import io.aion.broker.rabbit.SpillPump.Stats;
+import io.aion.broker.rabbit.SpillPump.PumpStats;
 import io.aion.broker.topology.SpillBudget;
 import io.aion.broker.topology.SpillPlan;
 import io.aion.spring.SpillFile;
@@ -25,25 +25,25 @@ public final class SpillReport {
     /** The minimum interval between writes, which matches how often RabbitMQ updates its counts. */
     private static final Duration WRITE_INTERVAL = Duration.ofSeconds(5);
     /** How long an ended spill is still reported if it dropped kanban. AION reports other events for the same time. */
-    private static final Duration RETENTION = Duration.ofHours(1);
+    private static final Duration ENDED_SPILL_RETENTION = Duration.ofHours(1);
 
     private final SpillFile file;
     private final Clock clock;
     private final DeduplicatingLogger warnings = new DeduplicatingLogger(SpillReport.class, "spill");
     private volatile SpillFile.State state = SpillFile.State.NONE;
-    private volatile List<FullQueue> full = List.of();
+    private volatile List<FullQueue> fullQueues = List.of();
     private volatile SpillBudget diskSpace = new SpillBudget(0, 0, 0);
     /** The content of the file as last read or written, or null if it must be read first. */
-    private SpillFile.@Nullable State written;
+    private SpillFile.@Nullable State savedState;
 
-    private long writtenAt;
+    private long lastWriteNanos;
 
     /**
      * A queue that rejects kanban.
      *
-     * @param lasts whether it will stay full, because its receiver is stalled and no disk space is left for a spill
+     * @param staysFull whether it will stay full, because its receiver is stalled and no disk space is left for a spill
      */
-    public record FullQueue(String queue, boolean lasts) {}
+    public record FullQueue(String queue, boolean staysFull) {}
 
     SpillReport(TopologySettings settings, Clock clock) {
         this.file = new SpillFile(settings.home());
@@ -56,8 +56,8 @@ public final class SpillReport {
     }
 
     /** Returns the queues that reject kanban. */
-    public List<FullQueue> full() {
-        return full;
+    public List<FullQueue> fullQueues() {
+        return fullQueues;
     }
 
     /** Returns the space on RabbitMQ's disk. */
@@ -67,7 +67,7 @@ public final class SpillReport {
 
     /** Returns the saved state of an active spill, which may come from an earlier service broker. */
     Optional<Spill> findActive(String queue) {
-        return load().activeSpills().stream()
+        return loadIfNeeded().activeSpills().stream()
                 .filter(entry -> entry.queue().equals(queue))
                 .findAny();
     }
@@ -75,69 +75,69 @@ public final class SpillReport {
     /**
      * Builds the entry of an active spill.
      *
-     * @param figures the statistics of the spill's thread; if empty, the saved statistics are used
-     * @param intake the number of new kanban that have not been compressed into packs yet
+     * @param stats the statistics of the spill's thread; if empty, the saved statistics are used
+     * @param intakeCount the number of new kanban that have not been compressed into packs yet
      * @param hoursLeft the time until the disk budget is used up, or null if the spill is not growing
      */
-    Spill toEntry(SpillPlan.Spill spill, Optional<Stats> figures, long intake, @Nullable Double hoursLeft) {
-        Optional<Spill> recorded = findActive(spill.queue());
+    Spill toEntry(SpillPlan.Spill spill, Optional<PumpStats> stats, long intakeCount, @Nullable Double hoursLeft) {
+        Optional<Spill> saved = findActive(spill.queue());
         return new Spill(
                 spill.queue(),
                 spill.target(),
-                recorded.map(Spill::since).orElseGet(clock::instant),
-                figures.map(Stats::packed).or(() -> recorded.map(Spill::packed)).orElse(0L),
-                intake,
+                saved.map(Spill::since).orElseGet(clock::instant),
+                stats.map(PumpStats::packedCount).or(() -> saved.map(Spill::packed)).orElse(0L),
+                intakeCount,
                 hoursLeft,
-                figures.map(Stats::dropped)
-                        .or(() -> recorded.map(Spill::dropped))
+                stats.map(PumpStats::dropped)
+                        .or(() -> saved.map(Spill::dropped))
                         .orElse(null),
                 null);
     }
 
-    /** Replaces the state. A spill that has ended stays listed for {@link #RETENTION} if it dropped kanban. */
-    void update(List<Spill> open, List<FullQueue> fullNow, boolean sendersWait, SpillBudget space) {
-        List<Spill> all = new ArrayList<>(open);
-        for (Spill old : load().spills()) {
-            if (old.ended() != null) {
-                if (Duration.between(old.ended(), clock.instant()).abs().compareTo(RETENTION) < 0) {
-                    all.add(old);
+    /** Replaces the state. A spill that has ended stays listed for {@link #ENDED_SPILL_RETENTION} if it dropped kanban. */
+    void update(List<Spill> activeSpills, List<FullQueue> newFullQueues, boolean areSendersBlocked, SpillBudget space) {
+        List<Spill> all = new ArrayList<>(activeSpills);
+        for (Spill previous : loadIfNeeded().spills()) {
+            if (previous.ended() != null) {
+                if (Duration.between(previous.ended(), clock.instant()).abs().compareTo(ENDED_SPILL_RETENTION) < 0) {
+                    all.add(previous);
                 }
-            } else if (old.dropped() instanceof Dropped dropped
-                    && open.stream().noneMatch(entry -> entry.queue().equals(old.queue()))) {
-                log.warn("for {}, {}", old.target(), dropped.describe());
-                all.add(new Spill(old.queue(), old.target(), old.since(), 0, 0, null, dropped, clock.instant()));
+            } else if (previous.dropped() instanceof Dropped dropped
+                    && activeSpills.stream().noneMatch(entry -> entry.queue().equals(previous.queue()))) {
+                log.warn("for {}, {}", previous.target(), dropped.describe());
+                all.add(new Spill(previous.queue(), previous.target(), previous.since(), 0, 0, null, dropped, clock.instant()));
             }
         }
-        state = new SpillFile.State(all, sendersWait);
-        full = List.copyOf(fullNow);
+        state = new SpillFile.State(all, areSendersBlocked);
+        fullQueues = List.copyOf(newFullQueues);
         diskSpace = space;
-        write();
+        saveIfDue();
     }
 
     /** Discards the cached state, because another service broker may now write the file. */
     void reset() {
-        written = null;
+        savedState = null;
         state = SpillFile.State.NONE;
-        full = List.of();
+        fullQueues = List.of();
     }
 
-    private SpillFile.State load() {
-        if (written == null) {
+    private SpillFile.State loadIfNeeded() {
+        if (savedState == null) {
             state = file.read();
-            written = state;
-            writtenAt = System.nanoTime() - WRITE_INTERVAL.toNanos();
+            savedState = state;
+            lastWriteNanos = System.nanoTime() - WRITE_INTERVAL.toNanos();
         }
         return state;
     }
 
-    private void write() {
-        if (state.equals(written) || System.nanoTime() - writtenAt < WRITE_INTERVAL.toNanos()) {
+    private void saveIfDue() {
+        if (state.equals(savedState) || System.nanoTime() - lastWriteNanos < WRITE_INTERVAL.toNanos()) {
             return;
         }
-        writtenAt = System.nanoTime();
+        lastWriteNanos = System.nanoTime();
         try {
             file.write(state);
-            written = state;
+            savedState = state;
             warnings.warn(List.of());
         } catch (IOException e) {
             warnings.warn(List.of("the board may show too few waiting kanban: " + e));

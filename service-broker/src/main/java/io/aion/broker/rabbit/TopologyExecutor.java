@@ -38,7 +38,7 @@ import org.springframework.core.NestedExceptionUtils;
 final class TopologyExecutor {
 
     /** The maximum time by which a delivery can lag behind a response that RabbitMQ sent later. */
-    private static final Duration DELIVERY_LAG = Duration.ofMillis(20);
+    private static final Duration MAX_DELIVERY_LAG = Duration.ofMillis(20);
 
     /**
      * The pause that lets messages finish routing. RabbitMQ evaluates exchanges one by one, in microseconds unless it
@@ -49,24 +49,24 @@ final class TopologyExecutor {
     private final RabbitTemplate rabbit;
     private final ManagementApi api;
     private final KanbanMover mover;
-    private final String host;
-    private final LeaderlessQueues leaderless = new LeaderlessQueues();
+    private final String encodedHost;
+    private final LeaderlessQueues leaderlessQueues = new LeaderlessQueues();
 
     TopologyExecutor(RabbitTemplate rabbit, ManagementApi api, KanbanMover mover, String virtualHost) {
         this.rabbit = rabbit;
         this.api = api;
         this.mover = mover;
-        this.host = ManagementApi.segment(virtualHost);
+        this.encodedHost = ManagementApi.encodeSegment(virtualHost);
     }
 
     /**
      * The result of an execution.
      *
-     * @param done the number of actions that changed something
+     * @param changeCount the number of actions that changed something
      * @param faults the failed actions, with their reasons
-     * @param waiting the reasons why kanban could not be moved yet
+     * @param waitReasons the reasons why kanban could not be moved yet
      */
-    record Outcome(int done, List<String> faults, List<String> waiting) {}
+    record TopologyResult(int changeCount, List<String> faults, List<String> waitReasons) {}
 
     /**
      * Executes the actions.
@@ -74,23 +74,23 @@ final class TopologyExecutor {
      * @param mayAct checked before each action; the rest are skipped once it returns false
      * @throws IOException if RabbitMQ is unreachable; the next plan then includes the remaining actions
      */
-    Outcome execute(List<TopologyAction> actions, BooleanSupplier mayAct) throws IOException, InterruptedException {
-        int done = 0;
+    TopologyResult execute(List<TopologyAction> actions, BooleanSupplier mayAct) throws IOException, InterruptedException {
+        int changeCount = 0;
         List<String> faults = new ArrayList<>();
-        List<String> waiting = new ArrayList<>();
+        List<String> waitReasons = new ArrayList<>();
         for (TopologyAction action : actions) {
-            if (!mayAct.getAsBoolean() || (!faults.isEmpty() && removes(action))) {
+            if (!mayAct.getAsBoolean() || (!faults.isEmpty() && isRemoval(action))) {
                 break;
             }
             try {
                 if (action instanceof TopologyAction.HandOver handOver) {
-                    done += handOver(handOver, waiting);
+                    changeCount += handOver(handOver, waitReasons);
                 } else if (execute(action)) {
-                    done++;
+                    changeCount++;
                 }
             } catch (AmqpException e) {
                 if (action instanceof TopologyAction.DeclareQueue(Queue queue)) {
-                    leaderless.recordFailure(queue.name(), e);
+                    leaderlessQueues.recordFailure(queue.name(), e);
                 }
                 // A lost connection ends the whole execution. Any other error is recorded as a fault.
                 if (!rabbit.getConnectionFactory().createConnection().isOpen()) {
@@ -99,14 +99,14 @@ final class TopologyExecutor {
                 faults.add(action + ": " + rootReason(e));
             }
         }
-        return new Outcome(done, faults, waiting);
+        return new TopologyResult(changeCount, faults, waitReasons);
     }
 
     /** Deletes the broken queues left by failed declarations, and returns whether there were any. */
-    boolean deleteLeaderless(ObservedTopology observed) throws IOException, InterruptedException {
-        Set<String> queues = leaderless.findBroken(observed);
+    boolean deleteLeaderlessQueues(ObservedTopology observed) throws IOException, InterruptedException {
+        Set<String> queues = leaderlessQueues.findBroken(observed);
         for (String queue : queues) {
-            api.delete("/queues/" + host + "/" + ManagementApi.segment(queue));
+            api.delete("/queues/" + encodedHost + "/" + ManagementApi.encodeSegment(queue));
         }
         return !queues.isEmpty();
     }
@@ -115,25 +115,25 @@ final class TopologyExecutor {
      * Moves the kanban, and performs the follow-up actions as soon as the queues are empty apart from new arrivals.
      * Returns the number of steps that changed something.
      */
-    private int handOver(TopologyAction.HandOver handOver, List<String> waiting)
+    private int handOver(TopologyAction.HandOver handOver, List<String> waitReasons)
             throws IOException, InterruptedException {
-        int done = 0;
-        boolean empty = true;
+        int changeCount = 0;
+        boolean areAllEmpty = true;
         for (TopologyAction.Move move : handOver.moves()) {
-            KanbanMover.MoveResult moved =
-                    mover.move(move.from(), new KanbanMover.ToQueue(move.to()), move.leaveToReader());
-            done += moved.count() > 0 ? 1 : 0;
-            if (!moved.trouble().isEmpty()) {
-                waiting.add(moved.trouble());
-                empty = false;
+            KanbanMover.MoveResult result =
+                    mover.move(move.from(), new KanbanMover.QueueDestination(move.to()), move.leaveToReader());
+            changeCount += result.count() > 0 ? 1 : 0;
+            if (!result.incompleteReason().isEmpty()) {
+                waitReasons.add(result.incompleteReason());
+                areAllEmpty = false;
             }
         }
-        if (empty) {
+        if (areAllEmpty) {
             for (TopologyAction action : handOver.then()) {
-                done += execute(action) ? 1 : 0;
+                changeCount += execute(action) ? 1 : 0;
             }
         }
-        return done;
+        return changeCount;
     }
 
     /** Executes one action. Returns false only if a queue was not deleted because it may still be in use. */
@@ -141,7 +141,7 @@ final class TopologyExecutor {
         switch (action) {
             case TopologyAction.DeclareExchange(Exchange exchange) ->
                 // Exchanges and queues are durable, and are not deleted automatically.
-                amqp(channel -> channel.exchangeDeclare(
+                runOnChannel(channel -> channel.exchangeDeclare(
                         exchange.name(),
                         exchange.type(),
                         true,
@@ -150,19 +150,19 @@ final class TopologyExecutor {
                                 ? Map.of()
                                 : Map.of("alternate-exchange", exchange.alternate())));
             case TopologyAction.DeclareQueue(Queue queue) ->
-                amqp(channel -> channel.queueDeclare(
+                runOnChannel(channel -> channel.queueDeclare(
                         queue.name(), true, false, false, queue.kind().arguments()));
-            case TopologyAction.PutPolicy(Policy policy) -> api.put(policyPath(policy.name()), policy(policy));
+            case TopologyAction.PutPolicy(Policy policy) -> api.put(policyPath(policy.name()), toRequestBody(policy));
             case TopologyAction.Bind(Binding binding) ->
-                amqp(channel -> binding.toQueue()
+                runOnChannel(channel -> binding.toQueue()
                         ? channel.queueBind(binding.destination(), binding.source(), binding.key())
                         : channel.exchangeBind(binding.destination(), binding.source(), binding.key()));
             case TopologyAction.Unbind(Binding binding) ->
-                amqp(channel -> binding.toQueue()
+                runOnChannel(channel -> binding.toQueue()
                         ? channel.queueUnbind(binding.destination(), binding.source(), binding.key())
                         : channel.exchangeUnbind(binding.destination(), binding.source(), binding.key()));
-            case TopologyAction.DeleteQueue(Queue queue, boolean evenIfRead) -> {
-                return deleteIfEmpty(queue, evenIfRead);
+            case TopologyAction.DeleteQueue(Queue queue, boolean allowConsumers) -> {
+                return deleteIfEmpty(queue, allowConsumers);
             }
             case TopologyAction.Switch(List<List<TopologyAction>> phases) -> {
                 for (int i = 0; i < phases.size(); i++) {
@@ -174,17 +174,17 @@ final class TopologyExecutor {
             }
             case TopologyAction.HandOver _ -> throw new IllegalStateException("a hand-over is not made of hand-overs");
             // RabbitMQ deletes the exchange only if it is unused.
-            case TopologyAction.DeleteExchange(String name) -> amqp(channel -> channel.exchangeDelete(name, true));
+            case TopologyAction.DeleteExchange(String name) -> runOnChannel(channel -> channel.exchangeDelete(name, true));
             case TopologyAction.DeletePolicy(String name) -> api.delete(policyPath(name));
         }
         return true;
     }
 
-    private void amqp(Command command) {
+    private void runOnChannel(ChannelCommand command) {
         rabbit.execute(command::run);
     }
 
-    private interface Command {
+    private interface ChannelCommand {
         Object run(Channel channel) throws IOException;
     }
 
@@ -193,15 +193,15 @@ final class TopologyExecutor {
      * queue it closes the connection. The queue has no bindings, so only a sender that addresses it by name could add a
      * message between the check and the deletion.
      */
-    private boolean deleteIfEmpty(Queue queue, boolean evenIfRead) throws IOException, InterruptedException {
-        Channel channel = mover.channel();
+    private boolean deleteIfEmpty(Queue queue, boolean allowConsumers) throws IOException, InterruptedException {
+        Channel channel = mover.openChannel();
         try {
             // A hint queue holds only wake-up signals, which may be lost.
-            boolean empty = queue.kind() == QueueKind.HINT || isEmpty(channel, queue.name(), evenIfRead);
-            if (empty) {
+            boolean mayDelete = queue.kind() == QueueKind.HINT || isEmpty(channel, queue.name(), allowConsumers);
+            if (mayDelete) {
                 channel.queueDelete(queue.name());
             }
-            return empty;
+            return mayDelete;
         } catch (IOException | ShutdownSignalException e) {
             throw RabbitExceptionTranslator.convertRabbitAccessException(e);
         } finally {
@@ -211,28 +211,28 @@ final class TopologyExecutor {
     }
 
     /**
-     * Returns whether a queue is empty and, unless {@code evenIfRead} is set, has no consumer. RabbitMQ also reports 0
+     * Returns whether a queue is empty and, unless {@code allowConsumers} is set, has no consumer. RabbitMQ also reports 0
      * messages and 0 consumers for an unresponsive queue, so only a response that counts a consumer is reliable. If
      * there is no consumer, this method therefore subscribes and asks again.
      */
-    private static boolean isEmpty(Channel channel, String queue, boolean evenIfRead)
+    private static boolean isEmpty(Channel channel, String queue, boolean allowConsumers)
             throws IOException, InterruptedException {
         Optional<Depth> depth = QueueDepths.readBeforeConsuming(channel, queue);
         if (depth.isEmpty() || depth.get().ready() > 0) {
             return false;
         }
         if (depth.get().consumers() > 0) {
-            return evenIfRead;
+            return allowConsumers;
         }
         CountDownLatch delivered = new CountDownLatch(1);
         channel.basicQos(1);
         channel.basicConsume(queue, false, (tag, delivery) -> delivered.countDown(), tag -> {});
         return QueueDepths.readWhileConsuming(channel, queue).equals(OptionalInt.of(0))
-                && !delivered.await(DELIVERY_LAG.toMillis(), TimeUnit.MILLISECONDS);
+                && !delivered.await(MAX_DELIVERY_LAG.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Converts a policy to the format of the management API. */
-    static Map<String, Object> policy(Policy policy) {
+    static Map<String, Object> toRequestBody(Policy policy) {
         return Map.of(
                 "pattern",
                 policy.pattern(),
@@ -245,10 +245,10 @@ final class TopologyExecutor {
     }
 
     private String policyPath(String name) {
-        return "/policies/" + host + "/" + ManagementApi.segment(name);
+        return "/policies/" + encodedHost + "/" + ManagementApi.encodeSegment(name);
     }
 
-    private static boolean removes(TopologyAction action) {
+    private static boolean isRemoval(TopologyAction action) {
         return switch (action) {
             case TopologyAction.Unbind _,
                     TopologyAction.Switch _,

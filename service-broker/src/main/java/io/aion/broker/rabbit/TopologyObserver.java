@@ -30,38 +30,38 @@ import tools.jackson.databind.JsonNode;
 final class TopologyObserver {
 
     private final ManagementApi api;
-    private final String host;
+    private final String encodedHost;
     private final SteadyClock clock;
     private final Map<String, Instant> emptySince = new HashMap<>();
     /** Since when each queue has been both empty and without bindings. */
     private final Map<String, Instant> idleSince = new HashMap<>();
-    private final Map<String, Instant> seenSince = new HashMap<>();
+    private final Map<String, Instant> firstSeenAt = new HashMap<>();
 
-    private final Set<String> boundWithArguments = new HashSet<>();
+    private final Set<String> exchangesWithArgumentBindings = new HashSet<>();
     private Map<String, QueueLoad> loads = Map.of();
-    private ObservedTopology last = new ObservedTopology(Map.of(), Map.of(), Set.of(), Map.of());
+    private ObservedTopology lastObservation = new ObservedTopology(Map.of(), Map.of(), Set.of(), Map.of());
 
     TopologyObserver(ManagementApi api, String virtualHost, SteadyClock clock) {
         this.api = api;
-        this.host = ManagementApi.segment(virtualHost);
+        this.encodedHost = ManagementApi.encodeSegment(virtualHost);
         this.clock = clock;
     }
 
     ObservedTopology observe() throws IOException, InterruptedException {
-        Set<Binding> bindings = bindings();
-        last = new ObservedTopology(exchanges(), queues(bindings), bindings, policies());
-        return last;
+        Set<Binding> bindings = readBindings();
+        lastObservation = new ObservedTopology(readExchanges(), readQueues(bindings), bindings, readPolicies());
+        return lastObservation;
     }
 
     /** Reads only the queues, and takes the rest from the last {@link #observe}. */
     ObservedTopology observeQueues() throws IOException, InterruptedException {
-        return new ObservedTopology(last.exchanges(), queues(last.bindings()), last.bindings(), last.policies());
+        return new ObservedTopology(lastObservation.exchanges(), readQueues(lastObservation.bindings()), lastObservation.bindings(), lastObservation.policies());
     }
 
     /** Returns whether a receiver's queue is half full, and so may soon need a spill (a disk buffer). */
-    boolean anyHalfFull(long limit) {
+    boolean isAnyQueueHalfFull(long limitBytes) {
         return loads.entrySet().stream()
-                .anyMatch(queue -> queue.getValue().isHalfFull(limit) && Ownership.hasReader(queue.getKey()));
+                .anyMatch(queue -> queue.getValue().isHalfFull(limitBytes) && Ownership.hasReader(queue.getKey()));
     }
 
     /**
@@ -69,23 +69,23 @@ final class TopologyObserver {
      * them.
      */
     boolean hasBindingWithArguments(String exchange) {
-        return boundWithArguments.contains(exchange);
+        return exchangesWithArgumentBindings.contains(exchange);
     }
 
     /**
      * Returns the queues whose consumers can all unpack a {@link ReadingBatch}. A consumer announces that with its
      * consumer tag.
      */
-    Set<String> unpackingQueues() throws IOException, InterruptedException {
-        Map<String, Boolean> unpacks = new HashMap<>();
-        for (JsonNode node : api.get("/consumers/" + host)) {
-            unpacks.merge(
+    Set<String> batchCapableQueues() throws IOException, InterruptedException {
+        Map<String, Boolean> canUnpackByQueue = new HashMap<>();
+        for (JsonNode node : api.get("/consumers/" + encodedHost)) {
+            canUnpackByQueue.merge(
                     text(node.path("queue"), "name"),
                     text(node, "consumer_tag").equals(ReadingBatch.CONSUMER_TAG),
                     Boolean::logicalAnd);
         }
-        unpacks.values().removeIf(all -> !all);
-        return unpacks.keySet();
+        canUnpackByQueue.values().removeIf(canUnpack -> !canUnpack);
+        return canUnpackByQueue.keySet();
     }
 
     /** Returns the load of each queue at the last {@link #observe}. */
@@ -100,12 +100,12 @@ final class TopologyObserver {
         loads = Map.of();
         emptySince.clear();
         idleSince.clear();
-        seenSince.clear();
+        firstSeenAt.clear();
     }
 
-    private Map<String, Exchange> exchanges() throws IOException, InterruptedException {
+    private Map<String, Exchange> readExchanges() throws IOException, InterruptedException {
         Map<String, Exchange> exchanges = new LinkedHashMap<>();
-        for (JsonNode node : api.get("/exchanges/" + host
+        for (JsonNode node : api.get("/exchanges/" + encodedHost
                 + "?disable_stats=true&columns=name,type,durable,auto_delete,internal,arguments")) {
             String name = text(node, "name");
             if (name.isEmpty() || name.startsWith("amq.")) {
@@ -113,7 +113,7 @@ final class TopologyObserver {
             }
             JsonNode arguments = node.path("arguments");
             // A non-standard exchange gets a suffix on its type, so that it equals no desired exchange.
-            boolean standard = flag(node, "durable")
+            boolean isStandard = flag(node, "durable")
                     && !flag(node, "auto_delete")
                     && !flag(node, "internal")
                     && arguments.size() == (arguments.has("alternate-exchange") ? 1 : 0);
@@ -121,63 +121,63 @@ final class TopologyObserver {
                     name,
                     new Exchange(
                             name,
-                            text(node, "type") + (standard ? "" : " with other properties"),
+                            text(node, "type") + (isStandard ? "" : " with other properties"),
                             text(arguments, "alternate-exchange")));
         }
         return exchanges;
     }
 
-    private Map<String, ObservedQueue> queues(Set<Binding> bindings) throws IOException, InterruptedException {
+    private Map<String, ObservedQueue> readQueues(Set<Binding> bindings) throws IOException, InterruptedException {
         Map<String, ObservedQueue> queues = new LinkedHashMap<>();
-        Set<String> bound = bindings.stream()
+        Set<String> boundQueues = bindings.stream()
                 .filter(Binding::toQueue)
                 .map(Binding::destination)
                 .collect(Collectors.toSet());
         Instant now = clock.now();
         Map<String, QueueLoad> newLoads = new HashMap<>();
-        for (JsonNode node : api.get("/queues/" + host + "?columns=name,type,durable,auto_delete,exclusive,arguments,"
+        for (JsonNode node : api.get("/queues/" + encodedHost + "?columns=name,type,durable,auto_delete,exclusive,arguments,"
                 + "messages,consumers,message_bytes_ready,message_stats.ack")) {
             String name = text(node, "name");
             // -1 means that RabbitMQ has not counted the queue yet.
             long messages = node.path("messages").asLong(-1);
-            Optional<Instant> empty = trackSince(emptySince, name, messages == 0, now);
-            Optional<Instant> idle = trackSince(idleSince, name, messages == 0 && !bound.contains(name), now);
-            Instant seen = trackSince(seenSince, name, true, now).orElse(now);
+            Optional<Instant> emptyStart = trackSince(emptySince, name, messages == 0, now);
+            Optional<Instant> idleStart = trackSince(idleSince, name, messages == 0 && !boundQueues.contains(name), now);
+            Instant firstSeen = trackSince(firstSeenAt, name, true, now).orElse(now);
             QueueLoad load = new QueueLoad(
                     Math.max(0, messages),
                     node.path("message_bytes_ready").asLong(0),
                     node.path("consumers").asInt(0),
                     node.path("message_stats").path("ack").asLong(0),
                     now);
-            newLoads.put(name, load.after(loads.getOrDefault(name, QueueLoad.NONE)));
+            newLoads.put(name, load.withStallFrom(loads.getOrDefault(name, QueueLoad.NONE)));
             queues.put(
                     name,
                     new ObservedQueue(
-                            new Queue(name, kind(node)),
+                            new Queue(name, parseKind(node)),
                             messages,
                             node.path("consumers").asInt(0),
-                            empty,
-                            idle,
-                            seen));
+                            emptyStart,
+                            idleStart,
+                            firstSeen));
         }
         loads = newLoads;
         emptySince.keySet().retainAll(queues.keySet());
         idleSince.keySet().retainAll(queues.keySet());
-        seenSince.keySet().retainAll(queues.keySet());
+        firstSeenAt.keySet().retainAll(queues.keySet());
         return queues;
     }
 
     /** Records and returns since when a condition has held for a queue, or empty if it does not hold now. */
     private static Optional<Instant> trackSince(
-            Map<String, Instant> since, String name, boolean condition, Instant now) {
+            Map<String, Instant> startTimes, String name, boolean condition, Instant now) {
         if (!condition) {
-            since.remove(name);
+            startTimes.remove(name);
             return Optional.empty();
         }
-        return Optional.of(since.computeIfAbsent(name, _ -> now));
+        return Optional.of(startTimes.computeIfAbsent(name, _ -> now));
     }
 
-    private static QueueKind kind(JsonNode node) {
+    private static QueueKind parseKind(JsonNode node) {
         if (!flag(node, "durable") || flag(node, "auto_delete") || flag(node, "exclusive")) {
             return QueueKind.OTHER;
         }
@@ -192,10 +192,10 @@ final class TopologyObserver {
         return QueueKind.withArguments(arguments);
     }
 
-    private Set<Binding> bindings() throws IOException, InterruptedException {
+    private Set<Binding> readBindings() throws IOException, InterruptedException {
         Set<Binding> bindings = new LinkedHashSet<>();
-        boundWithArguments.clear();
-        for (JsonNode node : api.get("/bindings/" + host)) {
+        exchangesWithArgumentBindings.clear();
+        for (JsonNode node : api.get("/bindings/" + encodedHost)) {
             String source = text(node, "source");
             // Skip the bindings of the default exchange, and those with arguments, which only users create.
             if (!source.isEmpty() && node.path("arguments").isEmpty()) {
@@ -205,32 +205,32 @@ final class TopologyObserver {
                         text(node, "destination_type").equals("queue"),
                         text(node, "routing_key")));
             } else {
-                boundWithArguments.add(source);
+                exchangesWithArgumentBindings.add(source);
             }
         }
         return bindings;
     }
 
-    private Map<String, Policy> policies() throws IOException, InterruptedException {
+    private Map<String, Policy> readPolicies() throws IOException, InterruptedException {
         Map<String, Policy> policies = new LinkedHashMap<>();
-        for (JsonNode node : api.get("/policies/" + host)) {
-            Policy policy = policy(node);
+        for (JsonNode node : api.get("/policies/" + encodedHost)) {
+            Policy policy = parsePolicy(node);
             policies.put(policy.name(), policy);
         }
         return policies;
     }
 
     /** Parses a policy from the management API. */
-    static Policy policy(JsonNode node) {
+    static Policy parsePolicy(JsonNode node) {
         Map<String, Object> definition = new HashMap<>();
         node.path("definition")
                 .properties()
                 .forEach(entry -> definition.put(entry.getKey(), toValue(entry.getValue())));
-        boolean standard = text(node, "apply-to").equals("queues")
+        boolean isStandard = text(node, "apply-to").equals("queues")
                 && node.path("priority").asInt(0) == Policy.priority(text(node, "name"));
         // If "apply-to" or the priority is not AION's, add a dummy key. The policy then differs from the desired one
         // and is written again.
-        if (!standard) {
+        if (!isStandard) {
             definition.put("aion-differs", "apply-to or priority");
         }
         return new Policy(text(node, "name"), text(node, "pattern"), definition);

@@ -1,7 +1,7 @@
 package io.aion.broker.rabbit;
 
 import io.aion.broker.topology.HoldPlan;
-import io.aion.broker.topology.IdlePace;
+import io.aion.broker.topology.IdlePollSchedule;
 import io.aion.broker.topology.ObservedTopology;
 import io.aion.broker.topology.PlanDelays;
 import io.aion.broker.topology.QueueLoad;
@@ -54,51 +54,51 @@ public final class TopologyReconciler implements AutoCloseable {
     private static final int MAX_ROUNDS = 5;
 
     private final TopologySettings settings;
-    private final SteadyClock steady;
+    private final SteadyClock steadyClock;
     private final LongSupplier leaderTerm;
     private final ManagementApi api;
-    private final VirtualHost virtualHost;
+    private final VirtualHostSetup virtualHost;
     private final TopologyObserver observer;
     private final KanbanMover mover;
     private final TopologyExecutor executor;
-    private final CachingConnectionFactory connections;
-    private final TopologyReport report;
+    private final CachingConnectionFactory connectionFactory;
+    private final TopologyReporter report;
     private final ReconcilerThread thread;
     private final TopologyState state;
-    private final BypassedBacklogs bypassed;
-    private final SourceHold hold;
+    private final BypassedBacklogs bypassedBacklogs;
+    private final SourceHold sourceHold;
     private final SpillManager spills;
-    private final BatchGates batches;
-    private final IdlePace pace = new IdlePace();
+    private final BatchGates batchGates;
+    private final IdlePollSchedule idlePace = new IdlePollSchedule();
     private volatile Optional<PendingFile> pendingFile = Optional.empty();
     private volatile BooleanSupplier rulesUpdated = () -> false;
-    private volatile Instant nextDue = Instant.MAX;
-    private volatile Runnable onChange = () -> {};
-    private volatile Consumer<Duration> onPass = took -> {};
+    private volatile Instant nextPlanDueAt = Instant.MAX;
+    private volatile Runnable changeListener = () -> {};
+    private volatile Consumer<Duration> passListener = duration -> {};
     /** The leadership term of the last reconciliation, or -1 before the first. */
-    private long term = -1;
+    private long lastTerm = -1;
 
     private TopologyReconciler(BrokerAddress address, TopologySettings settings, LongSupplier leaderTerm, Clock clock) {
         this.leaderTerm = leaderTerm;
-        VirtualHostAddress parts = VirtualHostAddress.of(address);
+        VirtualHostAddress hostAddress = VirtualHostAddress.of(address);
         this.settings = settings;
         this.state = new TopologyState(settings);
-        this.steady = new SteadyClock(clock);
+        this.steadyClock = new SteadyClock(clock);
         this.api = new ManagementApi(settings.managementUrl(), settings.requestTimeout());
-        this.virtualHost = new VirtualHost(
-                api, parts, new MicroserviceUser(api, parts, settings.passwordFile(), settings.amqpAddr()));
-        this.report = new TopologyReport(state, virtualHost, parts.toString(), settings, clock);
-        this.observer = new TopologyObserver(api, parts.virtualHost(), steady);
-        this.connections = Connections.named(address.connections(), "topology", settings.requestTimeout());
-        connections.addConnectionListener(connection ->
-                Objects.requireNonNull(connection).getDelegate().addBlockedListener(report::blocked, () -> {}));
-        this.mover = new KanbanMover(connections, settings.requestTimeout(), settings.resync());
-        this.executor = new TopologyExecutor(new RabbitTemplate(connections), api, mover, parts.virtualHost());
-        this.bypassed = new BypassedBacklogs(new Notices(settings.home()));
-        this.hold = new SourceHold(executor, mover, bypassed, steady, settings.newQueuePause(), this::mayAct);
-        this.spills = new SpillManager(executor, mover, address, settings, steady, clock, this::mayAct);
-        this.batches = new BatchGates(state, observer, executor, settings);
-        this.thread = new ReconcilerThread("topology", this::timedPass, this::nextDelay);
+        this.virtualHost = new VirtualHostSetup(
+                api, hostAddress, new MicroserviceUser(api, hostAddress, settings.passwordFile(), settings.amqpHostAndPort()));
+        this.report = new TopologyReporter(state, virtualHost, hostAddress.toString(), settings, clock);
+        this.observer = new TopologyObserver(api, hostAddress.virtualHost(), steadyClock);
+        this.connectionFactory = RabbitConnections.createFactory(address.connections(), "topology", settings.requestTimeout());
+        connectionFactory.addConnectionListener(connection ->
+                Objects.requireNonNull(connection).getDelegate().addBlockedListener(report::onBlocked, () -> {}));
+        this.mover = new KanbanMover(connectionFactory, settings.requestTimeout(), settings.resyncInterval());
+        this.executor = new TopologyExecutor(new RabbitTemplate(connectionFactory), api, mover, hostAddress.virtualHost());
+        this.bypassedBacklogs = new BypassedBacklogs(new Notices(settings.home()));
+        this.sourceHold = new SourceHold(executor, mover, bypassedBacklogs, steadyClock, settings.newQueuePause(), this::mayAct);
+        this.spills = new SpillManager(executor, mover, address, settings, steadyClock, clock, this::mayAct);
+        this.batchGates = new BatchGates(state, observer, executor, settings);
+        this.thread = new ReconcilerThread("topology", this::runTimedPass, this::nextDelay);
     }
 
     /**
@@ -134,8 +134,8 @@ public final class TopologyReconciler implements AutoCloseable {
      * Sets the objects that AION always needs as the desired state, unless a services.yml is known. Nothing is deleted
      * in that state. Does not block.
      */
-    public void desireCommon() {
-        state.desireCommon();
+    public void setBaselineDesired() {
+        state.setBaselineDesired();
         thread.wake();
     }
 
@@ -155,13 +155,13 @@ public final class TopologyReconciler implements AutoCloseable {
     }
 
     /** Returns the component that opens and closes the routes for batches of kanban. */
-    public BatchGates batches() {
-        return batches;
+    public BatchGates batchGates() {
+        return batchGates;
     }
 
     /** Returns the component that handles the backlogs that a route change can't wait for. */
-    public BypassedBacklogs bypassed() {
-        return bypassed;
+    public BypassedBacklogs bypassedBacklogs() {
+        return bypassedBacklogs;
     }
 
     /** Triggers a reconciliation, as after a change of leadership. Does not block. */
@@ -173,13 +173,13 @@ public final class TopologyReconciler implements AutoCloseable {
      * Sets the listener for changes of the topology or its status. It is called on the topology thread and must not
      * block.
      */
-    public void onChange(Runnable listener) {
-        onChange = listener;
+    public void setChangeListener(Runnable listener) {
+        changeListener = listener;
     }
 
     /** Sets the listener that receives the duration of each reconciliation. */
-    public void onPass(Consumer<Duration> listener) {
-        onPass = listener;
+    public void setPassListener(Consumer<Duration> listener) {
+        passListener = listener;
     }
 
     /** Returns the status after the last reconciliation. */
@@ -188,9 +188,9 @@ public final class TopologyReconciler implements AutoCloseable {
     }
 
     /** Returns the free bytes on RabbitMQ's disk, or empty if RabbitMQ is unreachable or can't measure them. */
-    public Optional<Long> diskFree() throws InterruptedException {
+    public Optional<Long> freeDiskBytes() throws InterruptedException {
         try {
-            return virtualHost.diskFree();
+            return virtualHost.freeDiskBytes();
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -215,7 +215,7 @@ public final class TopologyReconciler implements AutoCloseable {
     }
 
     /** Returns whether RabbitMQ responded to the last poll. If not, the other methods return stale data. */
-    public boolean reachable() {
+    public boolean isReachable() {
         return state.status().reachable();
     }
 
@@ -250,14 +250,14 @@ public final class TopologyReconciler implements AutoCloseable {
     @Override
     public void close() {
         stop();
-        Connections.disconnect(connections::destroy, spills::disconnect);
+        RabbitConnections.disconnect(connectionFactory::destroy, spills::disconnect);
         api.close();
     }
 
-    private boolean timedPass() throws InterruptedException {
+    private boolean runTimedPass() throws InterruptedException {
         long start = System.nanoTime();
-        boolean runAgain = pass();
-        onPass.accept(Duration.ofNanos(System.nanoTime() - start));
+        boolean runAgain = runPass();
+        passListener.accept(Duration.ofNanos(System.nanoTime() - start));
         return runAgain;
     }
 
@@ -266,37 +266,37 @@ public final class TopologyReconciler implements AutoCloseable {
      * receive kanban sooner.
      */
     private Duration nextDelay() {
-        Instant now = steady.now();
-        Instant due = nextDue;
-        boolean sooner = due.isBefore(now.plus(settings.resync()));
-        return sooner && due.isAfter(now)
+        Instant now = steadyClock.now();
+        Instant due = nextPlanDueAt;
+        boolean isDueSooner = due.isBefore(now.plus(settings.resyncInterval()));
+        return isDueSooner && due.isAfter(now)
                 ? Duration.between(now, due).plusMillis(1)
-                : pace.nextDelay(settings.resync());
+                : idlePace.nextDelay(settings.resyncInterval());
     }
 
     /**
      * Reconciles once and returns whether to run again immediately, because the file has changed or kanban are being
      * moved.
      */
-    private boolean pass() throws InterruptedException {
+    private boolean runPass() throws InterruptedException {
         // The result is not needed. On standby, this call checks whether the leader has put the pending file into
         // effect.
         pendingFile.ifPresent(PendingFile::pendingEdges);
         Topology desired = state.desired();
         boolean runAgain = false;
-        long current = leaderTerm.getAsLong();
-        if (current != term) {
-            if (term > 0) {
+        long currentTerm = leaderTerm.getAsLong();
+        if (currentTerm != lastTerm) {
+            if (lastTerm > 0) {
                 standBy();
             }
-            term = current;
+            lastTerm = currentTerm;
         }
-        if (current == 0) {
+        if (currentTerm == 0) {
             return false;
         }
         try {
             virtualHost.prepare();
-            JsonNode nodes = virtualHost.nodes();
+            JsonNode nodes = virtualHost.readNodes();
             report.setAlarm(ServerAlarm.describe(nodes));
             if (desired != null) {
                 runAgain = reconcile(desired, nodes);
@@ -316,81 +316,81 @@ public final class TopologyReconciler implements AutoCloseable {
     private void standBy() {
         virtualHost.invalidate();
         observer.reset();
-        pace.recordPoll(false);
-        hold.reset();
+        idlePace.recordPoll(false);
+        sourceHold.reset();
         spills.standBy();
-        batches.forget();
-        connections.resetConnection();
+        batchGates.reset();
+        connectionFactory.resetConnection();
         state.reset();
     }
 
     private boolean mayAct() {
-        return !thread.stopped() && leaderTerm.getAsLong() == term;
+        return !thread.isStopped() && leaderTerm.getAsLong() == lastTerm;
     }
 
     /** Runs rounds of observing, planning and executing, and returns whether work may remain. */
     private boolean reconcile(Topology desired, JsonNode nodes) throws IOException, InterruptedException {
         for (int round = 0; round < MAX_ROUNDS && desired == state.desired() && mayAct(); round++) {
             // While idle, most rounds read only the queues. If that reveals work, run again with a full observation.
-            boolean partial = pace.skipsRoutes() && state.status().inPlace();
-            ObservedTopology observed = partial ? observer.observeQueues() : observer.observe();
-            if (executor.deleteLeaderless(observed)
-                    || batches.step(desired, observed, steady.now(), () -> !partial && mayAct())) {
-                pace.recordPoll(false);
+            boolean isPartial = idlePace.canSkipRoutes() && state.status().inPlace();
+            ObservedTopology observed = isPartial ? observer.observeQueues() : observer.observe();
+            if (executor.deleteLeaderlessQueues(observed)
+                    || batchGates.reconcile(desired, observed, steadyClock.now(), () -> !isPartial && mayAct())) {
+                idlePace.recordPoll(false);
                 continue;
             }
             // Holds and spills reroute kanban temporarily. Adjust the inputs of the plan, so that it allows for them.
-            HoldPlan held = new HoldPlan(observed);
-            SpillPlan spilled = new SpillPlan(desired, observed, steady.now().minus(settings.newQueuePause()));
+            HoldPlan holdPlan = new HoldPlan(observed);
+            SpillPlan spillPlan = new SpillPlan(desired, observed, steadyClock.now().minus(settings.newQueuePause()));
             Plan fullPlan = TopologyPlan.plan(
-                    spilled.adjustedTopology(),
-                    held.forRoutes(desired),
-                    steady.now(),
-                    new PlanDelays(settings.drainQuiet(), settings.newQueuePause()));
+                    spillPlan.adjustedTopology(),
+                    holdPlan.observedWithoutHold(desired),
+                    steadyClock.now(),
+                    new PlanDelays(settings.drainQuietPeriod(), settings.newQueuePause()));
             // Delete nothing until a services.yml is known.
-            Plan plan = state.isCommon(desired) ? fullPlan.additions() : fullPlan;
-            boolean quiet = plan.isEmpty() && spilled.spills().isEmpty() && isQuiet(observed);
-            pace.recordPoll(quiet);
-            if (partial && !quiet) {
+            Plan plan = state.isBaseline(desired) ? fullPlan.withoutRemovals() : fullPlan;
+            boolean isIdle = plan.isEmpty() && spillPlan.spills().isEmpty() && isQuiet(observed);
+            idlePace.recordPoll(isIdle);
+            if (isPartial && !isIdle) {
                 virtualHost.invalidateIfReplaced(observed);
                 return true;
             }
             // Record the new queues in the state before declaring them, so that no instance is started for them too
             // early.
             state.setNewQueues(plan.newQueues());
-            nextDue = plan.next().orElse(Instant.MAX);
-            TopologyExecutor.Outcome outcome = executor.execute(plan.actions(), this::mayAct);
+            nextPlanDueAt = plan.replanAt().orElse(Instant.MAX);
+            TopologyExecutor.TopologyResult result = executor.execute(plan.actions(), this::mayAct);
             if (!mayAct()) {
                 return false;
             }
             state.markDeclared(desired);
-            if (outcome.done() > 0) {
-                log.info("topology: {} changes: {}", outcome.done(), PlanSummary.of(plan.actions()));
+            if (result.changeCount() > 0) {
+                log.info("topology: {} changes: {}", result.changeCount(), PlanSummary.of(plan.actions()));
             }
-            boolean runAgain = moveEdges(held, plan, desired);
+            boolean runAgain = moveEdges(holdPlan, plan, desired);
             if (state.fileOf(desired).orElse(null) instanceof ServicesFile file) {
                 SpillObservation snapshot = SpillObservation.of(
-                        spilled,
+                        spillPlan,
                         file,
                         observer.loads(),
                         nodes,
                         settings.home().root().toFile());
-                runAgain |= spills.reconcile(snapshot, outcome.done() == 0 && !runAgain && !plan.changesRoutes());
+                runAgain |= spills.reconcile(snapshot, result.changeCount() == 0 && !runAgain && !plan.changesRoutes());
             }
             // Notify the listener after any change. It then checks the queues, and finds kanban that arrived before
             // their activation hint was bound.
             if (report.recordPass(
-                            plan.withPending(hold.pending()),
-                            outcome,
+                            plan.withPending(sourceHold.describePending()),
+                            result,
                             observed,
                             desired,
                             spills.report().spills())
-                    || outcome.done() > 0) {
-                onChange.run();
+                    || result.changeCount() > 0) {
+                changeListener.run();
             }
             // Stop if nothing changed. Also, after a queue with a consumer was deleted, wait for the next resync.
             // RabbitMQ 3.10 does not notify the consumer if its queue is recreated immediately.
-            if ((outcome.done() == 0 && !runAgain) || plan.replacesConsumedQueue()) {
+            if ((result.changeCount() == 0 && !runAgain) || plan.replacesConsumedQueue()) {
                 return false;
             }
         }
@@ -403,47 +403,47 @@ public final class TopologyReconciler implements AutoCloseable {
      */
     private boolean isQuiet(ObservedTopology observed) {
         return !report.hasAlarm()
-                && !observer.anyHalfFull(settings.limits().queueBytes())
+                && !observer.isAnyQueueHalfFull(settings.limits().queueBytes())
                 && !observed.queues().containsKey(Names.HOLD_QUEUE)
                 && pendingFile.flatMap(PendingFile::pendingEdges).isEmpty();
     }
 
     /** Advances a pending edge move and returns whether to run again immediately. */
-    private boolean moveEdges(HoldPlan held, Plan routes, Topology desired) throws IOException, InterruptedException {
+    private boolean moveEdges(HoldPlan holdPlan, Plan routePlan, Topology desired) throws IOException, InterruptedException {
         // Find the senders that a full queue may be rejecting. The counts are seconds old, so a half-full queue may be
         // full by now.
-        Set<String> refused = hold.trackRefused(held.mayResend(queue -> observer.loads()
+        Set<String> rejectedSenders = sourceHold.trackRejectedSenders(holdPlan.sendersThatMayResend(queue -> observer.loads()
                 .getOrDefault(queue, QueueLoad.NONE)
                 .isHalfFull(settings.limits().queueBytes())));
-        pendingFile.ifPresent(pending -> pending.updateQueueState(refused, bypassed.backlogs(held)));
-        Optional<MovedEdges> moved = pendingFile.flatMap(PendingFile::pendingEdges);
+        pendingFile.ifPresent(pending -> pending.updateQueueState(rejectedSenders, bypassedBacklogs.blockingBacklogs(holdPlan)));
+        Optional<MovedEdges> movedEdges = pendingFile.flatMap(PendingFile::pendingEdges);
         Optional<ServicesFile> file = state.fileOf(desired);
         if (file.isEmpty()) {
             return false;
         }
         if (report.hasAlarm()) {
-            hold.restartWait();
+            sourceHold.restartWait();
             return false;
         }
-        if (moved.isEmpty() || hold.mustRelease(held, moved.get())) {
-            return hold.release(
-                    held, routes.changesRoutes(), rulesUpdated, () -> mayAct() && report.refreshAlarm(), file.get());
+        if (movedEdges.isEmpty() || sourceHold.mustRelease(holdPlan, movedEdges.get())) {
+            return sourceHold.release(
+                    holdPlan, routePlan.changesRoutes(), rulesUpdated, () -> mayAct() && report.refreshAlarm(), file.get());
         }
-        if (hold.drain(held, moved.get(), file.get())) {
-            bypassed.setAside(moved.get().bypassed().keySet());
-            pendingFile.orElseThrow().activateAfterDrain(moved.get());
+        if (sourceHold.drain(holdPlan, movedEdges.get(), file.get())) {
+            bypassedBacklogs.deadLetterBacklogs(movedEdges.get().bypassed().keySet());
+            pendingFile.orElseThrow().activateAfterDrain(movedEdges.get());
         }
         return false;
     }
 
     private void handleOutage(Exception e) {
-        if (thread.stopped()) {
+        if (thread.isStopped()) {
             return;
         }
         // If only the management API is down, kanban keep flowing.
-        report.recordOutage(e, Connections.isReachable(connections));
-        pace.recordPoll(false);
-        hold.reset();
+        report.recordOutage(e, RabbitConnections.isReachable(connectionFactory));
+        idlePace.recordPoll(false);
+        sourceHold.reset();
         virtualHost.invalidate();
         observer.reset();
     }

@@ -11,12 +11,12 @@ import java.time.Duration;
  *
  * @param managementUrl the URL of RabbitMQ's management API, with user and password
  * @param home AION's folder
- * @param amqpAddr the {@code host:port} at which microservices reach RabbitMQ without TLS, or empty to use the same as
+ * @param amqpHostAndPort the {@code host:port} at which microservices reach RabbitMQ without TLS, or empty to use the same as
  *     the service broker
  * @param limits the size limits of queues
- * @param spillBytes the maximum total size of the disk buffers that hold messages for stalled receivers
- * @param resync the interval between reconciliations if nothing triggers one earlier
- * @param drainQuiet how long a queue that services.yml no longer needs must stay empty before it is deleted. A receiver
+ * @param maxSpillBytes the maximum total size of the disk buffers that hold messages for stalled receivers
+ * @param resyncInterval the interval between reconciliations if nothing triggers one earlier
+ * @param drainQuietPeriod how long a queue that services.yml no longer needs must stay empty before it is deleted. A receiver
  *     also counts as stalled only after this long without progress
  * @param newQueuePause how long a new queue stays unbound, because RabbitMQ can lose its messages in a crash just after
  *     the declaration
@@ -25,11 +25,11 @@ import java.time.Duration;
 public record TopologySettings(
         URI managementUrl,
         AionHome home,
-        String amqpAddr,
+        String amqpHostAndPort,
         TopologyLimits limits,
-        long spillBytes,
-        Duration resync,
-        Duration drainQuiet,
+        long maxSpillBytes,
+        Duration resyncInterval,
+        Duration drainQuietPeriod,
         Duration newQueuePause,
         Duration requestTimeout) {
 
@@ -41,6 +41,6 @@ public record TopologySettings(
     /** Omits the URL, which contains a password. */
     @Override
     public String toString() {
-        return "TopologySettings[limits=" + limits + ", resync=" + resync + ", drainQuiet=" + drainQuiet + "]";
+        return "TopologySettings[limits=" + limits + ", resync=" + resyncInterval + ", drainQuiet=" + drainQuietPeriod + "]";
     }
 }

@@ -19,9 +19,9 @@ final class TopologyState {
 
     private final TopologySettings settings;
     private @Nullable ServicesFile file;
-    private Set<Instance> running = Set.of();
+    private Set<Instance> runningInstances = Set.of();
     /** The topology that AION needs regardless of services.yml. */
-    private final Topology common;
+    private final Topology baseline;
 
     private volatile @Nullable Topology desired;
     private volatile TopologyStatus status = TopologyStatus.UNKNOWN;
@@ -29,17 +29,17 @@ final class TopologyState {
     /** The queues that are missing, or were declared too recently to receive kanban. */
     private volatile Set<String> newQueues = Set.of();
     /** The queues that the latest file added and that have not been declared yet. */
-    private volatile Set<String> undeclared = Set.of();
+    private volatile Set<String> undeclaredQueues = Set.of();
 
     TopologyState(TopologySettings settings) {
         this.settings = settings;
-        this.common = TopologyCompiler.compile(ServicesFile.empty(), settings.limits());
+        this.baseline = TopologyCompiler.compile(ServicesFile.empty(), settings.limits());
     }
 
     /** Sets the baseline as the desired topology, unless a file is already known. */
-    synchronized void desireCommon() {
+    synchronized void setBaselineDesired() {
         if (file == null) {
-            desired = common;
+            desired = baseline;
         }
     }
 
@@ -47,33 +47,33 @@ final class TopologyState {
      * Returns whether this is the baseline. While the baseline is desired, no other object may be deleted, because the
      * file that has not been loaded yet may need it.
      */
-    boolean isCommon(Topology topology) {
-        return topology == common;
+    boolean isBaseline(Topology topology) {
+        return topology == baseline;
     }
 
     synchronized void setDesired(ServicesFile file) {
         this.file = file;
-        Topology compiled = TopologyCompiler.compile(file, settings.limits(), running);
+        Topology compiled = TopologyCompiler.compile(file, settings.limits(), runningInstances);
         // While RabbitMQ is unreachable, the observed queues are stale and can't tell which ones are missing.
         if (status.reachable()) {
             Set<String> missing = new HashSet<>(compiled.queues().keySet());
             missing.removeAll(queues.keySet());
-            undeclared = missing;
+            undeclaredQueues = missing;
         }
         desired = compiled;
-        status = status.outdated();
+        status = status.asOutdated();
     }
 
     /** Sets the running instances and returns whether the desired topology was recomputed. */
     synchronized boolean setRunning(Set<Instance> instances) {
-        if (instances.equals(running)) {
+        if (instances.equals(runningInstances)) {
             return false;
         }
-        running = Set.copyOf(instances);
+        runningInstances = Set.copyOf(instances);
         if (file == null) {
             return false;
         }
-        desired = TopologyCompiler.compile(file, settings.limits(), running);
+        desired = TopologyCompiler.compile(file, settings.limits(), runningInstances);
         return true;
     }
 
@@ -103,7 +103,7 @@ final class TopologyState {
     }
 
     boolean isUndeclared(String queue) {
-        return undeclared.contains(queue);
+        return undeclaredQueues.contains(queue);
     }
 
     void setNewQueues(Set<String> names) {
@@ -113,7 +113,7 @@ final class TopologyState {
     /** Records that all queues of the topology have been declared. */
     synchronized void markDeclared(Topology topology) {
         if (topology == desired) {
-            undeclared = Set.of();
+            undeclaredQueues = Set.of();
         }
     }
 
@@ -130,7 +130,7 @@ final class TopologyState {
     void reset() {
         queues = Map.of();
         newQueues = Set.of();
-        undeclared = Set.of();
+        undeclaredQueues = Set.of();
         status = TopologyStatus.UNKNOWN;
     }
 }

@@ -37,7 +37,7 @@ public record TopologyStatus(
             List.of(),
             List.of(),
             List.of(),
-            ServerSettings.UNCHECKABLE,
+            ServerSettings.UNCHECKABLE_SETTINGS,
             "",
             "");
 
@@ -49,30 +49,30 @@ public record TopologyStatus(
     }
 
     /** Creates the status after a successful poll. */
-    static TopologyStatus polled(
+    static TopologyStatus afterPoll(
             Instant now,
             boolean inPlace,
             List<QueueState> draining,
             List<String> refused,
             List<String> pending,
-            List<String> settings,
+            List<String> settingDifferences,
             String alarm) {
         return new TopologyStatus(
-                now, true, inPlace, draining, refused, pending, settings, ServerSettings.UNCHECKABLE, "", alarm);
+                now, true, inPlace, draining, refused, pending, settingDifferences, ServerSettings.UNCHECKABLE_SETTINGS, "", alarm);
     }
 
     /** Returns whether {@code reachable} and {@code inPlace}, the fields that listeners react to, are unchanged. */
-    boolean sameStateAs(TopologyStatus before) {
-        return reachable == before.reachable && inPlace == before.inPlace;
+    boolean hasSameStateAs(TopologyStatus previous) {
+        return reachable == previous.reachable && inPlace == previous.inPlace;
     }
 
-    TopologyStatus unreachable(Instant now, String reason, String newAlarm) {
+    TopologyStatus asUnreachable(Instant now, String reason, String newAlarm) {
         return new TopologyStatus(
                 now, false, inPlace, draining, refused, pending, settings, settingsNotSeen, reason, newAlarm);
     }
 
     /** Returns the status after a change of services.yml, which is not in place yet. */
-    TopologyStatus outdated() {
+    TopologyStatus asOutdated() {
         return new TopologyStatus(
                 at, reachable, false, draining, refused, pending, settings, settingsNotSeen, trouble, alarm);
     }

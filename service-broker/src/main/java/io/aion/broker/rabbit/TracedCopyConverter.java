@@ -4,7 +4,7 @@ import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Delivery;
 import io.aion.broker.named.DuplicateCounter;
 import io.aion.broker.named.QueueId;
-import io.aion.broker.rabbit.QueueRelay.Outgoing;
+import io.aion.broker.rabbit.QueueRelay.OutgoingMessage;
 import io.aion.kanban.KanbanId;
 import io.aion.messaging.message.Micros;
 import io.aion.messaging.message.TrailHeaders;
@@ -26,29 +26,29 @@ import org.slf4j.LoggerFactory;
  * microservice with {@code traced: yes} publishes to bridges. A bridge is a queue that forwards each message to its
  * real queue, and a copy to the queue that this route reads.
  */
-final class TracedCopyConverter implements QueueRelay.Route {
+final class TracedCopyConverter implements QueueRelay.RelayRoute {
 
     private static final Logger log = LoggerFactory.getLogger(TracedCopyConverter.class);
 
     /** The number of message fingerprints to remember, which must cover one second of traffic. */
     private static final int MAX_FINGERPRINTS = 10_000;
     /** RabbitMQ's timestamps are in whole seconds, so a message younger than this gets the current time instead. */
-    private static final Duration FRESH = Duration.ofSeconds(2);
+    private static final Duration MAX_FRESH_AGE = Duration.ofSeconds(2);
 
-    private final String host;
+    private final String sourceHost;
     private final String ownHost;
     private final Clock clock;
     private final DuplicateCounter duplicates = new DuplicateCounter(MAX_FINGERPRINTS);
 
-    TracedCopyConverter(String host, String ownHost, Clock clock) {
+    TracedCopyConverter(String sourceHost, String ownHost, Clock clock) {
         this.ownHost = ownHost;
-        this.host = host;
+        this.sourceHost = sourceHost;
         this.clock = clock;
     }
 
     @Override
     public QueueId source() {
-        return new QueueId(host, TracedRoute.logCopyQueue(ownHost));
+        return new QueueId(sourceHost, TracedRoute.logCopyQueue(ownHost));
     }
 
     @Override
@@ -57,7 +57,7 @@ final class TracedCopyConverter implements QueueRelay.Route {
     }
 
     @Override
-    public Optional<Outgoing> convert(Delivery delivery) {
+    public Optional<OutgoingMessage> convert(Delivery delivery) {
         String key = delivery.getEnvelope().getRoutingKey();
         // The key of a copy is its bridge's name, without a virtual host. The host is added below, for the log.
         Optional<TracedRoute> bridge =
@@ -65,14 +65,14 @@ final class TracedCopyConverter implements QueueRelay.Route {
         if (bridge.isEmpty()) {
             log.warn("{} is for copies from bridges; a message with the key '{}' is dropped", source(), key);
         }
-        return bridge.map(traced -> new TracedRoute(traced.service(), traced.number(), traced.target(), host))
-                .map(traced -> copy(traced, delivery.getProperties(), delivery.getBody()));
+        return bridge.map(traced -> new TracedRoute(traced.service(), traced.number(), traced.target(), sourceHost))
+                .map(traced -> toLogMessage(traced, delivery.getProperties(), delivery.getBody()));
     }
 
-    private Outgoing copy(TracedRoute traced, AMQP.BasicProperties properties, byte[] body) {
-        Map<String, Object> original = properties.getHeaders() == null ? Map.of() : properties.getHeaders();
-        Instant forwardedAt = forwardedAt(original).orElseGet(clock::instant);
-        Map<String, Object> headers = new HashMap<>(original);
+    private OutgoingMessage toLogMessage(TracedRoute traced, AMQP.BasicProperties properties, byte[] body) {
+        Map<String, Object> originalHeaders = properties.getHeaders() == null ? Map.of() : properties.getHeaders();
+        Instant forwardedAt = readForwardTime(originalHeaders).orElseGet(clock::instant);
+        Map<String, Object> headers = new HashMap<>(originalHeaders);
         // Drop RabbitMQ's own headers, and CC and BCC, by which it would route the copy to further queues.
         headers.keySet().removeIf(name -> name.startsWith("x-") || name.equals("CC") || name.equals("BCC"));
         headers.put(TrailHeaders.INSTANCE_NUMBER, traced.number());
@@ -82,7 +82,7 @@ final class TracedCopyConverter implements QueueRelay.Route {
             headers.put(TrailHeaders.SENT, Micros.of(sendTime(forwardedAt)));
         }
         String id = properties.getMessageId();
-        return new Outgoing(
+        return new OutgoingMessage(
                 TracedRoute.EXCHANGE,
                 traced.logRoutingKey(),
                 properties
@@ -109,17 +109,17 @@ final class TracedCopyConverter implements QueueRelay.Route {
 
     private Instant sendTime(Instant forwardedAt) {
         Instant now = clock.instant();
-        return forwardedAt.isBefore(now.minus(FRESH)) ? forwardedAt : now;
+        return forwardedAt.isBefore(now.minus(MAX_FRESH_AGE)) ? forwardedAt : now;
     }
 
     /** Derives an ID that stays the same on redelivery, but differs between identical messages of the same second. */
-    private String deriveId(String key, Instant forwardedAt, byte[] body) {
-        String fingerprint = host + "/" + key + "@" + forwardedAt.getEpochSecond() + "#" + Arrays.hashCode(body);
-        return KanbanId.derive(fingerprint, TracedRoute.EXCHANGE, body.length, duplicates.ordinal(fingerprint));
+    private String deriveId(String bridgeName, Instant forwardedAt, byte[] body) {
+        String fingerprint = sourceHost + "/" + bridgeName + "@" + forwardedAt.getEpochSecond() + "#" + Arrays.hashCode(body);
+        return KanbanId.derive(fingerprint, TracedRoute.EXCHANGE, body.length, duplicates.nextOrdinal(fingerprint));
     }
 
     /** Returns when the bridge forwarded the message, from its {@code x-death} header. */
-    private static Optional<Instant> forwardedAt(Map<String, Object> headers) {
+    private static Optional<Instant> readForwardTime(Map<String, Object> headers) {
         return headers.get("x-death") instanceof List<?> deaths
                         && !deaths.isEmpty()
                         && deaths.getFirst() instanceof Map<?, ?> death

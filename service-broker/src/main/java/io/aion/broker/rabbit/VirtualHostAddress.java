@@ -1,6 +1,6 @@
 package io.aion.broker.rabbit;
 
-import static io.aion.broker.rabbit.ManagementApi.segment;
+import static io.aion.broker.rabbit.ManagementApi.encodeSegment;
 
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.connection.UriText;
@@ -19,18 +19,18 @@ record VirtualHostAddress(String user, String virtualHost, URI uri) {
         URI uri = URI.create(address.uri());
         String userInfo = uri.getRawUserInfo() == null ? "guest:guest" : uri.getRawUserInfo();
         String path = uri.getRawPath() == null ? "" : uri.getRawPath();
-        String host = path.length() <= 1 ? "/" : UriText.decode(path.substring(1));
-        return new VirtualHostAddress(UriText.decode(userInfo.split(":", 2)[0]), host, uri);
+        String virtualHost = path.length() <= 1 ? "/" : UriText.decode(path.substring(1));
+        return new VirtualHostAddress(UriText.decode(userInfo.split(":", 2)[0]), virtualHost, uri);
     }
 
-    /** Returns the URL for another user. A non-empty {@code amqpAddr} replaces the host and port, and turns TLS off. */
-    String forUser(String name, String password, String amqpAddr) {
+    /** Returns the URL for another user. A non-empty {@code amqpHostAndPort} replaces the host and port, and turns TLS off. */
+    String urlForUser(String name, String password, String amqpHostAndPort) {
         String port = uri.getPort() < 0 ? "" : ":" + uri.getPort();
         String query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();
-        String user = segment(name) + ":" + segment(password) + "@";
-        return amqpAddr.isEmpty()
-                ? uri.getScheme() + "://" + user + uri.getHost() + port + "/" + segment(virtualHost) + query
-                : "amqp://" + user + amqpAddr + "/" + segment(virtualHost);
+        String userInfo = encodeSegment(name) + ":" + encodeSegment(password) + "@";
+        return amqpHostAndPort.isEmpty()
+                ? uri.getScheme() + "://" + userInfo + uri.getHost() + port + "/" + encodeSegment(virtualHost) + query
+                : "amqp://" + userInfo + amqpHostAndPort + "/" + encodeSegment(virtualHost);
     }
 
     /** Omits the password. */

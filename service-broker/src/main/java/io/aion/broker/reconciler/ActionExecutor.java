@@ -18,11 +18,11 @@ final class ActionExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(ActionExecutor.class);
 
     private final InstanceRuntime runtime;
-    private final QueueWatch queues;
+    private final InstanceQueues queueWatch;
 
-    ActionExecutor(InstanceRuntime runtime, QueueWatch queues) {
+    ActionExecutor(InstanceRuntime runtime, InstanceQueues queueWatch) {
         this.runtime = runtime;
-        this.queues = queues;
+        this.queueWatch = queueWatch;
     }
 
     /**
@@ -30,7 +30,7 @@ final class ActionExecutor {
      *
      * @param mayAct checked before each action; the rest are skipped once it returns false
      */
-    Map<InstanceNumber, HeadInspection> execute(ResolvedFile file, List<Action> actions, BooleanSupplier mayAct) {
+    Map<InstanceNumber, HeadInspection> execute(ResolvedServicesFile file, List<Action> actions, BooleanSupplier mayAct) {
         Map<InstanceNumber, HeadInspection> inspections = new HashMap<>();
         for (Action action : actions) {
             if (!mayAct.getAsBoolean()) {
@@ -38,24 +38,24 @@ final class ActionExecutor {
             }
             switch (action) {
                 case Action.Start start -> {
-                    ResolvedLaunch launch = file.launches().get(start.id().numbered());
+                    ResolvedLaunch launch = file.launches().get(start.id().withoutCopy());
                     if (launch != null) {
-                        launch.launch().ifPresent(resolved -> runtime.start(start.id(), resolved, start.waiting()));
+                        launch.launch().ifPresent(resolved -> runtime.start(start.id(), resolved, start.waitingCount()));
                     }
                 }
-                case Action.Change change -> {
+                case Action.Update change -> {
                     LOG.info("{} goes over to its changed definition", change.id());
-                    ResolvedLaunch launch = file.launches().get(change.id().numbered());
+                    ResolvedLaunch launch = file.launches().get(change.id().withoutCopy());
                     if (launch != null) {
                         launch.launch().ifPresent(resolved -> runtime.change(change.id(), change.runId(), resolved));
                     }
                 }
                 case Action.Stop stop -> {
-                    LOG.info("{} is being ended: {}", stop.id(), stop.why());
+                    LOG.info("{} is being ended: {}", stop.id(), stop.reason());
                     runtime.stop(stop.id(), stop.runId());
                 }
                 case Action.Forget forget -> runtime.forget(forget.id());
-                case Action.InspectHead examine -> inspections.put(examine.key(), queues.inspectHead(examine));
+                case Action.InspectHead inspection -> inspections.put(inspection.instance(), queueWatch.inspectHead(inspection));
             }
         }
         return inspections;

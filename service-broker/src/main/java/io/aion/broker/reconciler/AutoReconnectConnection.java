@@ -24,7 +24,7 @@ final class AutoReconnectConnection implements AutoCloseable {
     private final ConnectionFactory factory;
     private final BrokerAddress address;
     private final Runnable onConnect;
-    private volatile @Nullable Connection current;
+    private volatile @Nullable Connection connection;
     private volatile boolean closed;
     private final Thread thread;
 
@@ -41,31 +41,31 @@ final class AutoReconnectConnection implements AutoCloseable {
     }
 
     static AutoReconnectConnection open(BrokerAddress address, Runnable onConnect) {
-        AutoReconnectConnection connection = new AutoReconnectConnection(address, onConnect);
-        connection.thread.start();
-        return connection;
+        AutoReconnectConnection result = new AutoReconnectConnection(address, onConnect);
+        result.thread.start();
+        return result;
     }
 
     /** Returns the connection, or empty while it is down. */
-    Optional<Connection> current() {
-        return Optional.ofNullable(current).filter(Connection::isOpen);
+    Optional<Connection> currentIfOpen() {
+        return Optional.ofNullable(connection).filter(Connection::isOpen);
     }
 
     private void keepConnected() {
-        boolean logged = false;
+        boolean isOutageLogged = false;
         while (!closed) {
             try {
-                if (current().isEmpty()) {
-                    current = factory.newConnection("service-broker instances");
-                    logged = false;
+                if (currentIfOpen().isEmpty()) {
+                    connection = factory.newConnection("service-broker instances");
+                    isOutageLogged = false;
                     if (!closed) {
                         onConnect.run();
                     }
                 }
             } catch (IOException | TimeoutException | RuntimeException e) {
-                if (!logged) {
+                if (!isOutageLogged) {
                     LOG.warn("RabbitMQ at {} can't be reached ({}); tried again every second", address, e.toString());
-                    logged = true;
+                    isOutageLogged = true;
                 }
             }
             try {
@@ -74,9 +74,9 @@ final class AutoReconnectConnection implements AutoCloseable {
                 break;
             }
         }
-        Connection last = current;
-        if (last != null) {
-            last.abort(TIMEOUT_MILLIS);
+        Connection lastConnection = connection;
+        if (lastConnection != null) {
+            lastConnection.abort(TIMEOUT_MILLIS);
         }
     }
 

@@ -25,16 +25,16 @@ public final class AwaitedRestart {
      * Restarts the instances and waits up to 45 s for the old runs to end. Instances removed from services.yml stay
      * stopped.
      */
-    public static void restart(InstanceReconciler instances, String service, Clock clock) throws InterruptedException {
+    public static void restart(InstanceReconciler reconciler, String service, Clock clock) throws InterruptedException {
         Instant requestedAt = clock.instant();
-        List<CompletableFuture<Void>> requests = startedBefore(instances, service, requestedAt).stream()
-                .map(view -> instances.intervene(
+        List<CompletableFuture<Void>> requests = startedBefore(reconciler, service, requestedAt).stream()
+                .map(view -> reconciler.intervene(
                         List.of(new InstanceNumber(service, view.number())),
                         // An instance is "draining" if it was removed from services.yml. DRAIN stops it for good.
                         view.state().equals("draining") ? Intervention.DRAIN : Intervention.RESTART))
                 .toList();
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (!startedBefore(instances, service, requestedAt).isEmpty() && System.nanoTime() - deadline < 0) {
+        while (!startedBefore(reconciler, service, requestedAt).isEmpty() && System.nanoTime() - deadline < 0) {
             Thread.sleep(POLL_INTERVAL);
         }
         // Withdraw the requests that have not been carried out by now.
@@ -42,8 +42,8 @@ public final class AwaitedRestart {
     }
 
     /** Returns the running instances that were started before the given time. */
-    private static List<InstanceView> startedBefore(InstanceReconciler instances, String service, Instant time) {
-        return instances.instances().stream()
+    private static List<InstanceView> startedBefore(InstanceReconciler reconciler, String service, Instant time) {
+        return reconciler.instances().stream()
                 .filter(view -> view.name().equals(service) && view.up())
                 .filter(view -> view.since() != null && view.since().isBefore(time))
                 .toList();

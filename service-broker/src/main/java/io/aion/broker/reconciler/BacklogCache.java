@@ -15,13 +15,13 @@ import java.util.Set;
  */
 final class BacklogCache {
 
-    private final QueueWatch queues;
+    private final InstanceQueues queueWatch;
     private final Map<InstanceNumber, Backlog> backlogs = new HashMap<>();
     /** The ID of each run at the last refresh, followed by whether the run was alive. */
-    private Set<String> runsSeen = Set.of();
+    private Set<String> seenRunStates = Set.of();
 
-    BacklogCache(QueueWatch queues) {
-        this.queues = queues;
+    BacklogCache(InstanceQueues queueWatch) {
+        this.queueWatch = queueWatch;
     }
 
     Map<InstanceNumber, Backlog> backlogs() {
@@ -30,44 +30,44 @@ final class BacklogCache {
 
     void clear() {
         backlogs.clear();
-        runsSeen = Set.of();
+        seenRunStates = Set.of();
     }
 
     /**
      * Reads the queues whose state is unknown, or whose instance has just ended. Call this after observing the runs, so
      * that RabbitMQ has requeued the kanban of ended runs.
      *
-     * @param all whether to read every queue
-     * @param hinted the services that were just sent a kanban; their queues are read too
-     * @param evaluating the instances whose last run has not been judged a success or a failure yet; their queues are
+     * @param readAll whether to read every queue
+     * @param hintedServices the services that were just sent a kanban; their queues are read too
+     * @param awaitingVerdict the instances whose last run has not been judged a success or a failure yet; their queues are
      *     read too
      */
-    void refresh(ResolvedFile file, List<Run> runs, boolean all, Set<String> hinted, Set<InstanceNumber> evaluating) {
-        Map<InstanceNumber, String> names = new HashMap<>();
+    void refresh(ResolvedServicesFile file, List<Run> runs, boolean readAll, Set<String> hintedServices, Set<InstanceNumber> awaitingVerdict) {
+        Map<InstanceNumber, String> queueNames = new HashMap<>();
         runs.stream()
                 .filter(run -> !run.queue().isEmpty())
-                .forEach(run -> names.put(run.id().numbered(), run.queue()));
+                .forEach(run -> queueNames.put(run.id().withoutCopy(), run.queue()));
         file.launches().forEach((key, launch) -> {
             if (!launch.queue().isEmpty()) {
-                names.put(key, launch.queue());
+                queueNames.put(key, launch.queue());
             }
         });
-        Set<InstanceNumber> ended = newlyEnded(runs);
-        backlogs.keySet().retainAll(names.keySet());
-        names.keySet()
-                .removeIf(key -> !all
-                        && !hinted.contains(key.service())
-                        && !ended.contains(key)
-                        && !evaluating.contains(key)
+        Set<InstanceNumber> endedInstances = collectNewlyEnded(runs);
+        backlogs.keySet().retainAll(queueNames.keySet());
+        queueNames.keySet()
+                .removeIf(key -> !readAll
+                        && !hintedServices.contains(key.service())
+                        && !endedInstances.contains(key)
+                        && !awaitingVerdict.contains(key)
                         && isKnown(key));
-        if (!names.isEmpty()) {
-            Map<String, Backlog> fresh = queues.backlogs(names.values());
-            names.forEach((key, queue) -> backlogs.put(key, fresh.getOrDefault(queue, new Backlog.Unknown())));
+        if (!queueNames.isEmpty()) {
+            Map<String, Backlog> freshBacklogs = queueWatch.backlogs(queueNames.values());
+            queueNames.forEach((key, queue) -> backlogs.put(key, freshBacklogs.getOrDefault(queue, new Backlog.Unknown())));
         }
     }
 
     /** Returns whether the depth of any queue is unknown and should be read again soon. */
-    boolean anyUnknown() {
+    boolean hasUnknownBacklog() {
         return !backlogs.keySet().stream().allMatch(this::isKnown);
     }
 
@@ -77,17 +77,17 @@ final class BacklogCache {
     }
 
     /** Returns the instances with a run that has ended since the last call. */
-    private Set<InstanceNumber> newlyEnded(List<Run> runs) {
+    private Set<InstanceNumber> collectNewlyEnded(List<Run> runs) {
         Set<InstanceNumber> ended = new HashSet<>();
-        Set<String> seen = new HashSet<>();
+        Set<String> runStates = new HashSet<>();
         for (Run run : runs) {
-            String mark = run.runId() + run.alive();
-            seen.add(mark);
-            if (!run.alive() && !runsSeen.contains(mark)) {
-                ended.add(run.id().numbered());
+            String runState = run.runId() + run.isAlive();
+            runStates.add(runState);
+            if (!run.isAlive() && !seenRunStates.contains(runState)) {
+                ended.add(run.id().withoutCopy());
             }
         }
-        runsSeen = seen;
+        seenRunStates = runStates;
         return ended;
     }
 }

@@ -21,47 +21,47 @@ import java.util.function.Predicate;
  */
 final class HeldHints {
 
-    private final QueueWatch queues;
+    private final InstanceQueues queueWatch;
     /** The time from a hint's arrival to its last check. */
-    private final Duration pause;
+    private final Duration holdTime;
 
-    private final Set<String> arrived = ConcurrentHashMap.newKeySet();
-    private final Map<String, HeldHint> held = new HashMap<>();
+    private final Set<String> newHints = ConcurrentHashMap.newKeySet();
+    private final Map<String, HeldHint> heldHints = new HashMap<>();
 
-    HeldHints(QueueWatch queues, Duration pause) {
-        this.queues = queues;
-        this.pause = pause;
+    HeldHints(InstanceQueues queueWatch, Duration holdTime) {
+        this.queueWatch = queueWatch;
+        this.holdTime = holdTime;
     }
 
     /**
      * A hint that has not been released yet.
      *
-     * @param since its arrival time
-     * @param look the time of its next check
+     * @param arrivedAt its arrival time
+     * @param nextCheckAt the time of its next check
      */
-    private record HeldHint(Instant since, Instant look) {}
+    private record HeldHint(Instant arrivedAt, Instant nextCheckAt) {}
 
     /** Records a new hint. Thread-safe. */
     void add(String service) {
-        arrived.add(service);
+        newHints.add(service);
     }
 
     /** Discards all hints, because another service broker takes over. */
     void clear() {
-        arrived.clear();
-        held.clear();
+        newHints.clear();
+        heldHints.clear();
     }
 
     /** Returns the services whose queues are due for a check. */
     Set<String> takeDue(Instant now) {
         Set<String> due = new HashSet<>();
-        for (Iterator<String> services = arrived.iterator(); services.hasNext(); ) {
+        for (Iterator<String> services = newHints.iterator(); services.hasNext(); ) {
             String service = services.next();
             services.remove();
-            held.put(service, new HeldHint(now, now));
+            heldHints.put(service, new HeldHint(now, now));
         }
-        held.forEach((service, hint) -> {
-            if (!now.isBefore(hint.look())) {
+        heldHints.forEach((service, hint) -> {
+            if (!now.isBefore(hint.nextCheckAt())) {
                 due.add(service);
             }
         });
@@ -71,34 +71,34 @@ final class HeldHints {
     /**
      * Releases the hints that need no further check, and returns when the next check is due.
      *
-     * @param checked the services that were just checked
-     * @param started the services of which an instance was started
-     * @param idle tests whether a kanban could start an instance of the service
+     * @param checkedServices the services that were just checked
+     * @param startedServices the services of which an instance was started
+     * @param canStart tests whether a kanban could start an instance of the service
      */
-    Optional<Instant> release(Set<String> checked, Set<String> started, Predicate<String> idle, Instant now) {
-        Optional<Instant> next = Optional.empty();
-        for (String service : Set.copyOf(held.keySet())) {
-            HeldHint hint = held.getOrDefault(service, new HeldHint(now, now));
-            Duration age = Duration.between(hint.since(), now);
-            if (started.contains(service) || (age.compareTo(pause) >= 0 && idle.test(service))) {
-                held.remove(service);
-                queues.release(service);
+    Optional<Instant> releaseFinished(Set<String> checkedServices, Set<String> startedServices, Predicate<String> canStart, Instant now) {
+        Optional<Instant> earliestCheck = Optional.empty();
+        for (String service : Set.copyOf(heldHints.keySet())) {
+            HeldHint hint = heldHints.getOrDefault(service, new HeldHint(now, now));
+            Duration age = Duration.between(hint.arrivedAt(), now);
+            if (startedServices.contains(service) || (age.compareTo(holdTime) >= 0 && canStart.test(service))) {
+                heldHints.remove(service);
+                queueWatch.releaseHint(service);
                 continue;
             }
-            if (!idle.test(service)) {
+            if (!canStart.test(service)) {
                 continue;
             }
-            if (checked.contains(service)) {
+            if (checkedServices.contains(service)) {
                 // Check at 10%, 40% and 100% of the hold time.
-                Duration later = age.multipliedBy(3).plus(pause.dividedBy(10));
-                hint = new HeldHint(hint.since(), hint.since().plus(later.compareTo(pause) < 0 ? later : pause));
-                held.put(service, hint);
+                Duration nextCheckAge = age.multipliedBy(3).plus(holdTime.dividedBy(10));
+                hint = new HeldHint(hint.arrivedAt(), hint.arrivedAt().plus(nextCheckAge.compareTo(holdTime) < 0 ? nextCheckAge : holdTime));
+                heldHints.put(service, hint);
             }
-            Instant look = hint.look();
-            if (next.isEmpty() || look.isBefore(next.get())) {
-                next = Optional.of(look);
+            Instant checkAt = hint.nextCheckAt();
+            if (earliestCheck.isEmpty() || checkAt.isBefore(earliestCheck.get())) {
+                earliestCheck = Optional.of(checkAt);
             }
         }
-        return next;
+        return earliestCheck;
     }
 }

@@ -26,35 +26,35 @@ final class HintConsumer {
 
     private final Map<String, String> consumerTags = new HashMap<>();
     private final Map<String, Long> deliveryTags = new ConcurrentHashMap<>();
-    private final Set<String> cancelled = ConcurrentHashMap.newKeySet();
+    private final Set<String> cancelledServices = ConcurrentHashMap.newKeySet();
     private @Nullable Channel channel;
 
     /** Subscribes to the hints of exactly these services, and restores subscriptions that RabbitMQ has ended. */
     void listen(Connection connection, Set<String> services, Consumer<String> onHint) {
         try {
-            Channel open = channel;
-            if (open == null || !open.isOpen()) {
+            Channel currentChannel = channel;
+            if (currentChannel == null || !currentChannel.isOpen()) {
                 consumerTags.clear();
                 deliveryTags.clear();
-                cancelled.clear();
-                open = connection.createChannel();
-                channel = open;
-                if (open == null) {
+                cancelledServices.clear();
+                currentChannel = connection.createChannel();
+                channel = currentChannel;
+                if (currentChannel == null) {
                     return;
                 }
-                open.basicQos(1);
+                currentChannel.basicQos(1);
             }
-            cancelled.forEach(consumerTags::remove);
-            cancelled.clear();
-            for (String consumed : Set.copyOf(consumerTags.keySet())) {
-                if (!services.contains(consumed)) {
-                    open.basicCancel(consumerTags.remove(consumed));
-                    release(consumed);
+            cancelledServices.forEach(consumerTags::remove);
+            cancelledServices.clear();
+            for (String subscribedService : Set.copyOf(consumerTags.keySet())) {
+                if (!services.contains(subscribedService)) {
+                    currentChannel.basicCancel(consumerTags.remove(subscribedService));
+                    release(subscribedService);
                 }
             }
             for (String service : services) {
-                if (!consumerTags.containsKey(service) && exists(connection, service)) {
-                    consumerTags.put(service, consume(open, service, onHint));
+                if (!consumerTags.containsKey(service) && hintQueueExists(connection, service)) {
+                    consumerTags.put(service, consume(currentChannel, service, onHint));
                 }
             }
         } catch (IOException | TimeoutException | RuntimeException e) {
@@ -65,7 +65,7 @@ final class HintConsumer {
     }
 
     /** Checks for the queue on a separate channel, because consuming a missing queue would close the shared one. */
-    private static boolean exists(Connection connection, String service) throws IOException, TimeoutException {
+    private static boolean hintQueueExists(Connection connection, String service) throws IOException, TimeoutException {
         try (Channel probe = connection.createChannel()) {
             probe.queueDeclarePassive(Names.activationQueue(service));
             return true;
@@ -79,26 +79,26 @@ final class HintConsumer {
         }
     }
 
-    private String consume(Channel open, String service, Consumer<String> onHint) throws IOException {
-        return open.basicConsume(
+    private String consume(Channel currentChannel, String service, Consumer<String> onHint) throws IOException {
+        return currentChannel.basicConsume(
                 Names.activationQueue(service),
                 false,
                 (tag, delivery) -> {
                     deliveryTags.put(service, delivery.getEnvelope().getDeliveryTag());
                     onHint.accept(service);
                 },
-                tag -> cancelled.add(service));
+                tag -> cancelledServices.add(service));
     }
 
     /** Acknowledges the hint of a service, so that its next hint can be delivered. */
     void release(String service) {
         Long tag = deliveryTags.remove(service);
-        Channel open = channel;
-        if (tag == null || open == null || !open.isOpen()) {
+        Channel currentChannel = channel;
+        if (tag == null || currentChannel == null || !currentChannel.isOpen()) {
             return;
         }
         try {
-            open.basicAck(tag, false);
+            currentChannel.basicAck(tag, false);
         } catch (IOException | RuntimeException e) {
             LOG.debug("hint of {} was not released: {}", service, e.toString());
         }
@@ -106,11 +106,11 @@ final class HintConsumer {
 
     /** Requeues the held hints and stops consuming until {@link #listen} is called again. */
     void standBy() {
-        Channel open = channel;
+        Channel currentChannel = channel;
         channel = null;
-        if (open != null && open.isOpen()) {
+        if (currentChannel != null && currentChannel.isOpen()) {
             try {
-                open.abort();
+                currentChannel.abort();
             } catch (IOException | RuntimeException e) {
                 LOG.debug("hints were not given back: {}", e.toString());
             }

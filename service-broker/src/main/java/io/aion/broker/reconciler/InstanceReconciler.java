@@ -61,20 +61,20 @@ public final class InstanceReconciler implements AutoCloseable {
     /** The maximum number of consecutive plans in one pass. */
     private static final int MAX_ROUNDS = 6;
     /** Pause before queues of unknown depth are read again. */
-    private static final Duration UNKNOWN_DEPTH_RETRY = Duration.ofSeconds(1);
+    private static final Duration UNKNOWN_DEPTH_RETRY_DELAY = Duration.ofSeconds(1);
 
-    private final Supplier<Optional<ServicesFile>> desired;
-    private final LaunchResolver launches;
+    private final Supplier<Optional<ServicesFile>> desiredFile;
+    private final LaunchResolver launchResolver;
     private final InstanceRuntime runtime;
-    private final QueueWatch queues;
-    private final StateHandover states;
+    private final InstanceQueues queueWatch;
+    private final StateHandover stateHandover;
     private final ActionExecutor executor;
     private final ReconcilerSettings settings;
     private final SteadyClock clock;
-    private final RunTimeConverter runTimes;
+    private final RunTimeConverter runTimeConverter;
     private final LongSupplier leaderTerm;
     /** Wakes the thread. Several signals during one pass count as one. */
-    private final Semaphore wakeUp = new Semaphore(0);
+    private final Semaphore wakeSignal = new Semaphore(0);
     /** Whether the next pass must check everything. */
     private final AtomicBoolean fullPassDue = new AtomicBoolean();
 
@@ -84,91 +84,91 @@ public final class InstanceReconciler implements AutoCloseable {
     private final Thread thread;
 
     /** The leadership term of the last pass, or -1 before the first. */
-    private long term = -1;
+    private long lastTerm = -1;
 
-    private PlannerState memory = PlannerState.empty();
+    private PlannerState plannerState = PlannerState.empty();
     /** The instances whose last run has not been judged a success or a failure yet. Their queues must be read again. */
-    private Set<InstanceNumber> evaluating = Set.of();
+    private Set<InstanceNumber> awaitingVerdict = Set.of();
     /** The last valid file, or null if there has been none. */
-    private @Nullable ResolvedFile resolved;
+    private @Nullable ResolvedServicesFile resolvedFile;
 
-    private Instant nextResync = Instant.MIN;
+    private Instant nextResyncAt = Instant.MIN;
 
     private volatile List<InstanceFacts> facts = List.of();
-    private volatile Map<InstanceNumber, InstanceStall> stuck = Map.of();
+    private volatile Map<InstanceNumber, InstanceStall> stalls = Map.of();
     private volatile boolean closed;
-    private volatile Consumer<Duration> onPass = took -> {};
-    private volatile Consumer<Set<Names.Instance>> onLongRunning = numbers -> {};
+    private volatile Consumer<Duration> passListener = duration -> {};
+    private volatile Consumer<Set<Names.Instance>> longRunningListener = instances -> {};
 
     /**
      * Creates the reconciler, which does nothing until {@link #start} is called.
      *
-     * @param desired supplies the last valid file; without one, running instances are left alone
+     * @param desiredFile supplies the last valid file; without one, running instances are left alone
      * @param leaderTerm supplies the current leadership term, or 0 on standby
      */
     public InstanceReconciler(
-            Supplier<Optional<ServicesFile>> desired,
-            LaunchResolver launches,
+            Supplier<Optional<ServicesFile>> desiredFile,
+            LaunchResolver launchResolver,
             InstanceRuntime runtime,
-            QueueWatch queues,
-            StateHandover states,
+            InstanceQueues queueWatch,
+            StateHandover stateHandover,
             ReconcilerSettings settings,
             LongSupplier leaderTerm,
             Clock clock) {
         this.leaderTerm = leaderTerm;
-        this.desired = desired;
-        this.launches = launches;
+        this.desiredFile = desiredFile;
+        this.launchResolver = launchResolver;
         this.runtime = runtime;
-        this.queues = queues;
-        this.states = states;
-        this.executor = new ActionExecutor(runtime, queues);
+        this.queueWatch = queueWatch;
+        this.stateHandover = stateHandover;
+        this.executor = new ActionExecutor(runtime, queueWatch);
         this.settings = settings;
         this.clock = new SteadyClock(clock);
-        this.runTimes = new RunTimeConverter(this.clock);
-        this.hints = new HeldHints(queues, settings.hintPause());
-        this.backlogCache = new BacklogCache(queues);
+        this.runTimeConverter = new RunTimeConverter(this.clock);
+        this.hints = new HeldHints(queueWatch, settings.hintHoldTime());
+        this.backlogCache = new BacklogCache(queueWatch);
         this.thread = Thread.ofPlatform().daemon().name("instances").unstarted(this::run);
     }
 
     /** Starts the reconciler thread. */
     public void start() {
-        runtime.onChange(wakeUp::release);
+        runtime.onChange(wakeSignal::release);
         thread.start();
     }
 
     /** Sets the listener that receives the duration of each pass. */
-    public void onPass(Consumer<Duration> listener) {
-        onPass = listener;
+    public void setPassListener(Consumer<Duration> listener) {
+        passListener = listener;
     }
 
     /**
      * Sets the listener that receives, after each pass, the instances that have run long enough to need no hints. It
      * must not block.
      */
-    public void onLongRunning(Consumer<Set<Names.Instance>> listener) {
-        onLongRunning = listener;
+    public void setLongRunningListener(Consumer<Set<Names.Instance>> listener) {
+        longRunningListener = listener;
     }
 
     /** Triggers a full pass, as after a change of the file or the connection to RabbitMQ. Does not block. */
     public void wake() {
         fullPassDue.set(true);
-        wakeUp.release();
+        wakeSignal.release();
     }
 
     /**
      * Requests a manual action on the instances, such as a restart. The future completes once it has been carried out,
      * and cancelling it withdraws the request.
      */
-    public CompletableFuture<Void> intervene(Collection<InstanceNumber> numbers, Intervention action) {
-        CompletableFuture<Void> done = interventions.request(numbers, action);
+    public CompletableFuture<Void> intervene(Collection<InstanceNumber> instances, Intervention action) {
+        CompletableFuture<Void> done = interventions.submit(instances, action);
         wake();
         return done;
     }
 
     /** Replaces the list of stuck queues. */
-    public void setStuck(List<StuckQueue> reports) {
+    public void setStuckQueues(List<StuckQueue> reports) {
         Instant now = clock.now();
-        stuck = reports.stream()
+        stalls = reports.stream()
                 .collect(Collectors.toMap(
                         report -> new InstanceNumber(report.service(), report.number()),
                         report -> InstanceStall.of(report, now)));
@@ -179,17 +179,17 @@ public final class InstanceReconciler implements AutoCloseable {
      * in the explanation of a state is measured until now.
      */
     public List<InstanceView> instances() {
-        UnaryOperator<Instant> toWall = clock.toWallTimeConverter();
-        Instant now = toWall.apply(clock.now());
+        UnaryOperator<Instant> toWallClock = clock.toWallTimeConverter();
+        Instant now = toWallClock.apply(clock.now());
         return facts.stream()
-                .map(each -> InstanceView.of(each.status().toWallClock(toWall), now))
+                .map(instanceFacts -> InstanceView.of(instanceFacts.status().toWallClock(toWallClock), now))
                 .toList();
     }
 
     /** Returns the same instances as {@link #instances}, with the facts that explain their state. */
     public List<InstanceFacts> facts() {
-        UnaryOperator<Instant> toWall = clock.toWallTimeConverter();
-        return facts.stream().map(each -> each.toWallClock(toWall)).toList();
+        UnaryOperator<Instant> toWallClock = clock.toWallTimeConverter();
+        return facts.stream().map(instanceFacts -> instanceFacts.toWallClock(toWallClock)).toList();
     }
 
     /** Returns the output of an instance, or empty if it has never run here. */
@@ -201,27 +201,27 @@ public final class InstanceReconciler implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        wakeUp.release();
+        wakeSignal.release();
         Threads.join(thread, Duration.ofSeconds(15));
-        queues.close();
+        queueWatch.close();
     }
 
     private void run() {
         while (!closed) {
-            Instant next;
+            Instant nextPassAt;
             try {
                 long start = System.nanoTime();
-                next = pass();
-                onPass.accept(Duration.ofNanos(System.nanoTime() - start));
+                nextPassAt = runPass();
+                passListener.accept(Duration.ofNanos(System.nanoTime() - start));
             } catch (RuntimeException | OutOfMemoryError e) {
                 // Only this thread starts instances, so it must survive even when another component exhausts the heap.
                 LOG.error("a look at the instances failed; the next one is at the resync", e);
-                next = clock.now().plus(settings.resync());
+                nextPassAt = clock.now().plus(settings.resyncInterval());
             }
             try {
                 boolean _ =
-                        wakeUp.tryAcquire(Duration.between(clock.now(), next).toMillis(), TimeUnit.MILLISECONDS);
-                wakeUp.drainPermits();
+                        wakeSignal.tryAcquire(Duration.between(clock.now(), nextPassAt).toMillis(), TimeUnit.MILLISECONDS);
+                wakeSignal.drainPermits();
             } catch (InterruptedException e) {
                 return;
             }
@@ -229,110 +229,110 @@ public final class InstanceReconciler implements AutoCloseable {
     }
 
     /** Reconciles once and returns when the next pass is due. */
-    private Instant pass() {
+    private Instant runPass() {
         Instant now = clock.now();
-        long current = leaderTerm.getAsLong();
-        if (current != term) {
-            if (term > 0) {
+        long currentTerm = leaderTerm.getAsLong();
+        if (currentTerm != lastTerm) {
+            if (lastTerm > 0) {
                 standBy();
             }
-            term = current;
+            lastTerm = currentTerm;
         }
-        if (current == 0) {
-            return now.plus(settings.resync());
+        if (currentTerm == 0) {
+            return now.plus(settings.resyncInterval());
         }
-        Set<String> hinted = hints.takeDue(now);
-        boolean fullPass = fullPassDue.getAndSet(false) || !now.isBefore(nextResync);
-        if (fullPass) {
-            nextResync = now.plus(settings.resync());
-            desired.get().ifPresent(this::resolve);
+        Set<String> hintedServices = hints.takeDue(now);
+        boolean isFullPass = fullPassDue.getAndSet(false) || !now.isBefore(nextResyncAt);
+        if (isFullPass) {
+            nextResyncAt = now.plus(settings.resyncInterval());
+            desiredFile.get().ifPresent(this::resolve);
         }
-        ResolvedFile file = resolved;
+        ResolvedServicesFile file = resolvedFile;
         if (file == null) {
-            return nextResync;
+            return nextResyncAt;
         }
-        if (fullPass) {
+        if (isFullPass) {
             // A failing instance is tried again as soon as its program files change.
-            interventions.checkPrograms(file.failing(facts));
-            queues.listen(file.startedByKanban(), service -> {
+            interventions.detectProgramChanges(file.failingLaunches(facts));
+            queueWatch.subscribeToHints(file.servicesStartedByKanban(), service -> {
                 hints.add(service);
-                wakeUp.release();
+                wakeSignal.release();
             });
         }
         // Plan and execute until nothing is left to do. Each round gets the results of the previous round's queue
         // inspections.
-        Map<InstanceNumber, HeadInspection> examined = new HashMap<>();
+        Map<InstanceNumber, HeadInspection> inspections = new HashMap<>();
         InstancePlan.Outcome outcome;
-        Set<String> started = new HashSet<>();
+        Set<String> startedServices = new HashSet<>();
         int round = 0;
         do {
-            List<Run> runs = runTimes.convert(runtime.observe());
-            backlogCache.refresh(file, runs, fullPass && round == 0, hinted, evaluating);
+            List<Run> runs = runTimeConverter.convert(runtime.observe());
+            backlogCache.refresh(file, runs, isFullPass && round == 0, hintedServices, awaitingVerdict);
             outcome = InstancePlan.plan(
-                    states.handOver(file, runs),
-                    file.renamed(),
-                    new ObservedInstances(runs, backlogCache.backlogs(), examined, stuck, interventions.take()),
-                    memory,
+                    stateHandover.handOver(file, runs),
+                    file.newNamesByOldName(),
+                    new ObservedInstances(runs, backlogCache.backlogs(), inspections, stalls, interventions.take()),
+                    plannerState,
                     settings.limits(),
                     clock.now());
-            memory = outcome.memory();
-            evaluating = outcome.judging();
+            plannerState = outcome.plannerState();
+            awaitingVerdict = outcome.evaluating();
             facts = file.facts(outcome, backlogCache.backlogs());
-            examined = executor.execute(file, outcome.actions(), this::mayAct);
+            inspections = executor.execute(file, outcome.actions(), this::mayAct);
             for (Action action : outcome.actions()) {
                 if (action instanceof Action.Start start) {
-                    started.add(start.id().service());
+                    startedServices.add(start.id().service());
                 }
             }
             round++;
         } while (!outcome.actions().isEmpty() && round < MAX_ROUNDS && mayAct());
-        interventions.done();
-        onLongRunning.accept(longRunning(outcome.statuses(), clock.now()));
-        Instant next = outcome.actions().isEmpty() ? nextResync : clock.now();
-        next = earliest(next, outcome.wakeUp());
-        if (backlogCache.anyUnknown()) {
-            next = earliest(next, Optional.of(clock.now().plus(UNKNOWN_DEPTH_RETRY)));
+        interventions.completeTaken();
+        longRunningListener.accept(longRunning(outcome.statuses(), clock.now()));
+        Instant nextPassAt = outcome.actions().isEmpty() ? nextResyncAt : clock.now();
+        nextPassAt = earliest(nextPassAt, outcome.wakeUpAt());
+        if (backlogCache.hasUnknownBacklog()) {
+            nextPassAt = earliest(nextPassAt, Optional.of(clock.now().plus(UNKNOWN_DEPTH_RETRY_DELAY)));
         }
         // A microservice gets no further hint until its last one is released. Also wake to recheck held hints.
-        return earliest(next, hints.release(hinted, started, file.idle(outcome.statuses())::contains, clock.now()));
+        return earliest(nextPassAt, hints.releaseFinished(hintedServices, startedServices, file.startableServices(outcome.statuses())::contains, clock.now()));
     }
 
     private boolean mayAct() {
-        return !closed && leaderTerm.getAsLong() == term;
+        return !closed && leaderTerm.getAsLong() == lastTerm;
     }
 
     /** Discards all cached state, because another service broker may have changed the instances. */
     private void standBy() {
-        queues.standBy();
+        queueWatch.standBy();
         runtime.standBy();
         hints.clear();
-        memory = PlannerState.empty();
-        evaluating = Set.of();
+        plannerState = PlannerState.empty();
+        awaitingVerdict = Set.of();
         backlogCache.clear();
-        resolved = null;
+        resolvedFile = null;
         facts = List.of();
-        nextResync = Instant.MIN;
+        nextResyncAt = Instant.MIN;
     }
 
     private void resolve(ServicesFile file) {
-        ResolvedFile fresh = ResolvedFile.of(file, launches);
-        resolved = fresh;
-        runtime.setDesired(fresh.launches());
+        ResolvedServicesFile newFile = ResolvedServicesFile.of(file, launchResolver);
+        resolvedFile = newFile;
+        runtime.setDesired(newFile.launches());
     }
 
     /**
      * Returns the instances that have run for long enough to switch off their hints. A running instance needs no hints,
      * but switching them off is not worthwhile for a short run.
      */
-    private Set<Names.Instance> longRunning(List<InstanceStatus> all, Instant now) {
-        return all.stream()
-                .filter(status -> status.hasRunFor(settings.hintFor(), now))
+    private Set<Names.Instance> longRunning(List<InstanceStatus> statuses, Instant now) {
+        return statuses.stream()
+                .filter(status -> status.hasRunFor(settings.hintsOffAfter(), now))
                 .map(status ->
                         new Names.Instance(status.id().service(), status.id().number()))
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    private static Instant earliest(Instant next, Optional<Instant> other) {
-        return other.filter(at -> at.isBefore(next)).orElse(next);
+    private static Instant earliest(Instant time, Optional<Instant> other) {
+        return other.filter(at -> at.isBefore(time)).orElse(time);
     }
 }

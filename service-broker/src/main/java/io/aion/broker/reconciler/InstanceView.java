@@ -61,11 +61,11 @@ public record InstanceView(
      */
     public record LastExit(@Nullable Integer code, Instant at, String how, boolean failed) {
         static @Nullable LastExit of(Optional<Exit> exit) {
-            return exit.map(known -> new LastExit(
-                            known.code().isPresent() ? (Integer) known.code().getAsInt() : null,
-                            known.ended(),
-                            known.describe(),
-                            !known.asked() && known.code().orElse(0) != 0))
+            return exit.map(lastExit -> new LastExit(
+                            lastExit.code().isPresent() ? (Integer) lastExit.code().getAsInt() : null,
+                            lastExit.endedAt(),
+                            lastExit.describe(),
+                            !lastExit.stopRequested() && lastExit.code().orElse(0) != 0))
                     .orElse(null);
         }
     }
@@ -93,20 +93,20 @@ public record InstanceView(
                 status.id().service(),
                 status.id().number(),
                 status.id().copy(),
-                status.mode().text(),
-                status.state().text(),
+                status.mode().apiName(),
+                status.state().apiName(),
                 status.state().reason(now),
                 status.pid().isPresent() ? (Long) status.pid().getAsLong() : null,
-                status.up(),
+                status.isUp(),
                 status.since().orElse(null),
                 status.restarts(),
                 status.failures(),
                 status.state() instanceof InstanceState.NotHandling(InstanceStall stuck)
-                        ? new StuckView(stuck.since(), stuck.kanban(), stuck.flow(), stuck.outage())
+                        ? new StuckView(stuck.since(), stuck.kanbanId(), stuck.flowId(), stuck.outage())
                         : null,
-                status.skipped(),
+                status.skippedStarts(),
                 LastExit.of(status.lastExit()),
-                status.state().nextTry().orElse(null),
-                status.waiting().isPresent() ? (Integer) status.waiting().getAsInt() : null);
+                status.state().nextStart().orElse(null),
+                status.waitingCount().isPresent() ? (Integer) status.waitingCount().getAsInt() : null);
     }
 }

@@ -21,37 +21,37 @@ import java.util.function.BinaryOperator;
  */
 final class Interventions {
 
-    private record Request(Collection<InstanceNumber> numbers, Intervention what, CompletableFuture<Void> done) {}
+    private record InterventionRequest(Collection<InstanceNumber> instances, Intervention intervention, CompletableFuture<Void> completion) {}
 
-    private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
-    private final List<Request> taken = new ArrayList<>();
-    private Map<InstanceNumber, Long> checksums = Map.of();
+    private final Queue<InterventionRequest> pendingRequests = new ConcurrentLinkedQueue<>();
+    private final List<InterventionRequest> takenRequests = new ArrayList<>();
+    private Map<InstanceNumber, Long> programChecksums = Map.of();
 
     /**
      * Queues a request from any thread. The future completes once it has been carried out, and cancelling it withdraws
      * the request.
      */
-    CompletableFuture<Void> request(Collection<InstanceNumber> numbers, Intervention what) {
-        Request request = new Request(List.copyOf(numbers), what, new CompletableFuture<>());
-        requests.add(request);
-        return request.done();
+    CompletableFuture<Void> submit(Collection<InstanceNumber> instances, Intervention intervention) {
+        InterventionRequest request = new InterventionRequest(List.copyOf(instances), intervention, new CompletableFuture<>());
+        pendingRequests.add(request);
+        return request.completion();
     }
 
     /**
      * Submits an intervention for each failing instance whose program has changed since the last call.
      *
-     * @param failing how each failing instance is started, which identifies its program
+     * @param failingLaunches how each failing instance is started, which identifies its program
      */
-    void checkPrograms(Map<InstanceNumber, Launch> failing) {
-        Map<InstanceNumber, Long> current = new HashMap<>();
-        failing.forEach((key, launch) -> {
+    void detectProgramChanges(Map<InstanceNumber, Launch> failingLaunches) {
+        Map<InstanceNumber, Long> newChecksums = new HashMap<>();
+        failingLaunches.forEach((key, launch) -> {
             long checksum = launch.programChecksum();
-            current.put(key, checksum);
-            if (checksums.getOrDefault(key, checksum) != checksum) {
-                request(List.of(key), Intervention.PROGRAM_CHANGED);
+            newChecksums.put(key, checksum);
+            if (programChecksums.getOrDefault(key, checksum) != checksum) {
+                submit(List.of(key), Intervention.PROGRAM_CHANGED);
             }
         });
-        checksums = current;
+        programChecksums = newChecksums;
     }
 
     /**
@@ -59,22 +59,22 @@ final class Interventions {
      * changed program.
      */
     Map<InstanceNumber, Intervention> take() {
-        Map<InstanceNumber, Intervention> all = new HashMap<>();
-        for (Request request = requests.poll(); request != null; request = requests.poll()) {
-            if (!request.done().isCancelled()) {
-                taken.add(request);
-                for (InstanceNumber key : request.numbers()) {
+        Map<InstanceNumber, Intervention> interventions = new HashMap<>();
+        for (InterventionRequest request = pendingRequests.poll(); request != null; request = pendingRequests.poll()) {
+            if (!request.completion().isCancelled()) {
+                takenRequests.add(request);
+                for (InstanceNumber key : request.instances()) {
                     // The enum constants are declared in ascending order of precedence.
-                    all.merge(key, request.what(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+                    interventions.merge(key, request.intervention(), BinaryOperator.maxBy(Comparator.naturalOrder()));
                 }
             }
         }
-        return all;
+        return interventions;
     }
 
     /** Completes the futures of the requests returned by {@link #take}. */
-    void done() {
-        taken.forEach(request -> request.done().complete(null));
-        taken.clear();
+    void completeTaken() {
+        takenRequests.forEach(request -> request.completion().complete(null));
+        takenRequests.clear();
     }
 }

@@ -43,7 +43,7 @@ final class QueueHeadInspector {
      * The timeout for a delivery. A delivery usually takes tens of milliseconds, but never comes if another consumer is
      * active.
      */
-    private static final int DELIVERY_MILLIS = 1_000;
+    private static final int DELIVERY_TIMEOUT_MILLIS = 1_000;
 
     /**
      * The size of the first fetch, which equals the prefetch of AION's clients. Further fetches double from 1 up to
@@ -58,18 +58,18 @@ final class QueueHeadInspector {
     /** Enough fetches to cover the maximum prefetch of a quorum queue, 2,000. */
     private static final int MAX_FETCHES = 38;
 
-    private static final int CONFIRM_MILLIS = 5_000;
-    private static final String DELIVERIES = "x-delivery-count";
+    private static final int CONFIRM_TIMEOUT_MILLIS = 5_000;
+    private static final String DELIVERY_COUNT_HEADER = "x-delivery-count";
 
     private final Channel channel;
     private final Action.InspectHead request;
     private final Clock clock;
-    private final BlockingQueue<Delivery> first = new ArrayBlockingQueue<>(1);
+    private final BlockingQueue<Delivery> firstDelivery = new ArrayBlockingQueue<>(1);
     /** Whether the last kanban of each step was redelivered. */
-    private final BlockingQueue<Boolean> stepEnds = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Boolean> stepEndRedelivered = new LinkedBlockingQueue<>();
 
     /** The delivery tag of the last kanban of the current step. */
-    private volatile long stepEnd;
+    private volatile long stepEndTag;
 
     QueueHeadInspector(Channel channel, Action.InspectHead request, Clock clock) {
         this.channel = channel;
@@ -78,32 +78,32 @@ final class QueueHeadInspector {
     }
 
     HeadInspection inspect() throws IOException, InterruptedException, TimeoutException {
-        String consumer = fetch(0);
-        Delivery delivery = first.poll(DELIVERY_MILLIS, TimeUnit.MILLISECONDS);
+        String consumerTag = fetch(0);
+        Delivery delivery = firstDelivery.poll(DELIVERY_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         if (delivery == null) {
-            OptionalInt left = QueueDepths.readWhileConsuming(channel, request.queue());
-            if (left.isEmpty()) {
-                return new HeadInspection.Unanswered(request.runId(), request.queue() + " does not answer");
+            OptionalInt remaining = QueueDepths.readWhileConsuming(channel, request.queue());
+            if (remaining.isEmpty()) {
+                return new HeadInspection.Failed(request.runId(), request.queue() + " does not answer");
             }
-            return left.getAsInt() == 0
+            return remaining.getAsInt() == 0
                     ? new HeadInspection.Empty(request.runId())
-                    : new HeadInspection.Unanswered(request.runId(), "someone else reads " + request.queue());
+                    : new HeadInspection.Failed(request.runId(), "someone else reads " + request.queue());
         }
         for (int step = 1; step < MAX_FETCHES && mayHaveMoreRequeued(); step++) {
-            channel.basicCancel(consumer);
-            consumer = fetch(step);
+            channel.basicCancel(consumerTag);
+            consumerTag = fetch(step);
         }
-        Head head = head(delivery);
+        Head head = toHead(delivery);
         // Never park a batch (a message with several kanban), because only its reader can tell which of them causes the
         // crashes. An unknown delivery count (-1) does not prevent parking.
-        boolean park = !ReadingBatch.isBatch(delivery.getProperties())
-                && request.parkIf().filter(head.id()::equals).isPresent()
-                && (head.deliveries() < 0 || head.deliveries() > request.moreThan());
-        if (!park) {
+        boolean shouldPark = !ReadingBatch.isBatch(delivery.getProperties())
+                && request.suspectId().filter(head.id()::equals).isPresent()
+                && (head.deliveryCount() < 0 || head.deliveryCount() > request.deliveryThreshold());
+        if (!shouldPark) {
             return new HeadInspection.Found(request.runId(), head);
         }
         deadLetter(delivery);
-        return new HeadInspection.Parked(request.runId(), head);
+        return new HeadInspection.DeadLettered(request.runId(), head);
     }
 
     /**
@@ -111,27 +111,27 @@ final class QueueHeadInspector {
      * consumer tags. Adding 100 gives all tags three digits, so that they sort by step.
      */
     private String fetch(int step) throws IOException {
-        long fetched = stepEnd;
+        long fetchedCount = stepEndTag;
         // The sizes are 64, then 1, 2, 4 and so on, up to 64.
-        int size = step == 0 ? FETCH_SIZE : Math.clamp(fetched - FETCH_SIZE + 1, 1, FETCH_SIZE);
-        stepEnd = fetched + size;
+        int size = step == 0 ? FETCH_SIZE : Math.clamp(fetchedCount - FETCH_SIZE + 1, 1, FETCH_SIZE);
+        stepEndTag = fetchedCount + size;
         channel.basicQos(size);
         return channel.basicConsume(
-                request.queue(), false, "look-" + (100 + step), (_, delivery) -> received(delivery), _ -> {});
+                request.queue(), false, "look-" + (100 + step), (_, delivery) -> onDelivery(delivery), _ -> {});
     }
 
-    private void received(Delivery delivery) {
-        long number = delivery.getEnvelope().getDeliveryTag();
-        if (number == 1) {
-            first.add(delivery);
-        } else if (number == stepEnd) {
-            stepEnds.add(delivery.getEnvelope().isRedeliver());
+    private void onDelivery(Delivery delivery) {
+        long deliveryTag = delivery.getEnvelope().getDeliveryTag();
+        if (deliveryTag == 1) {
+            firstDelivery.add(delivery);
+        } else if (deliveryTag == stepEndTag) {
+            stepEndRedelivered.add(delivery.getEnvelope().isRedeliver());
         }
     }
 
     private boolean mayHaveMoreRequeued() throws IOException, InterruptedException {
         return QueueDepths.readWhileConsuming(channel, request.queue()).orElse(0) > 0
-                && Boolean.TRUE.equals(stepEnds.poll(DELIVERY_MILLIS, TimeUnit.MILLISECONDS));
+                && Boolean.TRUE.equals(stepEndRedelivered.poll(DELIVERY_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS));
     }
 
     /** Publishes the kanban to {@code dead} and acknowledges it after the confirm. */
@@ -141,15 +141,15 @@ final class QueueHeadInspector {
                 new FailureInfo(
                         request.reason(),
                         request.queue(),
-                        request.key().service(),
-                        request.key().number(),
+                        request.instance().service(),
+                        request.instance().number(),
                         clock.instant()));
-        AtomicBoolean returned = new AtomicBoolean();
-        channel.addReturnListener(message -> returned.set(true));
+        AtomicBoolean wasReturned = new AtomicBoolean();
+        channel.addReturnListener(message -> wasReturned.set(true));
         channel.confirmSelect();
         channel.basicPublish(Names.DEAD, request.queue(), true, properties, delivery.getBody());
-        channel.waitForConfirmsOrDie(CONFIRM_MILLIS);
-        if (returned.get()) {
+        channel.waitForConfirmsOrDie(CONFIRM_TIMEOUT_MILLIS);
+        if (wasReturned.get()) {
             throw new IOException("exchange " + Names.DEAD + " has no queue; the kanban stays where it is");
         }
         channel.basicAck(delivery.getEnvelope().getDeliveryTag(), false);
@@ -166,13 +166,13 @@ final class QueueHeadInspector {
      * Returns the ID and the delivery count of a kanban. The count is -1 (unknown) if the kanban was redelivered by a
      * queue that does not count deliveries.
      */
-    private static Head head(Delivery delivery) {
+    private static Head toHead(Delivery delivery) {
         Map<String, Object> headers = delivery.getProperties().getHeaders();
-        @Nullable Object count = headers == null ? null : headers.get(DELIVERIES);
-        long unknownOrNone = delivery.getEnvelope().isRedeliver() ? -1 : 0;
+        @Nullable Object count = headers == null ? null : headers.get(DELIVERY_COUNT_HEADER);
+        long defaultCount = delivery.getEnvelope().isRedeliver() ? -1 : 0;
         @Nullable String id = delivery.getProperties().getMessageId();
         return new Head(
                 id == null || id.isEmpty() ? ContentHash.shortHash(delivery.getBody()) : id,
-                count instanceof Number number ? number.longValue() : unknownOrNone);
+                count instanceof Number number ? number.longValue() : defaultCount);
     }
 }

@@ -17,36 +17,36 @@ import java.util.Optional;
 final class RunTimeConverter {
 
     private final SteadyClock clock;
-    private Map<ReportedTime, Instant> converted = Map.of();
+    private Map<ReportedTime, Instant> convertedTimes = Map.of();
 
     RunTimeConverter(SteadyClock clock) {
         this.clock = clock;
     }
 
     /** A wall-clock time that the runtime reported for a run. */
-    private record ReportedTime(String runId, Instant date) {}
+    private record ReportedTime(String runId, Instant wallTime) {}
 
     List<Run> convert(List<Run> observed) {
-        Map<ReportedTime, Instant> reported = new HashMap<>();
+        Map<ReportedTime, Instant> currentTimes = new HashMap<>();
         List<Run> runs = observed.stream()
                 .map(run -> {
-                    Instant started = toMonotonic(run, run.started(), reported);
-                    Optional<Exit> end = run.exit().map(exit -> {
-                        Instant ended = toMonotonic(run, exit.ended(), reported);
+                    Instant started = toMonotonic(run, run.startedAt(), currentTimes);
+                    Optional<Exit> convertedExit = run.exit().map(exit -> {
+                        Instant ended = toMonotonic(run, exit.endedAt(), currentTimes);
                         return exit.withEndTime(ended.isBefore(started) ? started : ended);
                     });
-                    return run.withTimes(started, end);
+                    return run.withTimes(started, convertedExit);
                 })
                 .toList();
         // Forget the times that are no longer reported.
-        converted = reported;
+        convertedTimes = currentTimes;
         return runs;
     }
 
-    private Instant toMonotonic(Run run, Instant date, Map<ReportedTime, Instant> reported) {
-        return reported.computeIfAbsent(new ReportedTime(run.runId(), date), key -> {
-            Instant cached = converted.get(key);
-            return cached == null ? clock.toMonotonic(date) : cached;
+    private Instant toMonotonic(Run run, Instant wallTime, Map<ReportedTime, Instant> currentTimes) {
+        return currentTimes.computeIfAbsent(new ReportedTime(run.runId(), wallTime), key -> {
+            Instant cached = convertedTimes.get(key);
+            return cached == null ? clock.toMonotonic(wallTime) : cached;
         });
     }
 }

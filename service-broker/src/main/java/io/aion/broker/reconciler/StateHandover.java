@@ -16,9 +16,9 @@ import org.slf4j.LoggerFactory;
  * Moves the saved state of a renamed microservice to its new name. A client reads its state only at startup, so the
  * move must happen after the old instance has exited and before the new one starts.
  *
- * @param data AION's {@code Data} folder
+ * @param dataFolder AION's {@code Data} folder
  */
-public record StateHandover(Path data) {
+public record StateHandover(Path dataFolder) {
 
     private static final Logger LOG = LoggerFactory.getLogger(StateHandover.class);
 
@@ -26,13 +26,13 @@ public record StateHandover(Path data) {
      * Moves the saved state of each renamed instance whose old program has exited. Returns the desired instances,
      * except those that are still waiting for their state.
      */
-    List<DesiredInstance> handOver(ResolvedFile file, List<Run> runs) {
+    List<DesiredInstance> handOver(ResolvedServicesFile file, List<Run> runs) {
         List<DesiredInstance> desired = new ArrayList<>(file.desiredInstances());
-        file.renamed()
-                .forEach((old, name) ->
-                        desired.removeIf(instance -> instance.key().service().equals(name)
+        file.newNamesByOldName()
+                .forEach((oldName, newName) ->
+                        desired.removeIf(instance -> instance.key().service().equals(newName)
                                 && !handOver(
-                                        new InstanceNumber(old, instance.key().number()), instance.key(), runs)));
+                                        new InstanceNumber(oldName, instance.key().number()), instance.key(), runs)));
         return desired;
     }
 
@@ -58,10 +58,10 @@ public record StateHandover(Path data) {
     }
 
     private static boolean isAlive(InstanceNumber instance, List<Run> runs) {
-        return runs.stream().anyMatch(run -> run.alive() && run.id().numbered().equals(instance));
+        return runs.stream().anyMatch(run -> run.isAlive() && run.id().withoutCopy().equals(instance));
     }
 
     private Path statePath(InstanceNumber instance) {
-        return data.resolve(instance.service() + "_" + instance.number()).resolve(".state");
+        return dataFolder.resolve(instance.service() + "_" + instance.number()).resolve(".state");
     }
 }

@@ -21,44 +21,44 @@ public final class StuckQueuePoller implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(StuckQueuePoller.class);
     /** The poll interval and request timeout, which matches how often RabbitMQ updates its counts. */
-    private static final int POLL_MILLIS = 5_000;
+    private static final int POLL_INTERVAL_MILLIS = 5_000;
 
-    private final String address;
+    private final String baseUrl;
 
     private final Consumer<List<StuckQueue>> listener;
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofVirtual().name("stuck-queues").factory());
-    private int failures;
+    private int consecutiveFailures;
 
     /**
      * Creates the poller, which does nothing until {@link #start} is called.
      *
-     * @param statusKanban the URL of status-kanban, or empty to disable polling
+     * @param statusKanbanUrl the URL of status-kanban, or empty to disable polling
      */
-    public StuckQueuePoller(String statusKanban, Consumer<List<StuckQueue>> listener) {
-        this.address = statusKanban.replaceAll("/$", "");
+    public StuckQueuePoller(String statusKanbanUrl, Consumer<List<StuckQueue>> listener) {
+        this.baseUrl = statusKanbanUrl.replaceAll("/$", "");
 
         this.listener = listener;
     }
 
     /** Starts polling in the background. */
     public void start() {
-        if (address.isEmpty()) {
+        if (baseUrl.isEmpty()) {
             return;
         }
         scheduler.scheduleWithFixedDelay(
-                () -> listener.accept(fetch()), POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
+                () -> listener.accept(fetch()), POLL_INTERVAL_MILLIS, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private List<StuckQueue> fetch() {
-        try (ServiceResponse answer =
-                new ServiceRequest("GET", address + "/api/board/stuck", Duration.ofMillis(POLL_MILLIS)).send()) {
-            List<StuckQueue> reports = List.of(answer.orThrow().readJson(StuckQueue[].class));
-            failures = 0;
+        try (ServiceResponse response =
+                new ServiceRequest("GET", baseUrl + "/api/board/stuck", Duration.ofMillis(POLL_INTERVAL_MILLIS)).send()) {
+            List<StuckQueue> reports = List.of(response.orThrow().readJson(StuckQueue[].class));
+            consecutiveFailures = 0;
             return reports;
         } catch (IOException | RuntimeException e) {
             // Warn only after a minute, because status-kanban may start later than the service broker.
-            if (++failures == 60_000 / POLL_MILLIS) {
+            if (++consecutiveFailures == 60_000 / POLL_INTERVAL_MILLIS) {
                 LOG.warn(
                         "status-kanban does not say which instances are stuck ({}). Does it run, and is"
                                 + " aion.service-broker.kanban-url right?",

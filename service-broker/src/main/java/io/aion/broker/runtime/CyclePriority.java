@@ -14,17 +14,17 @@ import java.util.function.Predicate;
 public final class CyclePriority {
 
     /** The longest cycle that counts as short. In measurements, no longer cycle needed a real-time priority. */
-    private static final long SHORT_CYCLE_MICROS = 1_000;
+    private static final long MAX_SHORT_CYCLE_MICROS = 1_000;
 
     private static final String DEFAULT_PRIORITY = "10";
-    private static final int PROBE_SECONDS = 5;
+    private static final int PROBE_TIMEOUT_SECONDS = 5;
 
     private CyclePriority() {}
 
     /** Returns whether the microservice has a cycle of 1 ms or less. */
     public static boolean isNeeded(Microservice service) {
         return service.cycle()
-                .filter(cycle -> cycle.micros() <= SHORT_CYCLE_MICROS)
+                .filter(cycle -> cycle.micros() <= MAX_SHORT_CYCLE_MICROS)
                 .isPresent();
     }
 
@@ -32,7 +32,7 @@ public final class CyclePriority {
      * Returns the priority that the microservice's command passes to {@code chrt}, such as 10 in {@code chrt --rr 10
      * ./run}.
      */
-    public static Optional<String> requested(Microservice service) {
+    public static Optional<String> requestedPriority(Microservice service) {
         return service.command().stream()
                 .dropWhile(word -> !word.matches("(.*/)?chrt"))
                 .skip(1)
@@ -44,25 +44,25 @@ public final class CyclePriority {
     /**
      * Returns a warning if the microservice lacks a needed priority or requests a forbidden one.
      *
-     * @param allowed tests whether AION's processes may use the given priority
+     * @param isPermitted tests whether AION's processes may use the given priority
      */
-    static Optional<Fault> warning(Microservice service, Predicate<String> allowed) {
-        Optional<String> requested = requested(service);
+    static Optional<Fault> findWarning(Microservice service, Predicate<String> isPermitted) {
+        Optional<String> requested = requestedPriority(service);
         String priority = requested.orElse(DEFAULT_PRIORITY);
         String howToAllow =
                 "set LimitRTPRIO=" + priority + " under [Service] in 'sudo systemctl edit aion', and restart AION";
         if (requested.isPresent()) {
-            return allowed.test(priority)
+            return isPermitted.test(priority)
                     ? Optional.empty()
-                    : warn(service, "can't start, because AION may not run chrt with priority " + priority, howToAllow);
+                    : warningFor(service, "can't start, because AION may not run chrt with priority " + priority, howToAllow);
         }
         return !isNeeded(service)
                 ? Optional.empty()
-                : warn(
+                : warningFor(
                         service,
                         "has no real-time priority, so other work can make its cycles late",
                         "begin its command with: chrt, --rr, \"" + DEFAULT_PRIORITY + "\""
-                                + (allowed.test(DEFAULT_PRIORITY) ? "" : "; " + howToAllow));
+                                + (isPermitted.test(DEFAULT_PRIORITY) ? "" : "; " + howToAllow));
     }
 
     /**
@@ -74,7 +74,7 @@ public final class CyclePriority {
             Process probe = new ProcessBuilder("chrt", "--rr", priority, "true")
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
-            return !probe.waitFor(PROBE_SECONDS, TimeUnit.SECONDS) || probe.exitValue() == 0;
+            return !probe.waitFor(PROBE_TIMEOUT_SECONDS, TimeUnit.SECONDS) || probe.exitValue() == 0;
         } catch (IOException e) {
             return false;
         } catch (InterruptedException e) {
@@ -83,7 +83,7 @@ public final class CyclePriority {
         }
     }
 
-    private static Optional<Fault> warn(Microservice service, String text, String hint) {
+    private static Optional<Fault> warningFor(Microservice service, String text, String hint) {
         return Optional.of(Fault.warning(service.line(), "'" + service.name() + "' " + text, hint));
     }
 }

@@ -17,9 +17,9 @@ import java.util.regex.Pattern;
  * device. Each version of a folder has its own directory. An update therefore changes the paths, which restarts the
  * microservice, and does not touch the files of the running instance.
  *
- * @param versions the directory of each fetched version, by the path in services.yml
+ * @param versionDirs the directory of each fetched version, by the path in services.yml
  */
-record FetchedFolders(Map<Path, Path> versions) {
+record FetchedFolders(Map<Path, Path> versionDirs) {
 
     /**
      * Matches the end of a folder name, except before {@code .venv} or {@code node_modules}, which are installed
@@ -33,26 +33,26 @@ record FetchedFolders(Map<Path, Path> versions) {
      * @throws IOException with a message for the operator, if a folder has not been fetched yet
      */
     static FetchedFolders of(ServicesFile file, Microservice service, LaunchSettings settings) throws IOException {
-        Map<Path, Path> versions = new LinkedHashMap<>();
+        Map<Path, Path> versionDirs = new LinkedHashMap<>();
         ProgramStore store = new ProgramStore(settings.home());
-        for (Map.Entry<String, String> pin :
+        for (Map.Entry<String, String> versionByPath :
                 ProgramFolders.pinsOf(service, file.programs()).entrySet()) {
-            if (ProgramFolders.copiedPath(pin.getKey()).isPresent()) {
+            if (ProgramFolders.copiedPath(versionByPath.getKey()).isPresent()) {
                 continue; // such a folder is copied to its configured path, and needs no redirect
             }
-            Path version = store.versionPath(pin.getValue());
-            if (!Files.isDirectory(version)) {
-                throw new IOException("its folder " + pin.getKey() + " from the master is not at " + version
+            Path versionDir = store.versionPath(versionByPath.getValue());
+            if (!Files.isDirectory(versionDir)) {
+                throw new IOException("its folder " + versionByPath.getKey() + " from the master is not at " + versionDir
                         + "; AION fetches it when the master is connected");
             }
-            versions.put(ProgramFolders.resolve(pin.getKey(), settings.home(), settings.servicesDir()), version);
+            versionDirs.put(ProgramFolders.resolve(versionByPath.getKey(), settings.home(), settings.servicesDir()), versionDir);
         }
-        return new FetchedFolders(versions);
+        return new FetchedFolders(versionDirs);
     }
 
     /** Returns the corresponding path in the fetched version, or the path itself if it is outside those folders. */
     Path redirect(Path path) {
-        return versions.entrySet().stream()
+        return versionDirs.entrySet().stream()
                 .filter(folder -> path.startsWith(folder.getKey()))
                 .map(folder -> folder.getValue().resolve(folder.getKey().relativize(path)))
                 .findFirst()
@@ -61,7 +61,7 @@ record FetchedFolders(Map<Path, Path> versions) {
 
     /** Redirects the paths in the values of the microservice's {@code env}. */
     Variables redirect(Microservice service, Variables variables) {
-        Map<String, String> values = new LinkedHashMap<>(variables.all());
+        Map<String, String> values = new LinkedHashMap<>(variables.values());
         values.keySet().retainAll(service.env().keySet());
         values.replaceAll((_, value) -> redirect(value));
         return variables.with(values);
@@ -73,7 +73,7 @@ record FetchedFolders(Map<Path, Path> versions) {
      */
     String redirect(String text) {
         String result = text;
-        for (Map.Entry<Path, Path> folder : versions.entrySet()) {
+        for (Map.Entry<Path, Path> folder : versionDirs.entrySet()) {
             result = result.replaceAll(
                     Pattern.quote(String.valueOf(folder.getKey().getParent())) + "/+(?:\\./+)*"
                             + Pattern.quote(String.valueOf(folder.getKey().getFileName())) + END_OF_FOLDER,

@@ -21,11 +21,11 @@ import java.util.function.Supplier;
  */
 final class FileOutputReader implements OutputReader {
 
-    private static final int BUFFER = 64 * 1024;
+    private static final int BUFFER_BYTES = 64 * 1024;
 
-    private final Path current;
+    private final Path currentFile;
     private final OutputOffsets offsets;
-    private final Supplier<List<Path>> rotated;
+    private final Supplier<List<Path>> rotatedFiles;
     private final Supplier<List<String>> secrets;
     private String outputId;
     private long position;
@@ -35,23 +35,23 @@ final class FileOutputReader implements OutputReader {
     /**
      * Creates the reader.
      *
-     * @param rotated supplies the rotated files, newest first
-     * @param savedPosition the position from {@link OutputChunk#reached}; if it does not fit this output, the current file is
+     * @param rotatedFiles supplies the rotated files, newest first
+     * @param savedPosition the position from {@link OutputChunk#endPosition}; if it does not fit this output, the current file is
      *     read from its start
      */
     FileOutputReader(
-            Path current,
+            Path currentFile,
             OutputOffsets offsets,
-            Supplier<List<Path>> rotated,
+            Supplier<List<Path>> rotatedFiles,
             Supplier<List<String>> secrets,
             String savedPosition) {
-        this.current = current;
+        this.currentFile = currentFile;
         this.offsets = offsets;
-        this.rotated = rotated;
+        this.rotatedFiles = rotatedFiles;
         this.secrets = secrets;
-        int end = savedPosition.indexOf('-');
-        this.outputId = end < 0 ? "" : savedPosition.substring(0, end);
-        this.position = end < 0 ? 0 : parseOffset(savedPosition.substring(end + 1));
+        int separator = savedPosition.indexOf('-');
+        this.outputId = separator < 0 ? "" : savedPosition.substring(0, separator);
+        this.position = separator < 0 ? 0 : parseOffset(savedPosition.substring(separator + 1));
     }
 
     private static long parseOffset(String text) {
@@ -63,37 +63,37 @@ final class FileOutputReader implements OutputReader {
     }
 
     /** One file of the output, with the offset at which it starts in the whole output. */
-    private record Part(Path file, long from, long size) {}
+    private record OutputSegment(Path file, long startOffset, long size) {}
 
     @Override
     public Optional<OutputChunk> next() throws IOException {
-        long size = size(current);
-        if (size == lastSize || !Files.exists(current) || offsets.isRotating()) {
+        long size = size(currentFile);
+        if (size == lastSize || !Files.exists(currentFile) || offsets.isRotating()) {
             return Optional.empty();
         }
         FileOrigin origin = offsets.origin();
-        List<Part> parts = parts(origin, size);
+        List<OutputSegment> segments = listSegments(origin, size);
         // A position in another output, or beyond the end, restarts at the beginning of the current file.
-        if (!origin.output().equals(outputId) || position > origin.cut() + size) {
-            outputId = origin.output();
-            position = origin.cut();
+        if (!origin.outputId().equals(outputId) || position > origin.startOffset() + size) {
+            outputId = origin.outputId();
+            position = origin.startOffset();
         }
         // Skip output whose rotated file has already been deleted.
-        position = Math.max(position, parts.getFirst().from());
-        byte[] bytes = read(parts);
+        position = Math.max(position, segments.getFirst().startOffset());
+        byte[] bytes = read(segments);
         if (offsets.isRotating() || !offsets.origin().equals(origin)) {
             // A rotation happened during the read, so the data may be inconsistent.
             return Optional.empty();
         }
-        int complete = completeLength(bytes);
-        if (complete == 0) {
+        int completeBytes = completeLength(bytes);
+        if (completeBytes == 0) {
             lastSize = size;
             return Optional.empty();
         }
-        position += complete;
+        position += completeBytes;
         // Avoids reading the end of the file again in the next call.
-        lastSize = position == origin.cut() + size ? size : -1;
-        String text = new String(bytes, 0, complete, StandardCharsets.UTF_8);
+        lastSize = position == origin.startOffset() + size ? size : -1;
+        String text = new String(bytes, 0, completeBytes, StandardCharsets.UTF_8);
         return Optional.of(new OutputChunk(outputId + "-" + position, 0, InstanceSecrets.mask(text, secrets.get())));
     }
 
@@ -106,28 +106,28 @@ final class FileOutputReader implements OutputReader {
     }
 
     /** Returns the files to read with their offsets in the whole output, oldest first. */
-    private List<Part> parts(FileOrigin origin, long size) throws IOException {
-        List<Part> parts = new ArrayList<>(List.of(new Part(current, origin.cut(), size)));
-        if (position < origin.cut() && origin.output().equals(outputId)) {
-            for (Path file : rotated.get()) {
+    private List<OutputSegment> listSegments(FileOrigin origin, long size) throws IOException {
+        List<OutputSegment> segments = new ArrayList<>(List.of(new OutputSegment(currentFile, origin.startOffset(), size)));
+        if (position < origin.startOffset() && origin.outputId().equals(outputId)) {
+            for (Path file : rotatedFiles.get()) {
                 long length = size(file);
-                parts.addFirst(new Part(file, parts.getFirst().from() - length, length));
+                segments.addFirst(new OutputSegment(file, segments.getFirst().startOffset() - length, length));
             }
         }
-        return parts;
+        return segments;
     }
 
-    private byte[] read(List<Part> parts) throws IOException {
-        Part last = parts.getLast();
-        ByteBuffer buffer = ByteBuffer.allocate(Math.clamp(last.from() + last.size() - position, 0, BUFFER));
-        for (Part part : parts) {
-            long offset = position + buffer.position() - part.from();
-            if (offset < 0 || offset >= part.size() || !buffer.hasRemaining()) {
+    private byte[] read(List<OutputSegment> segments) throws IOException {
+        OutputSegment lastSegment = segments.getLast();
+        ByteBuffer buffer = ByteBuffer.allocate(Math.clamp(lastSegment.startOffset() + lastSegment.size() - position, 0, BUFFER_BYTES));
+        for (OutputSegment segment : segments) {
+            long offset = position + buffer.position() - segment.startOffset();
+            if (offset < 0 || offset >= segment.size() || !buffer.hasRemaining()) {
                 continue;
             }
-            try (FileChannel in = FileChannel.open(part.file(), StandardOpenOption.READ)) {
-                for (int read = 0; read >= 0 && buffer.hasRemaining() && offset < part.size(); offset += read) {
-                    read = in.read(buffer, offset);
+            try (FileChannel in = FileChannel.open(segment.file(), StandardOpenOption.READ)) {
+                for (int bytesRead = 0; bytesRead >= 0 && buffer.hasRemaining() && offset < segment.size(); offset += bytesRead) {
+                    bytesRead = in.read(buffer, offset);
                 }
             }
         }
@@ -146,11 +146,11 @@ final class FileOutputReader implements OutputReader {
                 return i;
             }
         }
-        if (bytes.length < BUFFER) {
+        if (bytes.length < BUFFER_BYTES) {
             return 0;
         }
-        int safe = PartialLines.safeLength(bytes, bytes.length, secrets.get());
-        return safe == 0 ? bytes.length : safe;
+        int safeLength = PartialLines.safeLength(bytes, bytes.length, secrets.get());
+        return safeLength == 0 ? bytes.length : safeLength;
     }
 
     @Override

@@ -20,47 +20,47 @@ final class HangWatch {
      * The check interval. Each check adds this much to the time without a heartbeat. No clock is read, so that a pause
      * of the whole machine is not mistaken for a hang.
      */
-    static final Duration INTERVAL = Duration.ofSeconds(10);
+    static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
 
     private static final Logger LOG = LoggerFactory.getLogger(HangWatch.class);
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration HANG_TIMEOUT = Duration.ofMinutes(2);
     /**
      * The factor on the timeout for a process that is running or waiting for CPU or disk, since it may only be slow.
      */
-    private static final int BUSY_FACTOR = 5;
+    private static final int BUSY_TIMEOUT_FACTOR = 5;
 
     /** A value of the heartbeat counter, and how long it has been unchanged. */
-    private record Silence(String beat, Duration length) {}
+    private record Heartbeat(String counter, Duration unchangedFor) {}
 
     private final Notices notices;
-    private Map<String, Silence> byRun = Map.of();
+    private Map<String, Heartbeat> heartbeatsByRunId = Map.of();
 
     HangWatch(Notices notices) {
         this.notices = notices;
     }
 
-    /** Checks all runs. It must be called from one thread at the interval {@link #INTERVAL}. */
+    /** Checks all runs. It must be called from one thread at the interval {@link #CHECK_INTERVAL}. */
     void check(List<Run> runs) {
-        Map<String, Silence> updated = new HashMap<>();
+        Map<String, Heartbeat> newHeartbeats = new HashMap<>();
         for (Run run : runs) {
-            if (!run.up() || run.pid().isEmpty()) {
+            if (!run.isUp() || run.pid().isEmpty()) {
                 continue;
             }
             long pid = run.pid().getAsLong();
-            ProcessTable.memoryFile(pid, "aion-heartbeat").ifPresent(beat -> {
+            ProcessTable.readMemoryFile(pid, "aion-heartbeat").ifPresent(counter -> {
                 // Time counts more slowly for a busy process. A new counter value resets it.
-                Duration length = byRun.get(run.runId()) instanceof Silence last
-                                && last.beat().equals(beat)
-                        ? last.length().plus(ProcessTable.isBusy(pid) ? INTERVAL.dividedBy(BUSY_FACTOR) : INTERVAL)
+                Duration unchangedFor = heartbeatsByRunId.get(run.runId()) instanceof Heartbeat last
+                                && last.counter().equals(counter)
+                        ? last.unchangedFor().plus(ProcessTable.isBusy(pid) ? CHECK_INTERVAL.dividedBy(BUSY_TIMEOUT_FACTOR) : CHECK_INTERVAL)
                         : Duration.ZERO;
-                if (length.compareTo(LIMIT) < 0) {
-                    updated.put(run.runId(), new Silence(beat, length));
+                if (unchangedFor.compareTo(HANG_TIMEOUT) < 0) {
+                    newHeartbeats.put(run.runId(), new Heartbeat(counter, unchangedFor));
                 } else {
                     kill(run, pid);
                 }
             });
         }
-        byRun = updated;
+        heartbeatsByRunId = newHeartbeats;
     }
 
     private void kill(Run run, long pid) {

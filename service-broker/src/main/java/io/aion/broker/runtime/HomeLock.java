@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class HomeLock implements AutoCloseable {
 
     /** The homes that this process has locked. */
-    private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+    private static final Set<Path> LOCKED_HOMES = ConcurrentHashMap.newKeySet();
 
     private final Path home;
     private final FileChannel channel;
@@ -39,20 +39,20 @@ final class HomeLock implements AutoCloseable {
      */
     static HomeLock acquire(Path home) throws IOException {
         Files.createDirectories(home);
-        Path real = home.toRealPath();
-        if (!HELD.add(real)) {
+        Path realHome = home.toRealPath();
+        if (!LOCKED_HOMES.add(realHome)) {
             throw new IllegalStateException("AION home " + home + " already has an owner in this process");
         }
         try {
-            return lock(home, real);
+            return lockFile(home, realHome);
         } catch (IOException | RuntimeException e) {
-            HELD.remove(real);
+            LOCKED_HOMES.remove(realHome);
             throw e;
         }
     }
 
-    private static HomeLock lock(Path home, Path real) throws IOException {
-        Path file = real.resolve("lock");
+    private static HomeLock lockFile(Path home, Path realHome) throws IOException {
+        Path file = realHome.resolve("lock");
         FileChannel channel =
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         try {
@@ -60,16 +60,16 @@ final class HomeLock implements AutoCloseable {
             if (lock != null) {
                 channel.truncate(0);
                 channel.write(ByteBuffer.wrap((ProcessHandle.current().pid() + "\n").getBytes(StandardCharsets.UTF_8)));
-                return new HomeLock(real, channel, lock);
+                return new HomeLock(realHome, channel, lock);
             }
         } catch (IOException | RuntimeException e) {
             channel.close();
             throw e;
         }
         channel.close();
-        String holder = Files.readString(file).trim();
+        String holderPid = Files.readString(file).trim();
         throw new IllegalStateException("AION home " + home + " belongs to the running process "
-                + (holder.isEmpty() ? "that holds " + file : holder)
+                + (holderPid.isEmpty() ? "that holds " + file : holderPid)
                 + "; end that one, or choose another home with AION_HOME");
     }
 
@@ -78,7 +78,7 @@ final class HomeLock implements AutoCloseable {
         if (channel.isOpen()) {
             lock.release();
             channel.close();
-            HELD.remove(home);
+            LOCKED_HOMES.remove(home);
         }
     }
 }

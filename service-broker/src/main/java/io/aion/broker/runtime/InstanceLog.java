@@ -14,29 +14,29 @@ public interface InstanceLog {
     /**
      * Returns the last lines, oldest first, including an unterminated last line.
      *
-     * @param lines the maximum number of lines; the result is limited to 1 MiB, and a line that does not fit is marked
+     * @param maxLines the maximum number of lines; the result is limited to 1 MiB, and a line that does not fit is marked
      *     as truncated
      * @throws java.io.UncheckedIOException if the log can't be read
      */
-    String last(int lines);
+    String last(int maxLines);
 
     /**
      * Follows the log, starting with the given number of existing lines.
      *
      * @throws java.io.UncheckedIOException if the log can't be read
      */
-    Follower follow(int lines);
+    LogFollower follow(int maxLines);
 
     /**
      * Reads the log from a saved position.
      *
-     * @param position the position from {@link OutputReader.OutputChunk#reached}, or empty to read from the start
+     * @param position the position from {@link OutputReader.OutputChunk#endPosition}, or empty to read from the start
      * @throws java.io.UncheckedIOException if the log can't be read
      */
     OutputReader read(String position);
 
     /** Follows a growing log. Not thread-safe. */
-    interface Follower extends AutoCloseable {
+    interface LogFollower extends AutoCloseable {
 
         /**
          * Copies the output since the last call. An unterminated line is copied once it has stopped growing, except for

@@ -25,13 +25,13 @@ public interface InstanceRuntime extends AutoCloseable {
     /**
      * Starts a run without waiting. A failed start is reported as an ended run with the reason.
      *
-     * @param waiting the number of kanban now in the instance's queue, which is stored with the run
+     * @param waitingCount the number of kanban now in the instance's queue, which is stored with the run
      * @throws IllegalStateException if the instance already has a live run
      */
-    void start(InstanceId id, Launch launch, OptionalInt waiting);
+    void start(InstanceId id, Launch launch, OptionalInt waitingCount);
 
     /**
-     * Updates a live run to a new definition without waiting. A run that is not {@linkplain Run.Kind#changeable()
+     * Updates a live run to a new definition without waiting. A run that is not {@linkplain Run.Kind#isUpdatable()
      * changeable} is stopped instead. Does nothing to other runs of the instance.
      */
     default void change(InstanceId id, String runId, Launch launch) {
@@ -61,7 +61,7 @@ public interface InstanceRuntime extends AutoCloseable {
      *
      * @throws java.io.UncheckedIOException if they can't be read
      */
-    default Optional<String> previousLog(InstanceId id, int lines) {
+    default Optional<String> previousLog(InstanceId id, int maxLines) {
         return Optional.empty();
     }
 

@@ -25,25 +25,25 @@ final class InstanceSecrets {
     /**
      * Returns the values of an environment that must be masked, longest first.
      *
-     * @param used the secrets that were substituted into any variable
+     * @param substitutedSecrets the secrets that were substituted into any variable
      */
-    static List<String> values(Map<String, String> environment, Collection<String> used) {
-        List<String> values = new ArrayList<>(used);
+    static List<String> findAll(Map<String, String> environment, Collection<String> substitutedSecrets) {
+        List<String> values = new ArrayList<>(substitutedSecrets);
         environment.forEach((name, value) -> {
             if (Secrets.isSecret(name)) {
                 values.add(value);
             } else if (value.contains("://") && value.contains("@")) {
-                addPassword(value, values);
+                addUrlPassword(value, values);
             }
         });
-        return toMask(values);
+        return stringsToMask(values);
     }
 
     /**
      * Returns the strings to mask, longest first. The lines of a multi-line value are included separately, because a
      * program may print text between them and a reader may see only some of them.
      */
-    static List<String> toMask(Collection<String> values) {
+    static List<String> stringsToMask(Collection<String> values) {
         Stream<String> lines = values.stream()
                 .filter(value -> value.contains("\n"))
                 .flatMap(String::lines)
@@ -56,20 +56,20 @@ final class InstanceSecrets {
                 .toList();
     }
 
-    private static void addPassword(String url, List<String> values) {
-        String user;
+    private static void addUrlPassword(String url, List<String> values) {
+        String userInfo;
         try {
-            user = URI.create(url).getRawUserInfo();
+            userInfo = URI.create(url).getRawUserInfo();
         } catch (IllegalArgumentException e) {
-            user = null;
+            userInfo = null;
         }
-        int start = url.indexOf("://") + 3;
-        if (user == null && url.lastIndexOf('@') > start) {
+        int authorityStart = url.indexOf("://") + 3;
+        if (userInfo == null && url.lastIndexOf('@') > authorityStart) {
             // URI finds no user info if the password contains an unencoded /, ?, # or @.
-            user = url.substring(start, url.lastIndexOf('@'));
+            userInfo = url.substring(authorityStart, url.lastIndexOf('@'));
         }
-        if (user != null && user.contains(":")) {
-            values.add(user.substring(user.indexOf(':') + 1));
+        if (userInfo != null && userInfo.contains(":")) {
+            values.add(userInfo.substring(userInfo.indexOf(':') + 1));
         }
     }
 

@@ -19,12 +19,12 @@ final class LastLines implements AutoCloseable {
     /** The number of bytes shown of a line that does not fit. */
     private static final int TRUNCATED_BYTES = 64 * 1024;
 
-    private static final int BLOCK = 64 * 1024;
+    private static final int BLOCK_BYTES = 64 * 1024;
 
-    private record Part(FileChannel channel, long from, long length) {}
+    private record FileRange(FileChannel channel, long start, long length) {}
 
-    private final List<Part> parts = new ArrayList<>();
-    private long length;
+    private final List<FileRange> ranges = new ArrayList<>();
+    private long totalLength;
 
     /** Appends a byte range of a file. A missing file is ignored. */
     LastLines add(Path file, long from, long to) throws IOException {
@@ -35,9 +35,9 @@ final class LastLines implements AutoCloseable {
             return this;
         }
         long end = Math.min(channel.size(), to);
-        Part part = new Part(channel, Math.min(from, end), Math.max(0, end - from));
-        parts.add(part);
-        length += part.length();
+        FileRange range = new FileRange(channel, Math.min(from, end), Math.max(0, end - from));
+        ranges.add(range);
+        totalLength += range.length();
         return this;
     }
 
@@ -46,49 +46,49 @@ final class LastLines implements AutoCloseable {
      *
      * @param secrets the values that truncation must not cut in half
      */
-    List<String> read(int lines, List<String> secrets) throws IOException {
-        List<String> found = new ArrayList<>();
+    List<String> read(int maxLines, List<String> secrets) throws IOException {
+        List<String> lines = new ArrayList<>();
         // A final line break does not start another line.
-        long end = length > 0 && bytes(length - 1, 1)[0] == '\n' ? length - 1 : length;
-        int remaining = MAX_BYTES;
-        while (length > 0 && end >= 0 && found.size() < lines) {
+        long end = totalLength > 0 && readBytes(totalLength - 1, 1)[0] == '\n' ? totalLength - 1 : totalLength;
+        int remainingBytes = MAX_BYTES;
+        while (totalLength > 0 && end >= 0 && lines.size() < maxLines) {
             long start = lineStart(end);
             long size = end - start;
-            if (size <= remaining) {
-                found.add(new String(bytes(start, (int) size), StandardCharsets.UTF_8));
-            } else if (size > TRUNCATED_BYTES && remaining > 0) {
-                byte[] bytes = bytes(start, Math.min(TRUNCATED_BYTES, remaining));
-                int shown = PartialLines.safeLength(bytes, bytes.length, secrets);
-                found.add(new String(bytes, 0, shown, StandardCharsets.UTF_8) + "… (cut: this line has " + size
+            if (size <= remainingBytes) {
+                lines.add(new String(readBytes(start, (int) size), StandardCharsets.UTF_8));
+            } else if (size > TRUNCATED_BYTES && remainingBytes > 0) {
+                byte[] bytes = readBytes(start, Math.min(TRUNCATED_BYTES, remainingBytes));
+                int shownLength = PartialLines.safeLength(bytes, bytes.length, secrets);
+                lines.add(new String(bytes, 0, shownLength, StandardCharsets.UTF_8) + "… (cut: this line has " + size
                         + " bytes)");
                 size = bytes.length;
             } else {
                 break;
             }
-            remaining -= (int) size + 1;
+            remainingBytes -= (int) size + 1;
             end = start - 1;
         }
-        Collections.reverse(found);
-        return found;
+        Collections.reverse(lines);
+        return lines;
     }
 
     /** Returns the number of bytes after the last line break. */
     long partialLineLength() throws IOException {
-        return length - lineStart(length);
+        return totalLength - lineStart(totalLength);
     }
 
     /** Returns the start offset of the line that ends at the given offset. */
     private long lineStart(long end) throws IOException {
-        long block = end;
-        while (block > 0) {
-            long from = Math.max(0, block - BLOCK);
-            byte[] bytes = bytes(from, (int) (block - from));
+        long blockEnd = end;
+        while (blockEnd > 0) {
+            long blockStart = Math.max(0, blockEnd - BLOCK_BYTES);
+            byte[] bytes = readBytes(blockStart, (int) (blockEnd - blockStart));
             for (int i = bytes.length; i > 0; i--) {
                 if (bytes[i - 1] == '\n') {
-                    return from + i;
+                    return blockStart + i;
                 }
             }
-            block = from;
+            blockEnd = blockStart;
         }
         return 0;
     }
@@ -96,29 +96,29 @@ final class LastLines implements AutoCloseable {
     /**
      * Reads a range across the files. Bytes lost to a concurrent rotation read as NUL, which terminals do not display.
      */
-    private byte[] bytes(long position, int count) throws IOException {
+    private byte[] readBytes(long position, int count) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate(count);
-        long partStart = 0;
-        for (Part part : parts) {
-            long offset = position + buffer.position() - partStart;
-            if (buffer.hasRemaining() && offset >= 0 && offset < part.length()) {
-                int wanted = (int) Math.min(buffer.remaining(), part.length() - offset);
-                buffer.limit(buffer.position() + wanted);
-                while (buffer.hasRemaining() && part.channel().read(buffer, part.from() + offset) > 0) {
-                    offset = position + buffer.position() - partStart;
+        long rangeStart = 0;
+        for (FileRange range : ranges) {
+            long offset = position + buffer.position() - rangeStart;
+            if (buffer.hasRemaining() && offset >= 0 && offset < range.length()) {
+                int bytesToRead = (int) Math.min(buffer.remaining(), range.length() - offset);
+                buffer.limit(buffer.position() + bytesToRead);
+                while (buffer.hasRemaining() && range.channel().read(buffer, range.start() + offset) > 0) {
+                    offset = position + buffer.position() - rangeStart;
                 }
                 // Skip any bytes that could not be read.
                 buffer.position(buffer.limit()).limit(count);
             }
-            partStart += part.length();
+            rangeStart += range.length();
         }
         return buffer.array();
     }
 
     @Override
     public void close() throws IOException {
-        for (Part part : parts) {
-            part.channel().close();
+        for (FileRange range : ranges) {
+            range.channel().close();
         }
     }
 }

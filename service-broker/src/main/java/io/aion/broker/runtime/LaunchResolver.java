@@ -14,7 +14,7 @@ import java.util.List;
 public interface LaunchResolver {
 
     /** Returns the launch of one instance, or the reason why the instance can't be started. */
-    ResolvedLaunch resolve(ServicesFile file, Microservice service, int number);
+    ResolvedLaunch resolve(ServicesFile file, Microservice service, int instanceNumber);
 
     /**
      * Returns the environment variables of an instance. They name the instance's real output queues even with
@@ -23,10 +23,10 @@ public interface LaunchResolver {
      *
      * @throws IOException if a secret is missing
      */
-    Variables variables(ServicesFile file, Microservice service, int number) throws IOException;
+    Variables variables(ServicesFile file, Microservice service, int instanceNumber) throws IOException;
 
     /** Returns warnings about valid settings that do not work in this runtime. */
-    default List<Fault> warnings(SplitFile split) {
+    default List<Fault> warnings(SplitFile splitFile) {
         return List.of();
     }
 }

@@ -14,16 +14,16 @@ import java.util.function.Supplier;
  * @param servicesDir the folder in which relative commands are looked up, {@code AION_SERVICES_DIR}
  * @param deviceName the device name to use if services.yml has none
  * @param rabbitmqUrl supplies the AMQP URL for microservices; empty until it is known
- * @param given the variables that every instance gets, such as {@code KANBAN_ADDR} and {@code REDIS_HOST}
- * @param anew computes the variables that override those of services.yml
+ * @param baseVariables the variables that every instance gets, such as {@code KANBAN_ADDR} and {@code REDIS_HOST}
+ * @param overrides computes the variables that override those of services.yml
  */
 public record LaunchSettings(
         Path home,
         Path servicesDir,
         String deviceName,
         Supplier<Optional<String>> rabbitmqUrl,
-        Map<String, String> given,
-        VariableOverrides anew) {
+        Map<String, String> baseVariables,
+        VariableOverrides overrides) {
 
     /** Overrides variables when an instance is started. */
     public interface VariableOverrides {
@@ -32,28 +32,28 @@ public record LaunchSettings(
          *
          * @param environment the environment according to services.yml
          */
-        Map<String, String> compute(Microservice service, int number, Map<String, String> environment);
+        Map<String, String> compute(Microservice service, int instanceNumber, Map<String, String> environment);
     }
 
     public LaunchSettings {
         home = home.toAbsolutePath().normalize();
         servicesDir = servicesDir.toAbsolutePath().normalize();
-        given = Map.copyOf(given);
+        baseVariables = Map.copyOf(baseVariables);
     }
 
     /** Returns the environment with the overrides applied. */
-    public Variables withOverrides(Microservice service, int number, Variables base) {
-        return base.with(anew.compute(service, number, base.all()));
+    public Variables withOverrides(Microservice service, int instanceNumber, Variables base) {
+        return base.with(overrides.compute(service, instanceNumber, base.values()));
     }
 
     /** Returns the name of this device: the one in services.yml, or else the default. */
-    public String device(ServicesFile file) {
+    public String effectiveDeviceName(ServicesFile file) {
         return file.deviceName().isEmpty() ? deviceName : file.deviceName();
     }
 
     /** Omits the values of variables. */
     @Override
     public String toString() {
-        return "LaunchSettings[home=" + home + ", servicesDir=" + servicesDir + ", given=" + given.keySet() + "]";
+        return "LaunchSettings[home=" + home + ", servicesDir=" + servicesDir + ", given=" + baseVariables.keySet() + "]";
     }
 }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class Launcher {
 
     /** The variables that instances inherit from AION. None of them can contain a secret of AION. */
-    private static final Set<String> INHERITED = Set.of(
+    private static final Set<String> INHERITED_VARIABLES = Set.of(
             "PATH",
             "HOME",
             "USER",
@@ -45,18 +45,18 @@ final class Launcher {
     /**
      * Creates the launcher and writes the wrapper script.
      *
-     * @param runs the folder for the script
+     * @param runsFolder the folder for the script
      * @param setsid the path of {@code setsid}, if available
      * @param javaHome the Java installation for microservices, if it is not inherited
      */
-    Launcher(Path runs, Optional<String> setsid, Optional<Path> javaHome) throws IOException {
-        this.script = writeScript(runs);
+    Launcher(Path runsFolder, Optional<String> setsid, Optional<Path> javaHome) throws IOException {
+        this.script = writeScript(runsFolder);
         this.setsid = setsid;
         this.javaHome = javaHome;
     }
 
     /** Finds a program on this process's {@code PATH}. */
-    static Optional<String> onPath(String program) {
+    static Optional<String> findOnPath(String program) {
         String path = System.getenv("PATH");
         return Stream.of((path == null ? "/usr/bin:/bin" : path).split(":"))
                 .map(folder -> Path.of(folder, program))
@@ -66,29 +66,29 @@ final class Launcher {
     }
 
     /** Returns the builder for the process of one run. */
-    ProcessBuilder builder(ProcessLaunch launch, RunFolder folder, String runId) {
+    ProcessBuilder processBuilder(ProcessLaunch launch, RunFolder folder, String runId) {
         List<String> command = new ArrayList<>();
         setsid.ifPresent(command::add);
         // The script's first argument tells it whether it has a session of its own.
         command.addAll(List.of("sh", script.toString(), setsid.isPresent() ? "session" : "alone"));
         command.add(folder.path().toString());
         command.addAll(launch.command());
-        File output = folder.output(List.of()).current().toFile();
+        File outputFile = folder.output(List.of()).currentFile().toFile();
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(launch.directory().toFile())
                 .redirectInput(new File("/dev/null"))
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(output))
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(outputFile))
                 .redirectErrorStream(true);
         Map<String, String> environment = builder.environment();
-        environment.keySet().removeIf(name -> !INHERITED.contains(name) && !name.startsWith("LC_"));
+        environment.keySet().removeIf(name -> !INHERITED_VARIABLES.contains(name) && !name.startsWith("LC_"));
         javaHome.ifPresent(java -> {
             environment.put("JAVA_HOME", java.toString());
             // Use a default PATH only if there is none, then put this Java first.
-            environment.merge("PATH", "/usr/bin:/bin", (path, none) -> path);
+            environment.merge("PATH", "/usr/bin:/bin", (path, defaultPath) -> path);
             environment.compute("PATH", (name, path) -> java.resolve("bin") + ":" + path);
         });
         environment.putAll(launch.environment());
-        environment.put(ProcessTable.MARKER, runId);
+        environment.put(ProcessTable.MARKER_VARIABLE, runId);
         if (!launch.notFoundAt().isEmpty()) {
             // launch.sh uses this in its error message.
             environment.put(
@@ -98,17 +98,17 @@ final class Launcher {
         return builder;
     }
 
-    private static Path writeScript(Path runs) throws IOException {
+    private static Path writeScript(Path runsFolder) throws IOException {
         try (InputStream in = LocalRuntime.class.getResourceAsStream("launch.sh")) {
             if (in == null) {
                 throw new IOException("launch.sh is missing in this build of AION");
             }
-            Path written = runs.resolve("launch.sh");
+            Path scriptFile = runsFolder.resolve("launch.sh");
             // Replace the script atomically, because the shells of running instances may still be reading it.
-            Path next = runs.resolve("launch.sh.new");
-            Files.copy(in, next, StandardCopyOption.REPLACE_EXISTING);
-            Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rw-r--r--"));
-            return Files.move(next, written, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            Path tempFile = runsFolder.resolve("launch.sh.new");
+            Files.copy(in, tempFile, StandardCopyOption.REPLACE_EXISTING);
+            Files.setPosixFilePermissions(tempFile, PosixFilePermissions.fromString("rw-r--r--"));
+            return Files.move(tempFile, scriptFile, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         }
     }
 }

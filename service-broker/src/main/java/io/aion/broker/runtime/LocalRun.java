@@ -2,8 +2,8 @@ package io.aion.broker.runtime;
 
 import io.aion.broker.instances.Exit;
 import io.aion.broker.instances.Run;
-import io.aion.broker.runtime.ProcessTable.Entry;
-import io.aion.broker.runtime.RunFolder.Pid;
+import io.aion.broker.runtime.ProcessTable.ProcessInfo;
+import io.aion.broker.runtime.RunFolder.ProcessIdentity;
 import io.aion.broker.runtime.RunFolder.RunRecord;
 import io.aion.threads.Threads;
 import java.io.IOException;
@@ -33,49 +33,49 @@ final class LocalRun {
     /** The poll interval. Polling is needed, because a process can wait only for its own children. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     /** How long the wrapper script may take to record the exit code. */
-    private static final Duration EXIT_CODE_WAIT = Duration.ofSeconds(5);
+    private static final Duration EXIT_CODE_TIMEOUT = Duration.ofSeconds(5);
 
     /** How much of the last output is kept with the exit. */
-    private static final int LAST_LINES = 3;
-    private static final int LAST_CHARACTERS = 500;
+    private static final int EXIT_OUTPUT_LINES = 3;
+    private static final int EXIT_OUTPUT_MAX_CHARS = 500;
 
     private final RunFolder folder;
     private final RunRecord record;
     private final List<String> secrets;
-    private final Duration stopLimit;
+    private final Duration stopTimeout;
     private final Clock clock;
     private final Runnable onChange;
 
-    private volatile Optional<Pid> wrapper = Optional.empty();
-    private volatile Optional<Pid> pid = Optional.empty();
-    private volatile boolean mainProcessGone;
+    private volatile Optional<ProcessIdentity> wrapperProcess = Optional.empty();
+    private volatile Optional<ProcessIdentity> programProcess = Optional.empty();
+    private volatile boolean isProgramGone;
     /**
      * Whether the program has outlived its wrapper. The wrapper's PID may then have been reused as the ID of another
      * session.
      */
-    private volatile boolean orphaned;
+    private volatile boolean isOrphaned;
 
-    private volatile boolean stopping;
+    private volatile boolean isStopping;
     private volatile @Nullable Exit exit;
 
     LocalRun(
             RunFolder folder,
             RunRecord record,
             List<String> secrets,
-            Duration stopLimit,
+            Duration stopTimeout,
             Clock clock,
             Runnable onChange) {
         this.folder = folder;
         this.record = record;
         this.secrets = secrets;
-        this.stopLimit = stopLimit;
+        this.stopTimeout = stopTimeout;
         this.clock = clock;
         this.onChange = onChange;
     }
 
     /** Starts watching a newly created child process. */
     void watchChild(Process process) {
-        wrapper = ProcessTable.entry(process.pid()).map(entry -> new Pid(entry.pid(), entry.start()));
+        wrapperProcess = ProcessTable.find(process.pid()).map(entry -> new ProcessIdentity(entry.pid(), entry.startTicks()));
         Thread.ofVirtual().name("run " + record.id()).start(() -> {
             process.onExit().join();
             watch();
@@ -87,35 +87,35 @@ final class LocalRun {
      * is recorded before this method returns.
      */
     boolean adopt() {
-        Optional<Pid> recorded = folder.pid();
+        Optional<ProcessIdentity> recordedPid = folder.readPid();
         // Some programs overwrite their environment to set a process title, so accept the parent's marker too.
-        Optional<Entry> main = recorded.flatMap(LocalRun::living)
-                .filter(entry -> ProcessTable.isMarked(entry.pid(), record.runId())
-                        || ProcessTable.isMarked(entry.parent(), record.runId()));
-        List<Entry> members = main.isPresent() ? List.of() : ProcessTable.members(record.runId());
-        stopping = folder.stopping();
-        if (main.isEmpty() && members.isEmpty()) {
-            recordExit(folder.exitAt().orElseGet(clock::instant), stopping && !folder.endedBeforeStop());
+        Optional<ProcessInfo> program = recordedPid.flatMap(LocalRun::findAlive)
+                .filter(entry -> ProcessTable.hasMarker(entry.pid(), record.runId())
+                        || ProcessTable.hasMarker(entry.parentPid(), record.runId()));
+        List<ProcessInfo> members = program.isPresent() ? List.of() : ProcessTable.processesOfRun(record.runId());
+        isStopping = folder.isStopRequested();
+        if (program.isEmpty() && members.isEmpty()) {
+            recordExit(folder.exitTime().orElseGet(clock::instant), isStopping && !folder.hasEndedBeforeStop());
             return false;
         }
-        if (main.isPresent()) {
-            pid = recorded;
-            wrapper = main.map(Entry::parent)
-                    .filter(parent -> ProcessTable.isMarked(parent, record.runId()))
-                    .flatMap(ProcessTable::entry)
-                    .map(entry -> new Pid(entry.pid(), entry.start()));
-        } else if (recorded.isEmpty()) {
+        if (program.isPresent()) {
+            programProcess = recordedPid;
+            wrapperProcess = program.map(ProcessInfo::parentPid)
+                    .filter(parent -> ProcessTable.hasMarker(parent, record.runId()))
+                    .flatMap(ProcessTable::find)
+                    .map(entry -> new ProcessIdentity(entry.pid(), entry.startTicks()));
+        } else if (recordedPid.isEmpty()) {
             // The service broker died during the start. The wrapper is about to record the PID.
-            wrapper = members.stream()
-                    .filter(entry -> !ProcessTable.isMarked(entry.parent(), record.runId()))
+            wrapperProcess = members.stream()
+                    .filter(entry -> !ProcessTable.hasMarker(entry.parentPid(), record.runId()))
                     .findFirst()
-                    .map(entry -> new Pid(entry.pid(), entry.start()));
+                    .map(entry -> new ProcessIdentity(entry.pid(), entry.startTicks()));
         } else {
             // Only leftover children are alive, and the recorded PID may have been reused.
-            mainProcessGone = true;
+            isProgramGone = true;
         }
         Thread.ofVirtual().name("run " + record.id()).start(this::watch);
-        if (stopping) {
+        if (isStopping) {
             // The service broker died while stopping this run, so stop it again with a new timeout.
             beginStop();
         }
@@ -123,7 +123,7 @@ final class LocalRun {
     }
 
     /** Records that the run could not be started. */
-    void failed(String reason) {
+    void recordStartFailure(String reason) {
         exit = new Exit(OptionalInt.empty(), clock.instant(), false, InstanceSecrets.mask(reason, secrets));
         onChange.run();
     }
@@ -140,52 +140,52 @@ final class LocalRun {
         return secrets;
     }
 
-    boolean alive() {
+    boolean isAlive() {
         return exit == null;
     }
 
     Run snapshot() {
-        Exit result = exit;
+        Exit currentExit = exit;
         return new Run(
                 record.id(),
                 record.runId(),
                 record.fingerprint(),
                 record.queue(),
-                record.waiting(),
-                record.at(),
+                record.waitingCount(),
+                record.startedAt(),
                 programPid().map(found -> OptionalLong.of(found.pid())).orElseGet(OptionalLong::empty),
-                stopping,
-                Optional.ofNullable(result));
+                isStopping,
+                Optional.ofNullable(currentExit));
     }
 
-    private Optional<Pid> programPid() {
-        if (pid.isEmpty() && !mainProcessGone) {
-            pid = folder.pid();
+    private Optional<ProcessIdentity> programPid() {
+        if (programProcess.isEmpty() && !isProgramGone) {
+            programProcess = folder.readPid();
         }
-        return pid;
+        return programProcess;
     }
 
     /** Returns the program's process if it is alive. */
-    private Optional<Entry> main() {
-        return programPid().flatMap(LocalRun::living);
+    private Optional<ProcessInfo> main() {
+        return programPid().flatMap(LocalRun::findAlive);
     }
 
-    private static Optional<Entry> living(Pid known) {
-        return ProcessTable.findAlive(known.pid(), known.start());
+    private static Optional<ProcessInfo> findAlive(ProcessIdentity process) {
+        return ProcessTable.findAlive(process.pid(), process.startTicks());
     }
 
-    private boolean wrapperLives() {
-        return wrapper.flatMap(LocalRun::living).isPresent();
+    private boolean isWrapperAlive() {
+        return wrapperProcess.flatMap(LocalRun::findAlive).isPresent();
     }
 
     /** Waits until the program and its wrapper have ended, terminates leftover children, and records the exit. */
     private void watch() {
         try {
-            while (main().isPresent() || wrapperLives()) {
-                orphaned = !wrapperLives();
+            while (main().isPresent() || isWrapperAlive()) {
+                isOrphaned = !isWrapperAlive();
                 Thread.sleep(POLL_INTERVAL);
             }
-            List<Entry> leftovers = members();
+            List<ProcessInfo> leftovers = members();
             if (!leftovers.isEmpty()) {
                 LOG.warn(
                         "{} has ended and left {} processes of its own behind; they are ended",
@@ -198,31 +198,31 @@ final class LocalRun {
         } catch (RuntimeException e) {
             LOG.error("watching {} failed; it counts as ended", record.id(), e);
         }
-        recordExit(clock.instant(), stopping);
+        recordExit(clock.instant(), isStopping);
     }
 
-    private void recordExit(Instant at, boolean requested) {
-        String lines;
+    private void recordExit(Instant endedAt, boolean wasRequested) {
+        String lastOutput;
         try {
             output().endLine();
         } catch (IOException e) {
             LOG.debug("the last line of {} could not be ended; its next start tries again", record.id(), e);
         }
         try {
-            lines = output().lastSince(record.outputFrom(), LAST_LINES).strip();
+            lastOutput = output().lastSince(record.outputOffset(), EXIT_OUTPUT_LINES).strip();
         } catch (RuntimeException e) {
-            lines = "(its output can't be read)";
+            lastOutput = "(its output can't be read)";
         }
-        if (lines.length() > LAST_CHARACTERS) {
-            lines = "..." + lines.substring(lines.length() - LAST_CHARACTERS);
+        if (lastOutput.length() > EXIT_OUTPUT_MAX_CHARS) {
+            lastOutput = "..." + lastOutput.substring(lastOutput.length() - EXIT_OUTPUT_MAX_CHARS);
         }
-        exit = new Exit(folder.exit(), at, requested, lines.replace("\n", " | "));
+        exit = new Exit(folder.readExitCode(), endedAt, wasRequested, lastOutput.replace("\n", " | "));
         onChange.run();
     }
 
     /** Stops the run in a new thread, and returns that thread, which ends when the run has ended. */
     Thread beginStop() {
-        stopping = true;
+        isStopping = true;
         return Thread.ofVirtual().name("stop " + record.id()).start(() -> Threads.runUntilInterrupted(this::stop));
     }
 
@@ -235,9 +235,9 @@ final class LocalRun {
         if (terminateAll()) {
             LOG.info("{} ended when asked to", record.id());
         } else {
-            LOG.warn("{} did not end within {} ms of being asked to and was killed", record.id(), stopLimit.toMillis());
+            LOG.warn("{} did not end within {} ms of being asked to and was killed", record.id(), stopTimeout.toMillis());
         }
-        await(() -> !alive(), stopLimit);
+        pollUntil(() -> !isAlive(), stopTimeout);
     }
 
     /**
@@ -245,57 +245,57 @@ final class LocalRun {
      * wrapper is left to exit last, and is killed only if it does not.
      */
     private boolean terminateAll() throws InterruptedException {
-        Set<Long> signalled = new HashSet<>();
-        boolean gone = await(
+        Set<Long> signalledPids = new HashSet<>();
+        boolean allExited = pollUntil(
                 () -> {
                     // Right after the start, the wrapper may fork the program while the process table is being read. An
                     // empty list of members therefore counts only if the fork came first.
-                    boolean forked = programPid().isPresent() || !wrapperLives();
-                    List<Entry> members = members();
-                    for (Entry member : members) {
-                        if (signalled.add(member.pid())) {
+                    boolean hasForked = programPid().isPresent() || !isWrapperAlive();
+                    List<ProcessInfo> members = members();
+                    for (ProcessInfo member : members) {
+                        if (signalledPids.add(member.pid())) {
                             ProcessHandle.of(member.pid()).ifPresent(ProcessHandle::destroy);
                         }
                     }
-                    return forked && members.isEmpty();
+                    return hasForked && members.isEmpty();
                 },
-                stopLimit);
-        if (!gone) {
-            await(
+                stopTimeout);
+        if (!allExited) {
+            pollUntil(
                     () -> {
-                        List<Entry> members = members();
+                        List<ProcessInfo> members = members();
                         members.forEach(
                                 member -> ProcessHandle.of(member.pid()).ifPresent(ProcessHandle::destroyForcibly));
                         return members.isEmpty();
                     },
-                    stopLimit);
+                    stopTimeout);
         }
-        if (!await(() -> !wrapperLives(), EXIT_CODE_WAIT)) {
-            wrapper.flatMap(known -> ProcessHandle.of(known.pid())).ifPresent(ProcessHandle::destroyForcibly);
+        if (!pollUntil(() -> !isWrapperAlive(), EXIT_CODE_TIMEOUT)) {
+            wrapperProcess.flatMap(process -> ProcessHandle.of(process.pid())).ifPresent(ProcessHandle::destroyForcibly);
         }
-        return gone;
+        return allExited;
     }
 
     /**
      * Returns the run's live processes, except the wrapper: those with the marker and, unless the run is
-     * {@link #orphaned}, those in the wrapper's session. The session ID -1 matches none.
+     * {@link #isOrphaned}, those in the wrapper's session. The session ID -1 matches none.
      */
-    private List<Entry> members() {
-        long wrapperPid = wrapper.map(Pid::pid).orElse(-1L);
-        return ProcessTable.members(record.runId(), orphaned ? -1 : wrapperPid).stream()
+    private List<ProcessInfo> members() {
+        long wrapperPid = wrapperProcess.map(ProcessIdentity::pid).orElse(-1L);
+        return ProcessTable.processesOfRun(record.runId(), isOrphaned ? -1 : wrapperPid).stream()
                 .filter(entry -> entry.pid() != wrapperPid)
                 .toList();
     }
 
-    private static boolean await(BooleanSupplier done, Duration limit) throws InterruptedException {
-        long deadline = System.nanoTime() + limit.toNanos();
-        long pause = 5;
-        while (!done.getAsBoolean()) {
+    private static boolean pollUntil(BooleanSupplier condition, Duration timeout) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        long delayMillis = 5;
+        while (!condition.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
                 return false;
             }
-            Thread.sleep(pause);
-            pause = Math.min(pause * 2, POLL_INTERVAL.toMillis());
+            Thread.sleep(delayMillis);
+            delayMillis = Math.min(delayMillis * 2, POLL_INTERVAL.toMillis());
         }
         return true;
     }

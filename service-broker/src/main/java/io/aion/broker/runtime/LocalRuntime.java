@@ -46,31 +46,31 @@ public final class LocalRuntime implements InstanceRuntime {
     private final LocalRuntimeSettings settings;
     private final Clock clock;
     private final HomeLock lock;
-    private final Path runs;
+    private final Path runsFolder;
     private final Launcher launcher;
     private final SecureRandom random = new SecureRandom();
-    private final Map<InstanceId, LocalRun> byId = new ConcurrentHashMap<>();
-    private final OldRuns oldRuns;
+    private final Map<InstanceId, LocalRun> runsByInstance = new ConcurrentHashMap<>();
+    private final LeftoverRunFolders oldRuns;
     private final ScheduledExecutorService housekeeping;
-    private volatile Runnable listener = () -> {};
+    private volatile Runnable changeListener = () -> {};
 
     private LocalRuntime(LocalRuntimeSettings settings, Clock clock, HomeLock lock, Optional<String> setsid)
             throws IOException {
         this.settings = settings;
         this.clock = clock;
         this.lock = lock;
-        this.runs = settings.home().resolve("run");
-        Files.createDirectories(runs);
-        this.oldRuns = new OldRuns(runs);
-        this.launcher = new Launcher(runs, setsid, settings.javaHome());
+        this.runsFolder = settings.home().resolve("run");
+        Files.createDirectories(runsFolder);
+        this.oldRuns = new LeftoverRunFolders(runsFolder);
+        this.launcher = new Launcher(runsFolder, setsid, settings.javaHome());
         adoptRuns();
         this.housekeeping = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("instance-housekeeping").factory());
-        long interval = settings.rotateEvery().toMillis();
-        housekeeping.scheduleWithFixedDelay(this::rotate, interval, interval, TimeUnit.MILLISECONDS);
-        HangWatch hangs = new HangWatch(new Notices(new AionHome(settings.home())));
+        long intervalMillis = settings.rotationCheckInterval().toMillis();
+        housekeeping.scheduleWithFixedDelay(this::rotateOutputs, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
+        HangWatch hangWatch = new HangWatch(new Notices(new AionHome(settings.home())));
         housekeeping.scheduleWithFixedDelay(
-                () -> hangs.check(observe()), 0, HangWatch.INTERVAL.toSeconds(), TimeUnit.SECONDS);
+                () -> hangWatch.check(observe()), 0, HangWatch.CHECK_INTERVAL.toSeconds(), TimeUnit.SECONDS);
     }
 
     /**
@@ -79,7 +79,7 @@ public final class LocalRuntime implements InstanceRuntime {
      * @throws IllegalStateException if the home is already locked, or the system is not Linux
      */
     public static LocalRuntime open(LocalRuntimeSettings settings, Clock clock) throws IOException {
-        return open(settings, clock, Launcher.onPath("setsid"));
+        return open(settings, clock, Launcher.findOnPath("setsid"));
     }
 
     static LocalRuntime open(LocalRuntimeSettings settings, Clock clock, Optional<String> setsid) throws IOException {
@@ -101,56 +101,56 @@ public final class LocalRuntime implements InstanceRuntime {
 
     @Override
     public List<Run> observe() {
-        return byId.values().stream().map(LocalRun::snapshot).toList();
+        return runsByInstance.values().stream().map(LocalRun::snapshot).toList();
     }
 
     @Override
-    public void start(InstanceId id, Launch definition, OptionalInt waiting) {
+    public void start(InstanceId id, Launch definition, OptionalInt waitingCount) {
         if (!(definition instanceof ProcessLaunch launch)) {
             throw new IllegalArgumentException("a local runtime starts processes, not " + definition);
         }
-        LocalRun before = byId.get(id);
-        if (before != null && before.alive()) {
+        LocalRun previousRun = runsByInstance.get(id);
+        if (previousRun != null && previousRun.isAlive()) {
             throw new IllegalStateException(id + " runs already");
         }
         byte[] idBytes = new byte[16];
         random.nextBytes(idBytes);
         String runId = HexFormat.of().formatHex(idBytes);
-        RunFolder folder = RunFolder.of(runs, id);
+        RunFolder folder = RunFolder.of(runsFolder, id);
         endLine(id, folder.output(List.of()));
-        RunRecord started = new RunRecord(
+        RunRecord record = new RunRecord(
                 id,
                 runId,
                 launch.fingerprint(),
                 launch.queue(),
-                waiting,
+                waitingCount,
                 clock.instant(),
                 launch.directory(),
                 folder.output(List.of()).size());
         List<String> secrets = folder.withEarlierSecrets(launch.secrets());
         LocalRun run = new LocalRun(
-                folder, started, InstanceSecrets.toMask(secrets), settings.stopLimit(), clock, this::changed);
-        byId.put(id, run);
+                folder, record, InstanceSecrets.stringsToMask(secrets), settings.stopTimeout(), clock, this::notifyListener);
+        runsByInstance.put(id, run);
         try {
             Files.createDirectories(launch.directory());
-            folder.write(started, secrets);
+            folder.write(record, secrets);
             new RunStarts(run.output()).recordStart();
-            run.watchChild(launcher.builder(launch, folder, runId).start());
+            run.watchChild(launcher.processBuilder(launch, folder, runId).start());
             LOG.info("{} started: {}", id, launch.command().getFirst());
         } catch (IOException | RuntimeException e) {
             // Java's message for an invalid variable contains its value, which may be secret.
             String reason = e instanceof IOException ? String.valueOf(e.getMessage()) : "Java can't start this command";
             LOG.warn("{} could not be started: {}", id, InstanceSecrets.mask(reason, launch.secrets()));
-            run.failed(Exit.NOT_STARTED + ": " + reason);
+            run.recordStartFailure(Exit.NOT_STARTED_PREFIX + ": " + reason);
         }
     }
 
     @Override
     public void stop(InstanceId id, String runId) {
-        LocalRun run = byId.get(id);
+        LocalRun run = runsByInstance.get(id);
         if (run == null
-                || !run.alive()
-                || run.snapshot().stopping()
+                || !run.isAlive()
+                || run.snapshot().isStopping()
                 || !run.record().runId().equals(runId)) {
             return;
         }
@@ -159,38 +159,38 @@ public final class LocalRuntime implements InstanceRuntime {
 
     @Override
     public void forget(InstanceId id) {
-        LocalRun run = byId.get(id);
-        if (run == null || run.alive()) {
+        LocalRun run = runsByInstance.get(id);
+        if (run == null || run.isAlive()) {
             return;
         }
-        byId.remove(id);
+        runsByInstance.remove(id);
         try {
-            RunFolder.of(runs, id).delete();
+            RunFolder.of(runsFolder, id).delete();
         } catch (IOException e) {
-            LOG.warn("what {} left in {} could not be removed: {}", id, runs, e.getMessage());
+            LOG.warn("what {} left in {} could not be removed: {}", id, runsFolder, e.getMessage());
         }
     }
 
     @Override
-    public void setDesired(Map<InstanceNumber, ResolvedLaunch> all) {
-        oldRuns.deleteUnwanted(byId.keySet(), all.keySet());
+    public void setDesired(Map<InstanceNumber, ResolvedLaunch> launches) {
+        oldRuns.deleteRemoved(runsByInstance.keySet(), launches.keySet());
     }
 
     @Override
     public Optional<OutputLog> log(InstanceId id) {
-        RunFolder folder = RunFolder.of(runs, id);
+        RunFolder folder = RunFolder.of(runsFolder, id);
         OutputLog output = new OutputLog(folder.path(), () -> {
-            LocalRun run = byId.get(id);
+            LocalRun run = runsByInstance.get(id);
             return run != null ? run.secrets() : folder.secrets();
         });
-        return byId.containsKey(id) || Files.exists(output.current()) ? Optional.of(output) : Optional.empty();
+        return runsByInstance.containsKey(id) || Files.exists(output.currentFile()) ? Optional.of(output) : Optional.empty();
     }
 
     @Override
-    public Optional<String> previousLog(InstanceId id, int lines) {
-        boolean running = byId.get(id) instanceof LocalRun run && run.alive();
-        return log(id).filter(output -> Files.exists(output.current()))
-                .flatMap(output -> new RunStarts(output).previous(running, lines));
+    public Optional<String> previousLog(InstanceId id, int maxLines) {
+        boolean isRunning = runsByInstance.get(id) instanceof LocalRun run && run.isAlive();
+        return log(id).filter(output -> Files.exists(output.currentFile()))
+                .flatMap(output -> new RunStarts(output).lastLinesOfEndedRun(isRunning, maxLines));
     }
 
     /**
@@ -207,26 +207,26 @@ public final class LocalRuntime implements InstanceRuntime {
 
     @Override
     public void onChange(Runnable listener) {
-        this.listener = listener;
+        this.changeListener = listener;
     }
 
-    private void changed() {
-        listener.run();
+    private void notifyListener() {
+        changeListener.run();
     }
 
     @Override
     public void stopAll() throws InterruptedException {
-        List<Thread> stops = byId.values().stream()
-                .filter(LocalRun::alive)
+        List<Thread> stopThreads = runsByInstance.values().stream()
+                .filter(LocalRun::isAlive)
                 .map(LocalRun::beginStop)
                 .toList();
-        for (Thread stop : stops) {
-            stop.join();
+        for (Thread thread : stopThreads) {
+            thread.join();
         }
-        for (LocalRun run : byId.values()) {
-            if (!run.alive()) {
+        for (LocalRun run : runsByInstance.values()) {
+            if (!run.isAlive()) {
                 try {
-                    RunFolder.of(runs, run.record().id()).clear();
+                    RunFolder.of(runsFolder, run.record().id()).clear();
                 } catch (IOException e) {
                     LOG.warn(
                             "the record of {} could not be removed: {}",
@@ -240,7 +240,7 @@ public final class LocalRuntime implements InstanceRuntime {
     @Override
     public void close() {
         housekeeping.shutdownNow();
-        listener = () -> {};
+        changeListener = () -> {};
         try {
             lock.close();
         } catch (IOException e) {
@@ -248,10 +248,10 @@ public final class LocalRuntime implements InstanceRuntime {
         }
     }
 
-    private void rotate() {
-        for (LocalRun run : byId.values()) {
+    private void rotateOutputs() {
+        for (LocalRun run : runsByInstance.values()) {
             try {
-                run.output().rotate(settings.outputSize(), settings.outputFiles());
+                run.output().rotate(settings.maxOutputBytes(), settings.maxRotatedFiles());
             } catch (IOException | RuntimeException | OutOfMemoryError e) {
                 LOG.warn(
                         "the output of {} could not be rotated: {}",
@@ -263,40 +263,40 @@ public final class LocalRuntime implements InstanceRuntime {
 
     /** Adopts the runs of an earlier service broker. Records from before a reboot are discarded. */
     private void adoptRuns() throws IOException {
-        Path boot = runs.resolve("boot");
+        Path bootFile = runsFolder.resolve("boot");
         String bootId = ProcessTable.bootId();
-        boolean sameBoot = Files.exists(boot) && Files.readString(boot).equals(bootId);
-        int alive = 0;
-        try (Stream<Path> folders = Files.list(runs)) {
+        boolean isSameBoot = Files.exists(bootFile) && Files.readString(bootFile).equals(bootId);
+        int aliveCount = 0;
+        try (Stream<Path> folders = Files.list(runsFolder)) {
             for (Path path : folders.filter(Files::isDirectory).toList()) {
                 RunFolder folder = new RunFolder(path);
                 folder.output(List.of()).recover();
-                Optional<RunRecord> started = folder.readRecord();
-                if (!sameBoot || started.isEmpty()) {
+                Optional<RunRecord> savedRecord = folder.readRecord();
+                if (!isSameBoot || savedRecord.isEmpty()) {
                     folder.clear();
                     oldRuns.add(folder);
                     continue;
                 }
-                RunRecord record = correctStartTime(folder, started.get());
+                RunRecord record = correctStartTime(folder, savedRecord.get());
                 LocalRun run =
-                        new LocalRun(folder, record, folder.secrets(), settings.stopLimit(), clock, this::changed);
-                byId.put(record.id(), run);
-                alive += run.adopt() ? 1 : 0;
+                        new LocalRun(folder, record, folder.secrets(), settings.stopTimeout(), clock, this::notifyListener);
+                runsByInstance.put(record.id(), run);
+                aliveCount += run.adopt() ? 1 : 0;
             }
         }
-        if (!sameBoot) {
-            Files.writeString(boot, bootId);
+        if (!isSameBoot) {
+            Files.writeString(bootFile, bootId);
         }
-        LOG.info("{} of {} known instances run already", alive, byId.size());
+        LOG.info("{} of {} known instances run already", aliveCount, runsByInstance.size());
     }
 
     /** Corrects the recorded start time if the wall clock was set after the start. */
-    private RunRecord correctStartTime(RunFolder folder, RunRecord started) {
-        return folder.pid()
-                .flatMap(pid -> ProcessTable.age(pid.start()))
+    private RunRecord correctStartTime(RunFolder folder, RunRecord record) {
+        return folder.readPid()
+                .flatMap(pid -> ProcessTable.age(pid.startTicks()))
                 .map(clock.instant()::minus)
-                .filter(at -> Duration.between(started.at(), at).abs().compareTo(START_TOLERANCE) > 0)
-                .map(started::at)
-                .orElse(started);
+                .filter(actualStart -> Duration.between(record.startedAt(), actualStart).abs().compareTo(START_TOLERANCE) > 0)
+                .map(record::withStartTime)
+                .orElse(record);
     }
 }

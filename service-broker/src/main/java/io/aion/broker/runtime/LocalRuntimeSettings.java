@@ -8,19 +8,19 @@ import java.util.Optional;
  * The settings for local processes.
  *
  * @param home AION's home, whose folder {@code run} holds the state of runs
- * @param stopLimit the time between SIGTERM and SIGKILL
- * @param outputSize the size in bytes at which an output file is rotated
- * @param outputFiles the number of rotated files to keep
- * @param rotateEvery how often the sizes are checked
+ * @param stopTimeout the time between SIGTERM and SIGKILL
+ * @param maxOutputBytes the size in bytes at which an output file is rotated
+ * @param maxRotatedFiles the number of rotated files to keep
+ * @param rotationCheckInterval how often the sizes are checked
  * @param javaHome the Java installation to set as {@code JAVA_HOME} and put first on {@code PATH}, so that AION's Java
  *     client can run; if empty, both are inherited
  */
 public record LocalRuntimeSettings(
         Path home,
-        Duration stopLimit,
-        long outputSize,
-        int outputFiles,
-        Duration rotateEvery,
+        Duration stopTimeout,
+        long maxOutputBytes,
+        int maxRotatedFiles,
+        Duration rotationCheckInterval,
         Optional<Path> javaHome) {
 
     private static final long MEGABYTE = 1024 * 1024;
@@ -30,7 +30,7 @@ public record LocalRuntimeSettings(
      * files of 5 MB, the output of twenty instances takes about 400 MB at most. A size check is cheap: one system call
      * per instance.
      */
-    public static LocalRuntimeSettings in(Path home, Optional<Path> javaHome) {
+    public static LocalRuntimeSettings defaults(Path home, Optional<Path> javaHome) {
         return new LocalRuntimeSettings(home, Duration.ofSeconds(10), 5 * MEGABYTE, 3, Duration.ofSeconds(5), javaHome);
     }
 

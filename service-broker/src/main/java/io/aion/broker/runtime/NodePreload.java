@@ -17,7 +17,7 @@ import java.util.Map;
  */
 public final class NodePreload {
 
-    public static final String FILE = "amqp-frame-size.cjs";
+    public static final String SCRIPT_FILE_NAME = "amqp-frame-size.cjs";
 
     /** The source of the preload script. */
     public static final String SCRIPT = """
@@ -25,7 +25,7 @@ public final class NodePreload {
             if (url && !/[?&]frameMax=/.test(url)) process.env.RABBITMQ_URL += (/[?]/.test(url) ? "&" : "?") + "frameMax=131072";
             """;
 
-    private static final String VARIABLE = "NODE_OPTIONS";
+    private static final String NODE_OPTIONS_VARIABLE = "NODE_OPTIONS";
 
     private NodePreload() {}
 
@@ -34,25 +34,25 @@ public final class NodePreload {
         return service.readyMade().isEmpty()
                 && (service.env().containsKey(NamedQueues.URL_VARIABLE)
                         || NamedQueues.of(service)
-                                .filter(named -> named.url().isEmpty())
+                                .filter(namedQueues -> namedQueues.url().isEmpty())
                                 .isPresent());
     }
 
     /** Returns the variables with the option that loads the script from this folder. */
-    public static Variables load(Variables variables, String folder) {
-        String script = folder + "/" + FILE;
+    public static Variables withPreloadOption(Variables variables, String folder) {
+        String script = folder + "/" + SCRIPT_FILE_NAME;
         // Quote the path only if necessary, because Node.js understands quotes in this variable only since version 12.
         String option = "--require "
                 + (script.matches("[\\w./-]+") ? script : '"' + script.replaceAll("[\"\\\\]", "\\\\$0") + '"');
-        return variables.with(Map.of(VARIABLE, (variables.all().getOrDefault(VARIABLE, "") + " " + option).strip()));
+        return variables.with(Map.of(NODE_OPTIONS_VARIABLE, (variables.values().getOrDefault(NODE_OPTIONS_VARIABLE, "") + " " + option).strip()));
     }
 
     /** Writes the script into this folder if necessary, and returns the variables that load it. */
     static Variables install(Variables variables, Path folder) throws IOException {
-        AtomicFile file = new AtomicFile(folder.resolve(FILE));
+        AtomicFile file = new AtomicFile(folder.resolve(SCRIPT_FILE_NAME));
         if (!file.read().equals(SCRIPT)) {
             file.write(SCRIPT);
         }
-        return load(variables, folder.toString());
+        return withPreloadOption(variables, folder.toString());
     }
 }

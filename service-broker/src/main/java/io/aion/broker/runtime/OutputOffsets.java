@@ -29,10 +29,10 @@ final class OutputOffsets {
     /**
      * The position of the current file within the whole output.
      *
-     * @param output a random ID, which changes when the output is deleted
-     * @param cut the number of bytes before the start of the current file
+     * @param outputId a random ID, which changes when the output is deleted
+     * @param startOffset the number of bytes before the start of the current file
      */
-    record FileOrigin(String output, long cut) {
+    record FileOrigin(String outputId, long startOffset) {
         /** Reads the position, or returns empty if the file is missing or was emptied by a power cut. */
         private static Optional<FileOrigin> read(Path file) throws IOException {
             try {
@@ -49,15 +49,15 @@ final class OutputOffsets {
          * Writes the position to a temporary file beside the given file, and returns the temporary file for the caller
          * to rename.
          */
-        private Path write(Path file) throws IOException {
-            return Files.writeString(file.resolveSibling(file.getFileName() + ".new"), output + " " + cut + "\n");
+        private Path writeTemp(Path file) throws IOException {
+            return Files.writeString(file.resolveSibling(file.getFileName() + ".new"), outputId + " " + startOffset + "\n");
         }
     }
 
     /** Syncs a file and then renames it. Without the sync, a power cut could keep the rename but lose the content. */
-    private static void syncAndRename(Path written, Path file) throws IOException {
-        AtomicFile.fsync(written);
-        Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    private static void syncAndRename(Path tempFile, Path file) throws IOException {
+        AtomicFile.fsync(tempFile);
+        Files.move(tempFile, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
     private Path originFile() {
@@ -69,26 +69,26 @@ final class OutputOffsets {
     }
 
     /** Returns the file in which {@link RunStarts} stores its offsets. */
-    Path runsFile() {
+    Path runStartsFile() {
         return folder.resolve("output.runs");
     }
 
     /** Returns the number of bytes truncated so far. Unlike {@link #origin}, this never writes. */
     long truncatedBytes() throws IOException {
-        return FileOrigin.read(originFile()).map(FileOrigin::cut).orElse(0L);
+        return FileOrigin.read(originFile()).map(FileOrigin::startOffset).orElse(0L);
     }
 
     /** Returns the current position, creating its file if necessary. */
     FileOrigin origin() throws IOException {
-        Optional<FileOrigin> known = FileOrigin.read(originFile());
-        if (known.isPresent()) {
-            return known.get();
+        Optional<FileOrigin> saved = FileOrigin.read(originFile());
+        if (saved.isPresent()) {
+            return saved.get();
         }
-        byte[] random = new byte[6];
-        RANDOM.nextBytes(random);
-        FileOrigin first = new FileOrigin(HexFormat.of().formatHex(random), 0);
-        syncAndRename(first.write(originFile()), originFile());
-        return first;
+        byte[] randomBytes = new byte[6];
+        RANDOM.nextBytes(randomBytes);
+        FileOrigin newOrigin = new FileOrigin(HexFormat.of().formatHex(randomBytes), 0);
+        syncAndRename(newOrigin.writeTemp(originFile()), originFile());
+        return newOrigin;
     }
 
     /** Returns whether a rotation is in progress, during which offsets are unreliable. */
@@ -97,22 +97,22 @@ final class OutputOffsets {
     }
 
     /** Records that the given number of bytes is about to be truncated. */
-    void cut(long bytes) throws IOException {
+    void beginTruncation(long bytes) throws IOException {
         FileOrigin current = origin();
-        Path written = new FileOrigin(current.output(), current.cut() + bytes).write(pendingFile());
+        Path tempFile = new FileOrigin(current.outputId(), current.startOffset() + bytes).writeTemp(pendingFile());
         // Don't sync here, because that takes time. The caller has already archived the file, so whatever the instance
         // prints from now until the truncation is lost.
-        Files.move(written, pendingFile(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        Files.move(tempFile, pendingFile(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
     /** Records that the truncation is complete. */
-    void commit() throws IOException {
+    void commitTruncation() throws IOException {
         syncAndRename(pendingFile(), originFile());
     }
 
     /** Starts a new output after the file's content was lost. This also works on a full disk. */
     void reset() throws IOException {
-        Files.deleteIfExists(runsFile());
+        Files.deleteIfExists(runStartsFile());
         Files.deleteIfExists(originFile());
         Files.deleteIfExists(pendingFile());
     }
@@ -121,13 +121,13 @@ final class OutputOffsets {
      * Completes or undoes an interrupted rotation. If the output file is now shorter than the bytes that were to be
      * truncated, the truncation has happened.
      */
-    void recover(long size) throws IOException {
+    void recover(long fileSize) throws IOException {
         if (!isRotating()) {
             return;
         }
-        Optional<FileOrigin> next = FileOrigin.read(pendingFile());
-        if (next.isPresent() && size < next.get().cut() - origin().cut()) {
-            commit();
+        Optional<FileOrigin> pending = FileOrigin.read(pendingFile());
+        if (pending.isPresent() && fileSize < pending.get().startOffset() - origin().startOffset()) {
+            commitTruncation();
         } else {
             Files.delete(pendingFile());
         }

@@ -12,11 +12,11 @@ public interface OutputReader extends AutoCloseable {
     /**
      * A chunk of output with secrets masked.
      *
-     * @param reached the position after this chunk
-     * @param at when it was printed, in epoch milliseconds; 0 if unknown
+     * @param endPosition the position after this chunk
+     * @param printedAtMillis when it was printed, in epoch milliseconds; 0 if unknown
      * @param text complete lines with their terminators, or part of a very long line
      */
-    record OutputChunk(String reached, long at, String text) {}
+    record OutputChunk(String endPosition, long printedAtMillis, String text) {}
 
     /** Returns the next chunk, or empty if there is no new output. */
     Optional<OutputChunk> next() throws IOException;

@@ -24,29 +24,29 @@ public final class PartialLines {
     public static int safeLength(byte[] bytes, int length, List<String> secrets) {
         // Latin-1 maps each byte to one character, so text offsets equal byte offsets.
         String text = new String(bytes, 0, length, StandardCharsets.ISO_8859_1);
-        int end = wholeCharacters(bytes, length);
+        int end = lengthOfWholeCharacters(bytes, length);
         for (String secret : secrets) {
-            String latin = new String(secret.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+            String latinSecret = new String(secret.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
             // Cut before a suffix of the text that could be the start of this secret.
-            for (int i = Math.max(0, length - latin.length() + 1); i < end; i++) {
-                if (latin.startsWith(text.substring(i))) {
+            for (int i = Math.max(0, length - latinSecret.length() + 1); i < end; i++) {
+                if (latinSecret.startsWith(text.substring(i))) {
                     end = i;
                 }
             }
         }
-        return Math.min(end, beforeUrl(text));
+        return Math.min(end, lengthBeforeUrl(text));
     }
 
     /**
      * Returns where a URL or query parameter starts in the last word, or the length of the text if there is none.
      * Whether the URL contains a secret depends on the part of the word that is still missing.
      */
-    private static int beforeUrl(String text) {
-        int word = text.length();
-        while (word > 0 && !Character.isWhitespace(text.charAt(word - 1))) {
-            word--;
+    private static int lengthBeforeUrl(String text) {
+        int wordStart = text.length();
+        while (wordStart > 0 && !Character.isWhitespace(text.charAt(wordStart - 1))) {
+            wordStart--;
         }
-        Matcher matcher = MASKABLE_START.matcher(text).region(word, text.length());
+        Matcher matcher = MASKABLE_START.matcher(text).region(wordStart, text.length());
         return matcher.find() ? matcher.start() : text.length();
     }
 
@@ -54,14 +54,14 @@ public final class PartialLines {
      * Returns the length without an incomplete last UTF-8 character. A byte of at least 0xC0, 0xE0 or 0xF0 starts a
      * character of 2, 3 or 4 bytes respectively. A byte below 0x80 is a whole character.
      */
-    private static int wholeCharacters(byte[] bytes, int length) {
+    private static int lengthOfWholeCharacters(byte[] bytes, int length) {
         for (int i = length - 1; i >= Math.max(0, length - 3); i--) {
-            int lead = bytes[i] & 0xFF;
-            if (lead >= 0xC0) {
-                int size = lead >= 0xF0 ? 4 : lead >= 0xE0 ? 3 : 2;
+            int value = bytes[i] & 0xFF;
+            if (value >= 0xC0) {
+                int size = value >= 0xF0 ? 4 : value >= 0xE0 ? 3 : 2;
                 return length - i < size ? i : length;
             }
-            if (lead < 0x80) {
+            if (value < 0x80) {
                 return length;
             }
         }

@@ -41,12 +41,12 @@ public record ProcessLaunch(
     @Override
     public String fingerprint() {
         StringBuilder text = new StringBuilder();
-        command.forEach(part -> add(text, "command", part));
-        add(text, "directory", directory.toString());
-        add(text, "queue", queue);
+        command.forEach(part -> appendField(text, "command", part));
+        appendField(text, "directory", directory.toString());
+        appendField(text, "queue", queue);
         new TreeMap<>(environment).forEach((name, value) -> {
-            if (!name.equals(Variables.SCALE)) {
-                add(text, name, value);
+            if (!name.equals(Variables.SCALE_VARIABLE)) {
+                appendField(text, name, value);
             }
         });
         return ContentHash.shortHash(text.toString().getBytes(StandardCharsets.UTF_8));
@@ -57,7 +57,7 @@ public record ProcessLaunch(
         return ProgramFiles.checksum(command, directory);
     }
 
-    private static void add(StringBuilder text, String name, String value) {
+    private static void appendField(StringBuilder text, String name, String value) {
         text.append(name).append('\0').append(value).append('\0');
     }
 

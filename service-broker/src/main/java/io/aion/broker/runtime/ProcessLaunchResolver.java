@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  *   <li>The default command is the file {@code run} in the working directory, or in the folder of the built-in connectors.
  *   <li>The host {@code rabbitmq} exists only on Kubernetes, so in {@code RABBITMQ_URL} it is replaced by this device's RabbitMQ.
  *   <li>With {@code traced: yes}, the output queues in the environment are replaced by bridges, which are queues that
- *       forward and log each message ({@link LaunchSettings#anew}).
+ *       forward and log each message ({@link LaunchSettings#overrides}).
  *   <li>{@code $(NAME)} in commands and values is expanded from the environment.
  *   <li>On a worker, folders fetched from the master replace the local ones ({@link FetchedFolders}).
  * </ul>
@@ -39,7 +39,7 @@ public final class ProcessLaunchResolver implements LaunchResolver {
 
     private final LaunchSettings settings;
     /** The script {@code run}, which starts any built-in connector (a "ready-made"). */
-    private final Path readyMadeRun;
+    private final Path connectorScript;
     private final Map<String, String> baseVariables;
 
     /**
@@ -49,45 +49,45 @@ public final class ProcessLaunchResolver implements LaunchResolver {
      */
     public ProcessLaunchResolver(LaunchSettings settings, Path readyMadeDir) {
         this.settings = settings;
-        this.readyMadeRun = readyMadeDir.toAbsolutePath().resolve("run");
-        Map<String, String> all = new LinkedHashMap<>(settings.given());
+        this.connectorScript = readyMadeDir.toAbsolutePath().resolve("run");
+        Map<String, String> all = new LinkedHashMap<>(settings.baseVariables());
         all.put("AION_HOME", settings.home().toString());
         all.put("AION_SERVICES_DIR", settings.servicesDir().toString());
         this.baseVariables = all;
     }
 
     @Override
-    public ResolvedLaunch resolve(ServicesFile file, Microservice service, int number) {
-        String queue = Variables.queue(service, number);
-        String device = settings.device(file);
-        String node = service.targetNode();
-        if (!node.isEmpty() && !node.equals(device)) {
+    public ResolvedLaunch resolve(ServicesFile file, Microservice service, int instanceNumber) {
+        String queue = Variables.inputQueue(service, instanceNumber);
+        String device = settings.effectiveDeviceName(file);
+        String targetNode = service.targetNode();
+        if (!targetNode.isEmpty() && !targetNode.equals(device)) {
             return ResolvedLaunch.notReady(
-                    new Launchable.Elsewhere("its targetNode is " + node + ", but this node is " + device), queue);
+                    new Launchable.Elsewhere("its targetNode is " + targetNode + ", but this node is " + device), queue);
         }
         Optional<String> url = settings.rabbitmqUrl().get();
         if (url.isEmpty()) {
             return ResolvedLaunch.notReady(new Launchable.NotYet("RabbitMQ has no user for microservices yet"), queue);
         }
-        if (service.builtInConnector().isPresent() && !Files.isRegularFile(readyMadeRun)) {
+        if (service.builtInConnector().isPresent() && !Files.isRegularFile(connectorScript)) {
             return ResolvedLaunch.notReady(
-                    new Launchable.Invalid("it is ready-made, but " + readyMadeRun + " does not exist; set"
+                    new Launchable.Invalid("it is ready-made, but " + connectorScript + " does not exist; set"
                             + " aion.service-broker.ready-made-dir to the folder 'microservices' of AION"),
                     queue);
         }
-        Path local = settings.home()
+        Path localDirectory = settings.home()
                 .resolve(service.position().folder())
                 .resolve(service.directoryPath())
                 .normalize();
         try {
-            FetchedFolders fetched = FetchedFolders.of(file, service, settings);
-            Path directory = fetched.redirect(local);
-            Variables resolved = fetched.redirect(
-                    service, settings.withOverrides(service, number, variables(file, service, number)));
+            FetchedFolders fetchedFolders = FetchedFolders.of(file, service, settings);
+            Path directory = fetchedFolders.redirect(localDirectory);
+            Variables resolved = fetchedFolders.redirect(
+                    service, settings.withOverrides(service, instanceNumber, variables(file, service, instanceNumber)));
             Variables variables =
                     NodePreload.isNeeded(service) ? NodePreload.install(resolved, settings.home()) : resolved;
-            return command(service, directory, variables.all())
-                    .map(command -> ResolvedLaunch.ready(launch(command, local, fetched, variables, queue)))
+            return resolveCommand(service, directory, variables.values())
+                    .map(command -> ResolvedLaunch.ready(buildLaunch(command, localDirectory, fetchedFolders, variables, queue)))
                     .orElseGet(() -> ResolvedLaunch.notReady(
                             new Launchable.NoCommand(
                                     "it has no command, and " + directory.resolve("run") + " does not exist"),
@@ -98,15 +98,15 @@ public final class ProcessLaunchResolver implements LaunchResolver {
     }
 
     @Override
-    public List<Fault> warnings(SplitFile split) {
-        return split.masterFile().orElseThrow().microservices().values().stream()
+    public List<Fault> warnings(SplitFile splitFile) {
+        return splitFile.masterFile().orElseThrow().microservices().values().stream()
                 .filter(service -> !service.isRule())
-                .flatMap(service -> CyclePriority.warning(service, CyclePriority::isAllowed).stream())
+                .flatMap(service -> CyclePriority.findWarning(service, CyclePriority::isAllowed).stream())
                 .toList();
     }
 
     @Override
-    public Variables variables(ServicesFile file, Microservice service, int number) throws IOException {
+    public Variables variables(ServicesFile file, Microservice service, int instanceNumber) throws IOException {
         String url = settings.rabbitmqUrl().get().orElse("");
         Map<String, String> all = new LinkedHashMap<>(baseVariables);
         // For each microservice that this one refers to, set the variable with its host. All of them run on this
@@ -116,23 +116,23 @@ public final class ProcessLaunchResolver implements LaunchResolver {
         return Variables.of(
                 file,
                 service,
-                number,
+                instanceNumber,
                 new Variables.SharedInputs(
                         all,
-                        settings.device(file),
+                        settings.effectiveDeviceName(file),
                         url,
-                        named -> RabbitHost.localize(named, url),
+                        configuredUrl -> RabbitHost.localize(configuredUrl, url),
                         settings.home().resolve("secrets")));
     }
 
-    private Optional<List<String>> command(Microservice service, Path directory, Map<String, String> environment) {
+    private Optional<List<String>> resolveCommand(Microservice service, Path directory, Map<String, String> environment) {
         if (service.builtInConnector().isPresent()) {
             return Optional.of(
-                    List.of(readyMadeRun.toString(), service.builtInConnector().get()));
+                    List.of(connectorScript.toString(), service.builtInConnector().get()));
         }
         if (service.command().isEmpty()) {
-            Path run = directory.resolve("run");
-            return Files.isRegularFile(run) ? Optional.of(List.of(run.toString())) : Optional.empty();
+            Path runScript = directory.resolve("run");
+            return Files.isRegularFile(runScript) ? Optional.of(List.of(runScript.toString())) : Optional.empty();
         }
         List<String> command = new ArrayList<>();
         service.command().forEach(part -> command.add(VariableExpansion.expand(part, environment)));
@@ -143,34 +143,34 @@ public final class ProcessLaunchResolver implements LaunchResolver {
      * Builds the launch with the first location at which the program exists. If it exists at none, the launch uses the
      * first candidate, and lists all candidates for the error message.
      */
-    private ProcessLaunch launch(
-            List<String> configured, Path local, FetchedFolders fetched, Variables variables, String queue) {
-        Path directory = fetched.redirect(local);
-        List<Path> paths = candidates(configured.getFirst(), local, fetched);
+    private ProcessLaunch buildLaunch(
+            List<String> configuredCommand, Path localDirectory, FetchedFolders fetchedFolders, Variables variables, String queue) {
+        Path directory = fetchedFolders.redirect(localDirectory);
+        List<Path> paths = programCandidates(configuredCommand.getFirst(), localDirectory, fetchedFolders);
         Optional<Path> found = paths.stream().filter(Files::exists).findFirst();
         List<String> command =
-                new ArrayList<>(configured.stream().map(fetched::redirect).toList());
+                new ArrayList<>(configuredCommand.stream().map(fetchedFolders::redirect).toList());
         found.or(() -> paths.stream().findFirst()).ifPresent(program -> command.set(0, program.toString()));
         return new ProcessLaunch(
-                command, directory, variables.all(), queue, variables.secrets(), found.isPresent() ? List.of() : paths);
+                command, directory, variables.values(), queue, variables.secrets(), found.isPresent() ? List.of() : paths);
     }
 
     /**
      * Returns the candidate locations of a program with a relative path, in search order, or an empty list for other
      * programs.
      */
-    private List<Path> candidates(String program, Path directory, FetchedFolders fetched) {
+    private List<Path> programCandidates(String program, Path directory, FetchedFolders fetchedFolders) {
         if (!program.contains("/") || program.startsWith("/")) {
             return List.of();
         }
-        List<Path> local = Stream.of(
+        List<Path> localPaths = Stream.of(
                         directory.resolve(program),
                         settings.servicesDir().resolve(program),
                         directory.resolveSibling(program))
                 .map(Path::normalize)
                 .toList();
         // Search the local folders last, for environments such as .venv that were installed there.
-        return Stream.concat(local.stream().map(fetched::redirect), local.stream())
+        return Stream.concat(localPaths.stream().map(fetchedFolders::redirect), localPaths.stream())
                 .distinct()
                 .toList();
     }

@@ -23,17 +23,17 @@ import java.util.Set;
  */
 final class ProcessTable {
 
-    static final String MARKER = "AION_INSTANCE";
+    static final String MARKER_VARIABLE = "AION_INSTANCE";
     private static final Path PROC = Path.of("/proc");
     /**
      * Field indexes in {@code stat}, counted after the last ')', because the process name may contain spaces and
      * parentheses.
      */
-    private static final int STATE = 0;
+    private static final int STATE_FIELD = 0;
 
-    private static final int PARENT = 1;
-    private static final int SESSION = 3;
-    private static final int START = 19;
+    private static final int PARENT_FIELD = 1;
+    private static final int SESSION_FIELD = 3;
+    private static final int START_FIELD = 19;
     /** The tick rate of {@code /proc}, which is the same on every Linux that Java supports. */
     private static final int TICKS_PER_SECOND = 100;
 
@@ -43,25 +43,25 @@ final class ProcessTable {
      * One process.
      *
      * @param pid its process ID
-     * @param parent the ID of its parent
-     * @param session its session ID
-     * @param start its start time in ticks since boot
-     * @param gone whether it is a zombie or dead
+     * @param parentPid the ID of its parent
+     * @param sessionId its session ID
+     * @param startTicks its start time in ticks since boot
+     * @param isDead whether it is a zombie or dead
      */
-    record Entry(long pid, long parent, long session, long start, boolean gone) {}
+    record ProcessInfo(long pid, long parentPid, long sessionId, long startTicks, boolean isDead) {}
 
     /** Returns the process that currently has the given PID. */
-    static Optional<Entry> entry(long pid) {
+    static Optional<ProcessInfo> find(long pid) {
         try {
             String stat =
                     Files.readString(PROC.resolve(Long.toString(pid)).resolve("stat"), StandardCharsets.ISO_8859_1);
             String[] fields = stat.substring(stat.lastIndexOf(')') + 2).trim().split(" ");
-            String state = fields[STATE];
-            return Optional.of(new Entry(
+            String state = fields[STATE_FIELD];
+            return Optional.of(new ProcessInfo(
                     pid,
-                    Long.parseLong(fields[PARENT]),
-                    Long.parseLong(fields[SESSION]),
-                    Long.parseLong(fields[START]),
+                    Long.parseLong(fields[PARENT_FIELD]),
+                    Long.parseLong(fields[SESSION_FIELD]),
+                    Long.parseLong(fields[START_FIELD]),
                     state.equals("Z") || state.equals("X")));
         } catch (IOException e) {
             return Optional.empty();
@@ -79,7 +79,7 @@ final class ProcessTable {
     }
 
     /** Returns the content of the named file that a process has created with {@code memfd_create}. */
-    static Optional<String> memoryFile(long pid, String name) {
+    static Optional<String> readMemoryFile(long pid, String name) {
         Path folder = PROC.resolve(pid + "/fd");
         for (String descriptor : Objects.requireNonNullElse(folder.toFile().list(), new String[0])) {
             Path link = folder.resolve(descriptor);
@@ -95,13 +95,13 @@ final class ProcessTable {
     }
 
     /** Returns the process with the given PID and start time, if it is alive. */
-    static Optional<Entry> findAlive(long pid, long start) {
-        return entry(pid).filter(entry -> entry.start() == start && !entry.gone());
+    static Optional<ProcessInfo> findAlive(long pid, long startTicks) {
+        return find(pid).filter(entry -> entry.startTicks() == startTicks && !entry.isDead());
     }
 
     /** Returns whether the initial environment of a process contains the marker of the run. */
-    static boolean isMarked(long pid, String runId) {
-        return runId.equals(environment(pid).get(MARKER));
+    static boolean hasMarker(long pid, String runId) {
+        return runId.equals(environment(pid).get(MARKER_VARIABLE));
     }
 
     /** Returns the initial environment of a process, or an empty map if it can't be read. */
@@ -111,9 +111,9 @@ final class ProcessTable {
                     Files.readString(PROC.resolve(Long.toString(pid)).resolve("environ"), StandardCharsets.ISO_8859_1);
             Map<String, String> environment = new HashMap<>();
             for (String variable : text.split("\0")) {
-                int equals = variable.indexOf('=');
-                if (equals > 0) {
-                    environment.put(variable.substring(0, equals), variable.substring(equals + 1));
+                int separator = variable.indexOf('=');
+                if (separator > 0) {
+                    environment.put(variable.substring(0, separator), variable.substring(separator + 1));
                 }
             }
             return environment;
@@ -126,47 +126,47 @@ final class ProcessTable {
      * Returns the live processes of a run: those with its marker, and those in a session that a marked process leads.
      * The session finds programs that have cleared their environment.
      */
-    static List<Entry> members(String runId) {
-        return members(runId, -1);
+    static List<ProcessInfo> processesOfRun(String runId) {
+        return processesOfRun(runId, -1);
     }
 
     /**
      * Returns the live processes of a run, including those in the session of the given leader. This also finds
      * processes whose session leader has exited, or whose environment is briefly empty during an exec.
      *
-     * @param leader the PID of the run's first process if that is alive or has just exited; otherwise -1, because the
+     * @param leaderPid the PID of the run's first process if that is alive or has just exited; otherwise -1, because the
      *     PID may have been reused
      */
-    static List<Entry> members(String runId, long leader) {
-        List<Entry> all = all();
-        Map<Long, Boolean> marked = new HashMap<>();
-        Set<Long> sessions = new HashSet<>(Set.of(leader));
+    static List<ProcessInfo> processesOfRun(String runId, long leaderPid) {
+        List<ProcessInfo> processes = liveProcesses();
+        Map<Long, Boolean> isMarkedByPid = new HashMap<>();
+        Set<Long> sessions = new HashSet<>(Set.of(leaderPid));
         long ownSession =
-                entry(ProcessHandle.current().pid()).map(Entry::session).orElse(0L);
-        for (Entry entry : all) {
-            boolean hasMarker = isMarked(entry.pid(), runId);
-            marked.put(entry.pid(), hasMarker);
+                find(ProcessHandle.current().pid()).map(ProcessInfo::sessionId).orElse(0L);
+        for (ProcessInfo entry : processes) {
+            boolean isMarked = hasMarker(entry.pid(), runId);
+            isMarkedByPid.put(entry.pid(), isMarked);
             // Count only sessions whose leader belongs to the run.
-            if (hasMarker && entry.session() == entry.pid() && entry.session() != ownSession) {
-                sessions.add(entry.session());
+            if (isMarked && entry.sessionId() == entry.pid() && entry.sessionId() != ownSession) {
+                sessions.add(entry.sessionId());
             }
         }
-        List<Entry> members = new ArrayList<>();
-        for (Entry entry : all) {
-            if (marked.getOrDefault(entry.pid(), false) || sessions.contains(entry.session())) {
+        List<ProcessInfo> members = new ArrayList<>();
+        for (ProcessInfo entry : processes) {
+            if (isMarkedByPid.getOrDefault(entry.pid(), false) || sessions.contains(entry.sessionId())) {
                 members.add(entry);
             }
         }
         return members;
     }
 
-    private static List<Entry> all() {
-        List<Entry> entries = new ArrayList<>();
+    private static List<ProcessInfo> liveProcesses() {
+        List<ProcessInfo> entries = new ArrayList<>();
         try (DirectoryStream<Path> processes = Files.newDirectoryStream(
                 PROC, path -> Character.isDigit(path.getFileName().toString().charAt(0)))) {
             for (Path process : processes) {
-                entry(Long.parseLong(process.getFileName().toString()))
-                        .filter(entry -> !entry.gone())
+                find(Long.parseLong(process.getFileName().toString()))
+                        .filter(entry -> !entry.isDead())
                         .ifPresent(entries::add);
             }
         } catch (IOException e) {
@@ -177,10 +177,10 @@ final class ProcessTable {
     }
 
     /** Returns the age of a process with the given start time, or empty if it can't be determined. */
-    static Optional<Duration> age(long start) {
+    static Optional<Duration> age(long startTicks) {
         try {
-            String up = Files.readString(PROC.resolve("uptime")).split(" ")[0];
-            long ticks = (long) (Double.parseDouble(up) * TICKS_PER_SECOND) - start;
+            String uptimeSeconds = Files.readString(PROC.resolve("uptime")).split(" ")[0];
+            long ticks = (long) (Double.parseDouble(uptimeSeconds) * TICKS_PER_SECOND) - startTicks;
             // The age can be negative, because some containers see an uptime of their own.
             return ticks < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(ticks * 1_000 / TICKS_PER_SECOND));
         } catch (IOException | NumberFormatException e) {
@@ -197,6 +197,6 @@ final class ProcessTable {
             boot = "unknown";
         }
         // The start time of process 1 changes when a container restarts.
-        return boot + "/" + entry(1).map(Entry::start).orElse(0L);
+        return boot + "/" + find(1).map(ProcessInfo::startTicks).orElse(0L);
     }
 }

@@ -22,16 +22,16 @@ import java.util.zip.CRC32C;
  */
 final class ProgramFiles {
 
-    private static final Pattern SOURCE = Pattern.compile(
+    private static final Pattern SOURCE_FILE = Pattern.compile(
             "(?i).*\\.(py|[cm]?[jt]s|go|java|jar|sh|rb|pl|php|lua)|run|requirements\\.txt|package\\.json|go\\.mod|pom\\.xml");
     /** Folders with generated content, which often changes at each start. */
-    private static final Pattern GENERATED = Pattern.compile("\\..*|node_modules|__pycache__|venv|target|build|dist");
+    private static final Pattern GENERATED_FOLDER = Pattern.compile("\\..*|node_modules|__pycache__|venv|target|build|dist");
 
-    private static final int DEPTH = 4;
+    private static final int MAX_DEPTH = 4;
     /** The maximum number of entries scanned per folder tree, since a script may be in a large home directory. */
     private static final int MAX_ENTRIES = 500;
     /** Files up to this size are compared by content, so that regenerating the same code is not a change. */
-    private static final long SMALL_BYTES = 64 << 10;
+    private static final long MAX_CONTENT_BYTES = 64 << 10;
 
     private ProgramFiles() {}
 
@@ -40,40 +40,40 @@ final class ProgramFiles {
         SortedSet<File> files = new TreeSet<>();
         Set<File> folders = new HashSet<>(Set.of(directory.toFile()));
         for (int i = 0; i < command.size(); i++) {
-            File named = new File(command.get(i));
-            File file = named.isAbsolute() ? named : new File(directory.toFile(), command.get(i));
-            boolean source = SOURCE.matcher(file.getName()).matches();
-            if ((i == 0 || source) && file.isFile()) {
+            File argument = new File(command.get(i));
+            File file = argument.isAbsolute() ? argument : new File(directory.toFile(), command.get(i));
+            boolean isSource = SOURCE_FILE.matcher(file.getName()).matches();
+            if ((i == 0 || isSource) && file.isFile()) {
                 files.add(file);
-                if (source) {
+                if (isSource) {
                     folders.add(Objects.requireNonNull(file.getParentFile()));
                 }
             }
         }
-        folders.forEach(folder -> addSources(folder, DEPTH, MAX_ENTRIES, files));
-        CRC32C sum = new CRC32C();
+        folders.forEach(folder -> addSources(folder, MAX_DEPTH, MAX_ENTRIES, files));
+        CRC32C checksum = new CRC32C();
         for (File file : files) {
-            sum.update((file + " " + file.canExecute()).getBytes(StandardCharsets.UTF_8));
-            sum.update(content(file));
+            checksum.update((file + " " + file.canExecute()).getBytes(StandardCharsets.UTF_8));
+            checksum.update(checksumInput(file));
         }
-        return sum.getValue();
+        return checksum.getValue();
     }
 
     /**
      * Adds the source files of a folder tree and returns the remaining budget of entries. Skips a folder that exceeds
      * the budget.
      */
-    private static int addSources(File folder, int depth, int entries, Set<File> files) {
-        File[] all = folder.listFiles();
-        if (all == null || all.length > entries) {
-            return entries;
+    private static int addSources(File folder, int depth, int entryBudget, Set<File> files) {
+        File[] entries = folder.listFiles();
+        if (entries == null || entries.length > entryBudget) {
+            return entryBudget;
         }
-        Arrays.sort(all);
-        int remaining = entries - all.length;
-        for (File entry : all) {
-            if (SOURCE.matcher(entry.getName()).matches() && entry.isFile()) {
+        Arrays.sort(entries);
+        int remaining = entryBudget - entries.length;
+        for (File entry : entries) {
+            if (SOURCE_FILE.matcher(entry.getName()).matches() && entry.isFile()) {
                 files.add(entry);
-            } else if (depth > 1 && !GENERATED.matcher(entry.getName()).matches()) {
+            } else if (depth > 1 && !GENERATED_FOLDER.matcher(entry.getName()).matches()) {
                 remaining = addSources(entry, depth - 1, remaining, files);
             }
         }
@@ -81,9 +81,9 @@ final class ProgramFiles {
     }
 
     /** Returns the content of a small file, or the size and modification time of a large one. */
-    private static byte[] content(File file) {
+    private static byte[] checksumInput(File file) {
         try {
-            return file.length() <= SMALL_BYTES
+            return file.length() <= MAX_CONTENT_BYTES
                     ? Files.readAllBytes(file.toPath())
                     : (file.length() + " " + file.lastModified()).getBytes(StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -42,15 +42,15 @@ final class RunFolder {
 
     private static final Logger LOG = LoggerFactory.getLogger(RunFolder.class);
 
-    private static final String RECORD = "record";
-    private static final String SECRETS = "secrets";
+    private static final String RECORD_FILE = "record";
+    private static final String SECRETS_FILE = "secrets";
     /**
      * The maximum number of stored secrets, because every line that is shown is searched for each of them. Only the
      * secrets of earlier runs are dropped to meet it.
      */
     private static final int MAX_SECRETS = 100;
 
-    private static final String STOPPING = "stopping"; // scripts/lib/instances.sh writes it, too
+    private static final String STOPPING_FILE = "stopping"; // scripts/lib/instances.sh writes it, too
 
     private final Path folder;
 
@@ -59,41 +59,41 @@ final class RunFolder {
     }
 
     /** Returns the folder of an instance. Characters that are unsafe in a file name are encoded as {@code %xx}. */
-    static RunFolder of(Path runs, InstanceId id) {
+    static RunFolder of(Path runsFolder, InstanceId id) {
         StringBuilder name = new StringBuilder();
         for (char c : id.toString().toCharArray()) {
-            boolean plain = Character.isLetterOrDigit(c) || c == '-' || c == '_' || (c == '.' && !name.isEmpty());
-            name.append(plain ? String.valueOf(c) : String.format(java.util.Locale.ROOT, "%%%02x", (int) c));
+            boolean isSafe = Character.isLetterOrDigit(c) || c == '-' || c == '_' || (c == '.' && !name.isEmpty());
+            name.append(isSafe ? String.valueOf(c) : String.format(java.util.Locale.ROOT, "%%%02x", (int) c));
         }
-        return new RunFolder(runs.resolve(name.toString()));
+        return new RunFolder(runsFolder.resolve(name.toString()));
     }
 
     /**
      * The record of a started run.
      *
      * @param fingerprint the digest of the definition that it was started with
-     * @param waiting the number of kanban in its queue at the start, if known
-     * @param at the start time
-     * @param outputFrom the size of the output file at the start
+     * @param waitingCount the number of kanban in its queue at the start, if known
+     * @param startedAt the start time
+     * @param outputOffset the size of the output file at the start
      */
     record RunRecord(
             InstanceId id,
             String runId,
             String fingerprint,
             String queue,
-            OptionalInt waiting,
-            Instant at,
+            OptionalInt waitingCount,
+            Instant startedAt,
             Path directory,
-            long outputFrom) {
+            long outputOffset) {
 
         /** Returns a copy with a different start time. */
-        RunRecord at(Instant when) {
-            return new RunRecord(id, runId, fingerprint, queue, waiting, when, directory, outputFrom);
+        RunRecord withStartTime(Instant time) {
+            return new RunRecord(id, runId, fingerprint, queue, waitingCount, time, directory, outputOffset);
         }
     }
 
     /** Identifies a process by its PID and its start time in ticks since boot. */
-    record Pid(long pid, long start) {}
+    record ProcessIdentity(long pid, long startTicks) {}
 
     Path path() {
         return folder;
@@ -109,22 +109,22 @@ final class RunFolder {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
         clear();
         writeSecrets(secrets);
-        Properties record = new Properties();
-        record.setProperty("service", run.id().service());
-        record.setProperty("number", Integer.toString(run.id().number()));
-        record.setProperty("copy", Integer.toString(run.id().copy()));
-        record.setProperty("run", run.runId());
-        record.setProperty("fingerprint", run.fingerprint());
-        record.setProperty("queue", run.queue());
-        run.waiting().ifPresent(waiting -> record.setProperty("waiting", Integer.toString(waiting)));
-        record.setProperty("at", run.at().toString());
-        record.setProperty("directory", run.directory().toString());
-        record.setProperty("output", Long.toString(run.outputFrom()));
-        Path written = folder.resolve(RECORD + ".new");
-        try (Writer out = Files.newBufferedWriter(written)) {
-            record.store(out, null);
+        Properties properties = new Properties();
+        properties.setProperty("service", run.id().service());
+        properties.setProperty("number", Integer.toString(run.id().number()));
+        properties.setProperty("copy", Integer.toString(run.id().copy()));
+        properties.setProperty("run", run.runId());
+        properties.setProperty("fingerprint", run.fingerprint());
+        properties.setProperty("queue", run.queue());
+        run.waitingCount().ifPresent(waiting -> properties.setProperty("waiting", Integer.toString(waiting)));
+        properties.setProperty("at", run.startedAt().toString());
+        properties.setProperty("directory", run.directory().toString());
+        properties.setProperty("output", Long.toString(run.outputOffset()));
+        Path tempFile = folder.resolve(RECORD_FILE + ".new");
+        try (Writer out = Files.newBufferedWriter(tempFile)) {
+            properties.store(out, null);
         }
-        Files.move(written, folder.resolve(RECORD), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(tempFile, folder.resolve(RECORD_FILE), StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Stores the secrets in Base64, since a value may have several lines. */
@@ -133,7 +133,7 @@ final class RunFolder {
             return;
         }
         Base64.Encoder encoder = Base64.getEncoder();
-        AtomicFile.secret(folder.resolve(SECRETS))
+        AtomicFile.secret(folder.resolve(SECRETS_FILE))
                 .write(secrets.stream()
                         .map(secret -> encoder.encodeToString(secret.getBytes(StandardCharsets.UTF_8)) + "\n")
                         .collect(Collectors.joining()));
@@ -141,7 +141,7 @@ final class RunFolder {
 
     /** Returns the values to mask in the output, longest first. */
     List<String> secrets() {
-        return InstanceSecrets.toMask(readSecrets());
+        return InstanceSecrets.stringsToMask(readSecrets());
     }
 
     /** Returns the given secrets followed by those of earlier runs, whose output may still contain an old password. */
@@ -155,7 +155,7 @@ final class RunFolder {
     private List<String> readSecrets() {
         try {
             Base64.Decoder decoder = Base64.getDecoder();
-            return Files.readAllLines(folder.resolve(SECRETS)).stream()
+            return Files.readAllLines(folder.resolve(SECRETS_FILE)).stream()
                     .map(line -> new String(decoder.decode(line), StandardCharsets.UTF_8))
                     .toList();
         } catch (NoSuchFileException e) {
@@ -163,7 +163,7 @@ final class RunFolder {
         } catch (IOException | IllegalArgumentException e) {
             LOG.warn(
                     "{} can't be read, secrets in the output beside it may be shown: {}",
-                    folder.resolve(SECRETS),
+                    folder.resolve(SECRETS_FILE),
                     e.toString());
             return List.of();
         }
@@ -171,7 +171,7 @@ final class RunFolder {
 
     /** Deletes the state of the run, but keeps its output and the secrets to mask in it. */
     void clear() throws IOException {
-        for (String name : new String[] {RECORD, "pid", "exit", STOPPING}) {
+        for (String name : new String[] {RECORD_FILE, "pid", "exit", STOPPING_FILE}) {
             Files.deleteIfExists(folder.resolve(name));
         }
     }
@@ -191,39 +191,39 @@ final class RunFolder {
 
     /** Returns the record of the run, or empty if it is missing or incomplete. */
     Optional<RunRecord> readRecord() {
-        Properties record = new Properties();
-        try (Reader in = Files.newBufferedReader(folder.resolve(RECORD))) {
-            record.load(in);
-            String waiting = record.getProperty("waiting");
+        Properties properties = new Properties();
+        try (Reader in = Files.newBufferedReader(folder.resolve(RECORD_FILE))) {
+            properties.load(in);
+            String waiting = properties.getProperty("waiting");
             return Optional.of(new RunRecord(
                     new InstanceId(
-                            text(record, "service"),
-                            Integer.parseInt(text(record, "number")),
-                            Integer.parseInt(text(record, "copy"))),
-                    text(record, "run"),
-                    text(record, "fingerprint"),
-                    text(record, "queue"),
+                            requiredProperty(properties, "service"),
+                            Integer.parseInt(requiredProperty(properties, "number")),
+                            Integer.parseInt(requiredProperty(properties, "copy"))),
+                    requiredProperty(properties, "run"),
+                    requiredProperty(properties, "fingerprint"),
+                    requiredProperty(properties, "queue"),
                     waiting == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(waiting)),
-                    Instant.parse(text(record, "at")),
-                    Path.of(text(record, "directory")),
-                    Long.parseLong(text(record, "output"))));
+                    Instant.parse(requiredProperty(properties, "at")),
+                    Path.of(requiredProperty(properties, "directory")),
+                    Long.parseLong(requiredProperty(properties, "output"))));
         } catch (IOException | RuntimeException e) {
             return Optional.empty();
         }
     }
 
-    private static String text(Properties record, String name) {
-        return Objects.requireNonNull(record.getProperty(name), name);
+    private static String requiredProperty(Properties properties, String name) {
+        return Objects.requireNonNull(properties.getProperty(name), name);
     }
 
     /** Returns the process of the run, once the wrapper script has recorded it. */
-    Optional<Pid> pid() {
+    Optional<ProcessIdentity> readPid() {
         return readLine("pid")
                 .map(line -> line.split(" "))
                 .filter(parts -> parts.length == 2)
                 .flatMap(parts -> {
                     try {
-                        return Optional.of(new Pid(Long.parseLong(parts[0]), Long.parseLong(parts[1])));
+                        return Optional.of(new ProcessIdentity(Long.parseLong(parts[0]), Long.parseLong(parts[1])));
                     } catch (NumberFormatException e) {
                         return Optional.empty();
                     }
@@ -231,7 +231,7 @@ final class RunFolder {
     }
 
     /** Returns the exit code, once the wrapper script has recorded it. */
-    OptionalInt exit() {
+    OptionalInt readExitCode() {
         try {
             Optional<String> line = readLine("exit");
             return line.isPresent() ? OptionalInt.of(Integer.parseInt(line.get())) : OptionalInt.empty();
@@ -241,20 +241,20 @@ final class RunFolder {
     }
 
     /** Returns when the exit code was recorded. */
-    Optional<Instant> exitAt() {
-        return writtenAt("exit");
+    Optional<Instant> exitTime() {
+        return modifiedTime("exit");
     }
 
     /**
      * Returns whether the run ended before a stop was requested. That can happen, because a shutdown of AION also
      * writes the file {@code stopping} for runs that have already ended.
      */
-    boolean endedBeforeStop() {
-        return exitAt().flatMap(ended -> writtenAt(STOPPING).map(ended::isBefore))
+    boolean hasEndedBeforeStop() {
+        return exitTime().flatMap(ended -> modifiedTime(STOPPING_FILE).map(ended::isBefore))
                 .orElse(false);
     }
 
-    private Optional<Instant> writtenAt(String name) {
+    private Optional<Instant> modifiedTime(String name) {
         try {
             return Optional.of(Files.getLastModifiedTime(folder.resolve(name)).toInstant());
         } catch (IOException e) {
@@ -263,11 +263,11 @@ final class RunFolder {
     }
 
     void markStopping() throws IOException {
-        Files.writeString(folder.resolve(STOPPING), "");
+        Files.writeString(folder.resolve(STOPPING_FILE), "");
     }
 
-    boolean stopping() {
-        return Files.exists(folder.resolve(STOPPING));
+    boolean isStopRequested() {
+        return Files.exists(folder.resolve(STOPPING_FILE));
     }
 
     /** Returns the content of a one-line file, or empty if it is missing or still being written. */

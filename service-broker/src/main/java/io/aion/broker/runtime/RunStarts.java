@@ -23,40 +23,40 @@ final class RunStarts {
     RunStarts(OutputLog output) {
         this.output = output;
         offsets = output.offsets();
-        file = offsets.runsFile();
+        file = offsets.runStartsFile();
     }
 
     /** Records that a run begins at the current end of the output. */
     void recordStart() throws IOException {
-        String before = read().stream().findFirst().map(start -> " " + start).orElse("");
+        String previousStart = readOffsets().stream().findFirst().map(start -> " " + start).orElse("");
         // The file has one line: the new offset, followed by the previous one.
-        Files.writeString(file, (offsets.truncatedBytes() + output.size()) + before + "\n");
+        Files.writeString(file, (offsets.truncatedBytes() + output.size()) + previousStart + "\n");
     }
 
     /**
      * Returns the last lines of the most recently ended run, if there is one.
      *
-     * @param running whether the newest run is still alive
+     * @param isRunning whether the newest run is still alive
      */
-    Optional<String> previous(boolean running, int lines) {
+    Optional<String> lastLinesOfEndedRun(boolean isRunning, int maxLines) {
         try {
-            long truncated = offsets.truncatedBytes();
+            long truncatedBytes = offsets.truncatedBytes();
             // Make the offsets relative to the current file.
-            List<Long> starts = read().stream().map(start -> start - truncated).toList();
-            if (starts.size() < (running ? 2 : 1)) {
+            List<Long> starts = readOffsets().stream().map(start -> start - truncatedBytes).toList();
+            if (starts.size() < (isRunning ? 2 : 1)) {
                 return Optional.empty();
             }
             return Optional.of(
-                    running
-                            ? output.between(starts.get(1), starts.get(0), lines)
-                            : output.between(starts.get(0), output.size(), lines));
+                    isRunning
+                            ? output.lastBetween(starts.get(1), starts.get(0), maxLines)
+                            : output.lastBetween(starts.get(0), output.size(), maxLines));
         } catch (IOException e) {
             throw new UncheckedIOException(file + " can't be read", e);
         }
     }
 
     /** Returns the offsets, newest first, or none if the file is missing or was damaged by a power cut. */
-    private List<Long> read() throws IOException {
+    private List<Long> readOffsets() throws IOException {
         try {
             String text = Files.readString(file, StandardCharsets.ISO_8859_1);
             return text.matches("[0-9]{1,18}( [0-9]{1,18})?\n")

@@ -39,8 +39,8 @@ import java.util.stream.Collectors;
  * queue and back.
  */
 public final class BatchPlan {
-    private static final String FANOUT = "aion.batch.";
-    private static final String MARK = "aion.batched.";
+    private static final String FANOUT_PREFIX = "aion.batch.";
+    private static final String MARK_PREFIX = "aion.batched.";
 
     private final ServicesFile file;
     private final Topology desired;
@@ -52,33 +52,33 @@ public final class BatchPlan {
     /**
      * Creates the plan.
      *
-     * @param usable tests the name of a sender's exchange or of a receiver's queue; a sender gets a shortcut only if
+     * @param isUsable tests the name of a sender's exchange or of a receiver's queue; a sender gets a shortcut only if
      *     all its exchanges and queues pass
      */
-    public BatchPlan(ServicesFile file, Topology desired, ObservedTopology observed, Predicate<String> usable) {
+    public BatchPlan(ServicesFile file, Topology desired, ObservedTopology observed, Predicate<String> isUsable) {
         this.file = file;
         this.desired = desired;
         this.observed = observed;
         for (Microservice sender : file.microservices().values()) {
-            if (sender.sendsBatches() && isAtRest(sender.name(), usable)) {
-                for (int number = 1; number <= sender.scale(); number++) {
-                    addShortcut(sender.name(), number, usable);
+            if (sender.sendsBatches() && hasStableRoutes(sender.name(), isUsable)) {
+                for (int instanceNumber = 1; instanceNumber <= sender.scale(); instanceNumber++) {
+                    addShortcut(sender.name(), instanceNumber, isUsable);
                 }
             }
         }
     }
 
     /** Returns the queues that may hold batches. */
-    public static Set<String> marked(ObservedTopology observed) {
+    public static Set<String> markedQueues(ObservedTopology observed) {
         return observed.exchanges().keySet().stream()
-                .filter(name -> name.startsWith(MARK))
-                .map(name -> name.substring(MARK.length()))
+                .filter(name -> name.startsWith(MARK_PREFIX))
+                .map(name -> name.substring(MARK_PREFIX.length()))
                 .collect(Collectors.toSet());
     }
 
     /** Returns whether the queue is marked and its second queue exists, so that its batches are being unpacked. */
     static boolean isUnpacking(String queue, ObservedTopology observed) {
-        return observed.exchanges().containsKey(MARK + queue)
+        return observed.exchanges().containsKey(MARK_PREFIX + queue)
                 && observed.queues().containsKey(queue)
                 && observed.queues().containsKey(queue + Names.UNPACKED_SUFFIX);
     }
@@ -87,17 +87,17 @@ public final class BatchPlan {
      * Returns the actions that remove obsolete and incomplete shortcuts. The gate is removed first. Otherwise a batch
      * could reach some of its queues and miss the others.
      */
-    public List<TopologyAction> close() {
+    public List<TopologyAction> planRemovals() {
         List<TopologyAction> actions = new ArrayList<>();
         for (String fanout : observed.exchanges().keySet()) {
-            if (fanout.startsWith(FANOUT)) {
-                Set<Binding> present = bindingsFrom(List.of(fanout), observed.bindings());
-                if (!present.equals(shortcuts.get(fanout))
+            if (fanout.startsWith(FANOUT_PREFIX)) {
+                Set<Binding> existing = bindingsFrom(List.of(fanout), observed.bindings());
+                if (!existing.equals(shortcuts.get(fanout))
                         || !observed.bindings().contains(gate(fanout))) {
-                    List<TopologyAction> unbind =
-                            present.stream().<TopologyAction>map(Unbind::new).toList();
+                    List<TopologyAction> unbinds =
+                            existing.stream().<TopologyAction>map(Unbind::new).toList();
                     actions.add(new Switch(
-                            List.of(List.of(new Unbind(gate(fanout))), unbind, List.of(new DeleteExchange(fanout)))));
+                            List.of(List.of(new Unbind(gate(fanout))), unbinds, List.of(new DeleteExchange(fanout)))));
                 }
             }
         }
@@ -105,7 +105,7 @@ public final class BatchPlan {
     }
 
     /** Returns whether a desired shortcut is missing. */
-    public boolean wantsMore() {
+    public boolean hasMissingShortcuts() {
         return !observed.exchanges().keySet().containsAll(shortcuts.keySet());
     }
 
@@ -113,22 +113,22 @@ public final class BatchPlan {
      * Returns the next actions to add the missing shortcuts. A shortcut is added only after an earlier round has marked
      * all its queues.
      *
-     * @param unpacks whether the current consumers of a queue unpack batches; during an upgrade, they may be older than
+     * @param consumersCanUnpack whether the current consumers of a queue unpack batches; during an upgrade, they may be older than
      *     this AION
      */
-    public List<TopologyAction> open(Predicate<String> unpacks) {
+    public List<TopologyAction> planAdditions(Predicate<String> consumersCanUnpack) {
         List<TopologyAction> actions = new ArrayList<>();
         shortcuts.forEach((fanout, bindings) -> {
             Set<String> queues = new HashSet<>(Topology.boundQueues(bindings));
             queues.remove(Names.LOG_STREAM);
-            if (!observed.exchanges().containsKey(fanout) && queues.stream().allMatch(unpacks)) {
-                queues.removeAll(marked(observed));
-                queues.forEach(queue -> actions.add(declare(MARK + queue, Exchange.FANOUT)));
+            if (!observed.exchanges().containsKey(fanout) && queues.stream().allMatch(consumersCanUnpack)) {
+                queues.removeAll(markedQueues(observed));
+                queues.forEach(queue -> actions.add(declare(MARK_PREFIX + queue, Exchange.FANOUT)));
                 if (queues.isEmpty()) {
-                    List<TopologyAction> bind =
+                    List<TopologyAction> binds =
                             bindings.stream().<TopologyAction>map(Bind::new).toList();
                     actions.add(new Switch(
-                            List.of(List.of(declare(fanout, Exchange.FANOUT)), bind, List.of(new Bind(gate(fanout))))));
+                            List.of(List.of(declare(fanout, Exchange.FANOUT)), binds, List.of(new Bind(gate(fanout))))));
                 }
             }
         });
@@ -139,28 +139,28 @@ public final class BatchPlan {
      * Returns the actions that declare the exchange for batches, start to unpack queues, and remove obsolete marks.
      *
      * @param countedBefore RabbitMQ's message counts include all changes before this time
-     * @param closedAt when a shortcut was last removed
+     * @param lastRemovalAt when a shortcut was last removed
      */
-    public List<TopologyAction> maintain(Instant countedBefore, Instant closedAt) {
+    public List<TopologyAction> planMaintenance(Instant countedBefore, Instant lastRemovalAt) {
         List<TopologyAction> actions = new ArrayList<>();
         if (!observed.exchanges().containsKey(Names.BATCH_EXCHANGE)
                 && file.microservices().values().stream().anyMatch(Microservice::sendsBatches)) {
             actions.add(declare(Names.BATCH_EXCHANGE, Exchange.DIRECT));
         }
-        for (String name : marked(observed)) {
+        for (String name : markedQueues(observed)) {
             ObservedQueue queue = observed.queues().get(name);
             if (queue == null) {
-                actions.add(new DeleteExchange(MARK + name));
+                actions.add(new DeleteExchange(MARK_PREFIX + name));
             } else if (isUnpacking(name, observed)
                     || (desired.queues().containsKey(name) && !readerMatches(name, Microservice::acceptsBatches))) {
                 // The queue may hold batches that its reader can't unpack. If the queue is empty, remove the mark.
                 // Otherwise declare the second queue, which starts the unpacking. A count of 0 is trusted only if the
                 // queue reports a consumer or was already empty before countedBefore.
-                boolean empty = queue.emptySince()
+                boolean isEmpty = queue.emptySince()
                         .filter(since -> queue.consumers() > 0 || since.isBefore(countedBefore))
                         .isPresent();
-                if (empty && closedAt.isBefore(countedBefore)) {
-                    actions.add(new DeleteExchange(MARK + name));
+                if (isEmpty && lastRemovalAt.isBefore(countedBefore)) {
+                    actions.add(new DeleteExchange(MARK_PREFIX + name));
                 } else if (queue.consumers() == 0 && !isUnpacking(name, observed)) {
                     actions.add(new DeclareQueue(new Queue(name + Names.UNPACKED_SUFFIX, QueueKind.SHARED)));
                 }
@@ -173,19 +173,19 @@ public final class BatchPlan {
      * Returns whether the sender's bindings are exactly the desired ones, and no route change is holding kanban back.
      * The queue {@link Names#HOLD_QUEUE} indicates such a change: it is declared one round before any binding changes.
      */
-    private boolean isAtRest(String sender, Predicate<String> usable) {
+    private boolean hasStableRoutes(String sender, Predicate<String> isUsable) {
         List<String> exchanges = List.of(Names.afterExchange(sender), Names.routeExchange(sender), Names.defaultRouteExchange(sender));
-        return exchanges.stream().allMatch(usable)
+        return exchanges.stream().allMatch(isUsable)
                 && !observed.queues().containsKey(Names.HOLD_QUEUE)
                 && bindingsFrom(exchanges, observed.bindings()).equals(bindingsFrom(exchanges, desired.bindings()));
     }
 
     /** Adds the shortcut of one instance, but only if all its receivers are local and can take batches. */
-    private void addShortcut(String sender, int number, Predicate<String> usable) {
-        String fanout = FANOUT + Names.afterKey(sender, number);
+    private void addShortcut(String sender, int instanceNumber, Predicate<String> isUsable) {
+        String fanout = FANOUT_PREFIX + Names.afterKey(sender, instanceNumber);
         Set<Binding> bindings = new HashSet<>(Set.of(Binding.queue(fanout, "", Names.LOG_STREAM)));
-        for (Destination target : InstanceRoutes.of(file).destinations(sender, Kanban.DEFAULT_KEY, number)) {
-            if (!target.isLocal() || !takesBatchesNow(target.queue()) || !usable.test(target.queue())) {
+        for (Destination target : InstanceRoutes.of(file).destinations(sender, Kanban.DEFAULT_KEY, instanceNumber)) {
+            if (!target.isLocal() || !takesBatchesNow(target.queue()) || !isUsable.test(target.queue())) {
                 return;
             }
             bindings.add(Binding.queue(fanout, "", target.queue()));
@@ -204,15 +204,15 @@ public final class BatchPlan {
                                 && !reader.inMemory()
                                 && !reader.multiple()
                                 && !InstanceRoutes.isStartedByKanban(reader))
-                && observed.queues().get(queue) instanceof ObservedQueue there
-                && there.queue().equals(desired.queues().get(queue))
+                && observed.queues().get(queue) instanceof ObservedQueue existing
+                && existing.queue().equals(desired.queues().get(queue))
                 && observed.queues().keySet().stream()
                         .noneMatch(other -> other.startsWith(queue + ".") || other.equals(Names.spillQueue(queue)));
     }
 
-    private boolean readerMatches(String queue, Predicate<Microservice> reader) {
+    private boolean readerMatches(String queue, Predicate<Microservice> condition) {
         return file.microservice(Names.instanceOf(queue).service())
-                .filter(reader)
+                .filter(condition)
                 .isPresent();
     }
 
@@ -223,7 +223,7 @@ public final class BatchPlan {
     }
 
     private static Binding gate(String fanout) {
-        return Binding.exchange(Names.BATCH_EXCHANGE, fanout.substring(FANOUT.length()), fanout);
+        return Binding.exchange(Names.BATCH_EXCHANGE, fanout.substring(FANOUT_PREFIX.length()), fanout);
     }
 
     private static TopologyAction declare(String exchange, String type) {

@@ -54,19 +54,19 @@ final class BindingPlan {
         this.desired = desired;
         this.observed = observed;
         this.missing = missing.stream()
-                .sorted(Comparator.comparingInt(BindingPlan::distance))
+                .sorted(Comparator.comparingInt(BindingPlan::distanceFromReceiver))
                 .toList();
         this.obsolete = obsolete.stream()
-                .sorted(Comparator.comparingInt(BindingPlan::distance).reversed())
+                .sorted(Comparator.comparingInt(BindingPlan::distanceFromReceiver).reversed())
                 .toList();
         this.newSenders = missing.stream()
                 .filter(binding -> isFromSender(binding) && !binding.toQueue())
                 .map(Binding::source)
                 .collect(Collectors.toUnmodifiableSet());
-        Predicate<String> ready = queue -> observed.queues().containsKey(queue) && !newQueues.contains(queue);
-        this.moves = moves.stream().filter(move -> ready.test(move.to())).toList();
+        Predicate<String> isReady = queue -> observed.queues().containsKey(queue) && !newQueues.contains(queue);
+        this.moves = moves.stream().filter(move -> isReady.test(move.to())).toList();
         Set<String> notReady =
-                moves.stream().map(Move::to).filter(ready.negate()).collect(Collectors.toCollection(HashSet::new));
+                moves.stream().map(Move::to).filter(isReady.negate()).collect(Collectors.toCollection(HashSet::new));
         notReady.addAll(newQueues.names());
         this.frozenPaths = missing.stream()
                 .filter(binding -> binding.toQueue() && notReady.contains(binding.destination()))
@@ -80,7 +80,7 @@ final class BindingPlan {
     }
 
     /** Returns whether the exchange gets a new binding. */
-    boolean binds(String exchange) {
+    boolean getsNewBinding(String exchange) {
         return missing.stream().anyMatch(binding -> binding.source().equals(exchange));
     }
 
@@ -88,40 +88,40 @@ final class BindingPlan {
      * Returns the actions: first the plain binding changes, with additions before removals, and then the hand-overs.
      */
     List<TopologyAction> actions() {
-        List<Move> due = moves.stream().filter(move -> !isLeftToRule(move)).toList();
-        Set<String> targets = due.stream().map(Move::to).collect(Collectors.toUnmodifiableSet());
+        List<Move> dueMoves = moves.stream().filter(move -> !isLeftToRule(move)).toList();
+        Set<String> moveTargets = dueMoves.stream().map(Move::to).collect(Collectors.toUnmodifiableSet());
         // The paths that will lead to the target of a move, and so must change right after that move.
-        Set<String> handedOver = inactiveBindings()
-                .filter(binding -> binding.toQueue() && targets.contains(binding.destination()))
+        Set<String> handOverPaths = inactiveBindings()
+                .filter(binding -> binding.toQueue() && moveTargets.contains(binding.destination()))
                 .map(BindingPlan::pathOf)
                 .filter(path -> !frozenPaths.contains(path))
                 .collect(Collectors.toUnmodifiableSet());
-        List<TopologyAction> actions = new ArrayList<>(changes(
-                one -> !frozenPaths.contains(pathOf(one)) && (isUnused(one) || !handedOver.contains(pathOf(one)))));
-        Set<Move> done = new HashSet<>();
-        handedOver.stream().sorted().forEach(path -> {
+        List<TopologyAction> actions = new ArrayList<>(bindingChanges(
+                binding -> !frozenPaths.contains(pathOf(binding)) && (isEdgeOfNewSender(binding) || !handOverPaths.contains(pathOf(binding)))));
+        Set<Move> plannedMoves = new HashSet<>();
+        handOverPaths.stream().sorted().forEach(path -> {
             List<Move> pathMoves =
-                    due.stream().filter(move -> leadsTo(path, move.to())).toList();
-            done.addAll(pathMoves);
+                    dueMoves.stream().filter(move -> leadsTo(path, move.to())).toList();
+            plannedMoves.addAll(pathMoves);
             actions.add(new TopologyAction.HandOver(
-                    pathMoves, changes(one -> pathOf(one).equals(path) && !isUnused(one))));
+                    pathMoves, bindingChanges(binding -> pathOf(binding).equals(path) && !isEdgeOfNewSender(binding))));
         });
-        due.stream()
-                .filter(move -> !done.contains(move) && holdsKanban(move.from()))
+        dueMoves.stream()
+                .filter(move -> !plannedMoves.contains(move) && holdsKanban(move.from()))
                 .forEach(move -> actions.add(new TopologyAction.HandOver(List.of(move), List.of())));
         return actions;
     }
 
     /** Returns the bindings that carry no kanban yet, which are the missing ones and the edges of new senders. */
     private Stream<Binding> inactiveBindings() {
-        return Stream.concat(missing.stream(), observed.bindings().stream().filter(this::isUnused));
+        return Stream.concat(missing.stream(), observed.bindings().stream().filter(this::isEdgeOfNewSender));
     }
 
     /**
      * Returns whether the binding is an edge of a new sender. Such an edge carries no kanban until the sender's
      * {@code after} exchange is bound to its routes.
      */
-    private boolean isUnused(Binding binding) {
+    private boolean isEdgeOfNewSender(Binding binding) {
         return !isFromSender(binding) && newSenders.contains(pathOf(binding));
     }
 
@@ -151,28 +151,28 @@ final class BindingPlan {
      * Returns the actions for the missing and obsolete bindings that pass the filter. A {@link RouteSwitch} replaces
      * those that must change atomically.
      */
-    private List<TopologyAction> changes(Predicate<Binding> filter) {
-        List<Binding> adds = missing.stream().filter(filter).toList();
-        List<Binding> removes = obsolete.stream().filter(filter).toList();
-        List<RouteSwitch> switches = RouteSwitch.of(desired, observed, adds, removes, moves);
-        Set<Binding> switched = switches.stream()
-                .flatMap(one -> Stream.concat(one.adds().stream(), one.removes().stream()))
+    private List<TopologyAction> bindingChanges(Predicate<Binding> filter) {
+        List<Binding> additions = missing.stream().filter(filter).toList();
+        List<Binding> removals = obsolete.stream().filter(filter).toList();
+        List<RouteSwitch> switches = RouteSwitch.of(desired, observed, additions, removals, moves);
+        Set<Binding> switchedBindings = switches.stream()
+                .flatMap(routeSwitch -> Stream.concat(routeSwitch.additions().stream(), routeSwitch.removals().stream()))
                 .collect(Collectors.toSet());
         // A routing key without bindings of its own takes the 'default' route. So switch the keys that will have
         // bindings before 'default' changes, and the keys that lose their last binding afterwards.
         List<TopologyAction> actions = new ArrayList<>();
-        Predicate<RouteSwitch> first = one -> !isDefault(one.source().name()) && !one.closes();
-        Predicate<RouteSwitch> last = one -> !isDefault(one.source().name()) && one.closes();
-        switches.stream().filter(first).forEach(one -> actions.add(one.action()));
-        adds.stream()
-                .filter(one -> !switched.contains(one) && !isFromSender(one))
-                .forEach(one -> actions.add(new TopologyAction.Bind(one)));
-        switches.stream().filter(first.or(last).negate()).forEach(one -> actions.add(one.action()));
-        adds.stream().filter(BindingPlan::isFromSender).forEach(one -> actions.add(new TopologyAction.Bind(one)));
-        removes.stream()
-                .filter(one -> !switched.contains(one))
-                .forEach(one -> actions.add(new TopologyAction.Unbind(one)));
-        switches.stream().filter(last).forEach(one -> actions.add(one.action()));
+        Predicate<RouteSwitch> runsFirst = routeSwitch -> !isDefaultRoute(routeSwitch.source().name()) && !routeSwitch.becomesUnbound();
+        Predicate<RouteSwitch> runsLast = routeSwitch -> !isDefaultRoute(routeSwitch.source().name()) && routeSwitch.becomesUnbound();
+        switches.stream().filter(runsFirst).forEach(routeSwitch -> actions.add(routeSwitch.action()));
+        additions.stream()
+                .filter(binding -> !switchedBindings.contains(binding) && !isFromSender(binding))
+                .forEach(binding -> actions.add(new TopologyAction.Bind(binding)));
+        switches.stream().filter(runsFirst.or(runsLast).negate()).forEach(routeSwitch -> actions.add(routeSwitch.action()));
+        additions.stream().filter(BindingPlan::isFromSender).forEach(binding -> actions.add(new TopologyAction.Bind(binding)));
+        removals.stream()
+                .filter(binding -> !switchedBindings.contains(binding))
+                .forEach(binding -> actions.add(new TopologyAction.Unbind(binding)));
+        switches.stream().filter(runsLast).forEach(routeSwitch -> actions.add(routeSwitch.action()));
         return actions;
     }
 
@@ -191,18 +191,18 @@ final class BindingPlan {
      *     delivered.
      * </ul>
      */
-    private static int distance(Binding binding) {
+    private static int distanceFromReceiver(Binding binding) {
         if (isFromSender(binding)) {
             return binding.toQueue() ? 3 : 2;
         }
-        return isDefault(binding.source()) ? 1 : 0;
+        return isDefaultRoute(binding.source()) ? 1 : 0;
     }
 
     private static boolean isFromSender(Binding binding) {
         return binding.source().startsWith(Names.AFTER_PREFIX);
     }
 
-    private static boolean isDefault(String exchange) {
+    private static boolean isDefaultRoute(String exchange) {
         return Ownership.publisherOf(exchange)
                 .filter(service -> exchange.equals(Names.defaultRouteExchange(service)))
                 .isPresent();

@@ -1,7 +1,7 @@
 package io.aion.broker.topology;
 
 import io.aion.broker.topology.ObservedTopology.ObservedQueue;
-import io.aion.broker.topology.Ownership.Unit;
+import io.aion.broker.topology.Ownership.InstanceRef;
 import io.aion.topology.Names;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,107 +27,107 @@ import java.util.stream.Stream;
  * consumer keeps running. It also counts as quiet once it is <em>idle</em>, which means unbound and empty for long
  * enough.
  *
- * @param draining AION's queues that services.yml no longer defines
- * @param done the draining queues that may be deleted
- * @param idle the replaced queues that are idle; they hold no unacknowledged kanban, and may be deleted despite a
+ * @param drainingQueues AION's queues that services.yml no longer defines
+ * @param deletableQueues the draining queues that may be deleted
+ * @param idleQueues the replaced queues that are idle; they hold no unacknowledged kanban, and may be deleted despite a
  *     consumer
- * @param closed the draining queues that no removed instance sends to anymore, so that they may be unbound
- * @param units the removed instances that still have queues
- * @param sending the services that still publish according to services.yml, possibly with fewer instances
+ * @param queuesToUnbind the draining queues that no removed instance sends to anymore, so that they may be unbound
+ * @param removedInstances the removed instances that still have queues
+ * @param desiredSenders the services that still publish according to services.yml, possibly with fewer instances
  */
 record DrainState(
-        Set<String> draining,
-        Set<String> done,
-        Set<String> idle,
-        Set<String> closed,
-        Set<Unit> units,
-        Set<String> sending) {
+        Set<String> drainingQueues,
+        Set<String> deletableQueues,
+        Set<String> idleQueues,
+        Set<String> queuesToUnbind,
+        Set<InstanceRef> removedInstances,
+        Set<String> desiredSenders) {
 
     /**
      * The minimum time for which a count of 0 must last to be trusted. RabbitMQ counts unacknowledged messages every 5
      * s, so at least one new count falls into this period.
      */
-    private static final Duration COUNT_DELAY = Duration.ofSeconds(10);
+    private static final Duration MIN_IDLE_PERIOD = Duration.ofSeconds(10);
 
     /**
      * Determines the draining state.
      *
-     * @param quiet how long a queue must have stayed empty
+     * @param quietPeriod how long a queue must have stayed empty
      * @param replaced the queues that are being recreated, which are deleted even if they have a consumer
      */
     static DrainState of(
-            Topology desired, ObservedTopology observed, Instant now, Duration quiet, Set<String> replaced) {
+            Topology desired, ObservedTopology observed, Instant now, Duration quietPeriod, Set<String> replaced) {
         Set<String> draining = observed.queues().values().stream()
                 .map(ObservedQueue::queue)
                 .filter(queue -> !desired.queues().containsKey(queue.name()) && Ownership.owns(queue))
                 .map(Queue::name)
                 .collect(Collectors.toCollection(TreeSet::new));
-        Set<Unit> wanted = desired.queues().keySet().stream()
-                .flatMap(name -> Ownership.unitOf(name).stream())
+        Set<InstanceRef> desiredInstances = desired.queues().keySet().stream()
+                .flatMap(name -> Ownership.instanceRefOf(name).stream())
                 .collect(Collectors.toSet());
         // A removed instance is active, and may still send, while one of its queues is not quiet.
-        Set<Unit> removed = new HashSet<>();
-        Set<Unit> active = new HashSet<>();
+        Set<InstanceRef> removed = new HashSet<>();
+        Set<InstanceRef> active = new HashSet<>();
         Set<String> quietQueues = new HashSet<>();
         Set<String> idle = new HashSet<>();
         for (String name : draining) {
             ObservedQueue queue = observed.queues().get(name);
-            boolean isIdle = queue != null && replaced.contains(name) && isIdle(queue, now, quiet);
-            boolean isQuiet = isIdle || (queue != null && isQuiet(queue, now, quiet));
+            boolean isIdle = queue != null && replaced.contains(name) && isIdle(queue, now, quietPeriod);
+            boolean isQuiet = isIdle || (queue != null && isQuiet(queue, now, quietPeriod));
             if (isIdle) {
                 idle.add(name);
             }
             if (isQuiet) {
                 quietQueues.add(name);
             }
-            Ownership.unitOf(name).filter(unit -> !wanted.contains(unit)).ifPresent(unit -> {
-                removed.add(unit);
+            Ownership.instanceRefOf(name).filter(instance -> !desiredInstances.contains(instance)).ifPresent(instance -> {
+                removed.add(instance);
                 if (!isQuiet) {
-                    active.add(unit);
+                    active.add(instance);
                 }
             });
         }
-        Set<String> reachable = propagateActivity(active, removed, observed);
+        Set<String> reachableQueues = propagateActivity(active, removed, observed);
         // A queue of wake-up signals ("activate") may be deleted even if it can still receive some.
-        Set<String> done = quietQueues.stream()
-                .filter(name -> name.startsWith(Names.ACTIVATE_PREFIX) || !reachable.contains(name))
-                .filter(name -> Ownership.unitOf(name).filter(active::contains).isEmpty())
+        Set<String> deletable = quietQueues.stream()
+                .filter(name -> name.startsWith(Names.ACTIVATE_PREFIX) || !reachableQueues.contains(name))
+                .filter(name -> Ownership.instanceRefOf(name).filter(active::contains).isEmpty())
                 .collect(Collectors.toCollection(TreeSet::new));
         // A replaced queue becomes idle only once it is unbound, so unbind it as soon as no active instance can send to
         // it. Do not wait until the sender's queue is deleted: a foreign binding can prevent that forever.
-        Set<String> closed = new HashSet<>(done);
-        replaced.stream().filter(name -> !reachable.contains(name)).forEach(closed::add);
-        Set<String> sending = desired.exchanges().keySet().stream()
+        Set<String> toUnbind = new HashSet<>(deletable);
+        replaced.stream().filter(name -> !reachableQueues.contains(name)).forEach(toUnbind::add);
+        Set<String> desiredSenders = desired.exchanges().keySet().stream()
                 .filter(exchange -> exchange.startsWith(Names.AFTER_PREFIX))
                 .flatMap(exchange -> Ownership.publisherOf(exchange).stream())
                 .collect(Collectors.toSet());
         return new DrainState(
                 Collections.unmodifiableSet(draining),
-                Collections.unmodifiableSet(done),
+                Collections.unmodifiableSet(deletable),
                 idle,
-                closed,
+                toUnbind,
                 removed,
-                sending);
+                desiredSenders);
     }
 
     /** Returns whether a queue has no consumer and has been empty for the given time. */
-    private static boolean isQuiet(ObservedQueue queue, Instant now, Duration quiet) {
+    private static boolean isQuiet(ObservedQueue queue, Instant now, Duration quietPeriod) {
         if (queue.queue().kind() == QueueKind.HINT) {
             return true; // holds only wake-up signals, which may be lost
         }
         return queue.messages() == 0
                 && queue.consumers() == 0
                 && queue.emptySince()
-                        .filter(since -> !since.plus(quiet).isAfter(now))
+                        .filter(since -> !since.plus(quietPeriod).isAfter(now))
                         .isPresent();
     }
 
     /** Returns whether a queue has been unbound and empty for so long that its consumer certainly holds no kanban. */
-    private static boolean isIdle(ObservedQueue queue, Instant now, Duration quiet) {
-        Duration pause = quiet.compareTo(COUNT_DELAY) < 0 ? COUNT_DELAY : quiet;
+    private static boolean isIdle(ObservedQueue queue, Instant now, Duration quietPeriod) {
+        Duration idlePeriod = quietPeriod.compareTo(MIN_IDLE_PERIOD) < 0 ? MIN_IDLE_PERIOD : quietPeriod;
         return queue.messages() == 0
                 && queue.idleSince()
-                        .filter(since -> !since.plus(pause).isAfter(now))
+                        .filter(since -> !since.plus(idlePeriod).isAfter(now))
                         .isPresent();
     }
 
@@ -136,55 +136,55 @@ record DrainState(
      *
      * @return the queues that may still receive kanban
      */
-    private static Set<String> propagateActivity(Set<Unit> active, Set<Unit> removed, ObservedTopology observed) {
-        Set<String> reachable = new HashSet<>();
+    private static Set<String> propagateActivity(Set<InstanceRef> active, Set<InstanceRef> removed, ObservedTopology observed) {
+        Set<String> reachableQueues = new HashSet<>();
         if (active.isEmpty()) {
-            return reachable;
+            return reachableQueues;
         }
-        Map<String, List<Binding>> bySource = observed.bindings().stream()
+        Map<String, List<Binding>> bindingsBySender = observed.bindings().stream()
                 .filter(Binding::toQueue)
                 .filter(binding -> Ownership.publisherOf(binding.source()).isPresent())
                 .collect(Collectors.groupingBy(
                         binding -> Ownership.publisherOf(binding.source()).orElse(""),
                         HashMap::new,
                         Collectors.toList()));
-        Deque<Unit> pending = new ArrayDeque<>(active);
+        Deque<InstanceRef> pending = new ArrayDeque<>(active);
         while (!pending.isEmpty()) {
-            Unit unit = pending.remove();
-            for (Binding binding : bySource.getOrDefault(unit.service(), List.of())) {
-                int number = Ownership.numberOf(binding.key());
+            InstanceRef instance = pending.remove();
+            for (Binding binding : bindingsBySender.getOrDefault(instance.service(), List.of())) {
+                int instanceNumber = Ownership.instanceNumberInKey(binding.key());
                 // Number 0 is a wildcard binding, which all instances of the service use.
-                if (number == 0 || number == unit.number()) {
-                    reachable.add(binding.destination());
-                    Ownership.unitOf(binding.destination())
+                if (instanceNumber == 0 || instanceNumber == instance.number()) {
+                    reachableQueues.add(binding.destination());
+                    Ownership.instanceRefOf(binding.destination())
                             .filter(removed::contains)
                             .filter(active::add)
                             .ifPresent(pending::add);
                 }
             }
         }
-        return reachable;
+        return reachableQueues;
     }
 
     /**
      * Returns whether a draining instance needs this binding for its output. Returns false for a wildcard binding
      * (instance number 0) if the service is still in services.yml, because the remaining instances would use that
-     * binding too. {@link #narrowed} supplies its replacements.
+     * binding too. {@link #narrowWildcard} supplies its replacements.
      */
     boolean needs(Binding binding) {
-        int number = Ownership.numberOf(binding.key());
-        return publishers(binding)
-                .anyMatch(unit -> number == 0 ? !sending.contains(unit.service()) : number == unit.number());
+        int instanceNumber = Ownership.instanceNumberInKey(binding.key());
+        return drainingPublishers(binding)
+                .anyMatch(instance -> instanceNumber == 0 ? !desiredSenders.contains(instance.service()) : instanceNumber == instance.number());
     }
 
     /** Replaces an obsolete wildcard binding with one binding for each draining instance. */
-    Stream<Binding> narrowed(Binding binding) {
-        if (Ownership.numberOf(binding.key()) != 0) {
+    Stream<Binding> narrowWildcard(Binding binding) {
+        if (Ownership.instanceNumberInKey(binding.key()) != 0) {
             return Stream.empty();
         }
-        return publishers(binding)
-                .filter(unit -> sending.contains(unit.service()))
-                .flatMap(unit -> Ownership.narrowKey(binding.key(), unit.number()).stream())
+        return drainingPublishers(binding)
+                .filter(instance -> desiredSenders.contains(instance.service()))
+                .flatMap(instance -> Ownership.narrowKey(binding.key(), instance.number()).stream())
                 .map(key -> new Binding(binding.source(), binding.destination(), binding.toQueue(), key));
     }
 
@@ -192,11 +192,11 @@ record DrainState(
      * Returns the output bindings for services that were removed before they got any. Their instances need these
      * bindings to finish their backlogs.
      */
-    Stream<Binding> outputBindings(ObservedTopology observed) {
-        return units.stream()
-                .map(Unit::service)
+    Stream<Binding> missingOutputBindings(ObservedTopology observed) {
+        return removedInstances.stream()
+                .map(InstanceRef::service)
                 .distinct()
-                .filter(service -> !sending.contains(service))
+                .filter(service -> !desiredSenders.contains(service))
                 .filter(service -> !observed.bindings().contains(Binding.queue(Names.afterExchange(service), "#", Names.LOG_STREAM)))
                 .flatMap(service -> Stream.of(
                         Binding.queue(Names.routeExchange(service), Names.NOTICES_BINDING_KEY, Names.LOG_STREAM),
@@ -208,20 +208,20 @@ record DrainState(
      * Returns the draining instances that may publish through this binding, or none if its destination is about to be
      * unbound.
      */
-    private Stream<Unit> publishers(Binding binding) {
-        if (units.isEmpty() || (binding.toQueue() && closed.contains(binding.destination()))) {
+    private Stream<InstanceRef> drainingPublishers(Binding binding) {
+        if (removedInstances.isEmpty() || (binding.toQueue() && queuesToUnbind.contains(binding.destination()))) {
             return Stream.empty();
         }
         Optional<String> service = Ownership.publisherOf(binding.source());
-        return units.stream()
-                .filter(unit -> service.filter(unit.service()::equals).isPresent());
+        return removedInstances.stream()
+                .filter(instance -> service.filter(instance.service()::equals).isPresent());
     }
 
     /** Returns whether a draining instance publishes through this exchange. */
     boolean needs(String exchange) {
         return Ownership.publisherOf(exchange)
                 .filter(service ->
-                        units.stream().anyMatch(unit -> unit.service().equals(service)))
+                        removedInstances.stream().anyMatch(instance -> instance.service().equals(service)))
                 .isPresent();
     }
 }

@@ -36,19 +36,19 @@ public final class HoldPlan {
     /**
      * Matches the keys of plain kanban. Receipts, progress reports and kanban addressed to a device have longer keys.
      */
-    private static final String KANBAN = "*.*";
+    private static final String KANBAN_PATTERN = "*.*";
 
-    private static final String EVERYTHING = "#";
-    private static final Queue QUEUE = new Queue(Names.HOLD_QUEUE, QueueKind.SHARED);
+    private static final String MATCH_ALL = "#";
+    private static final Queue HOLD_QUEUE = new Queue(Names.HOLD_QUEUE, QueueKind.SHARED);
 
     private final ObservedTopology observed;
 
     /** The sources that have a hold exchange. */
-    private final Set<String> gated;
+    private final Set<String> gatedSources;
 
     public HoldPlan(ObservedTopology observed) {
         this.observed = observed;
-        gated = observed.exchanges().keySet().stream()
+        gatedSources = observed.exchanges().keySet().stream()
                 .filter(name -> name.startsWith(Names.HOLD_PREFIX))
                 .map(name -> Names.unescape(name.substring(Names.HOLD_PREFIX.length())))
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -58,32 +58,32 @@ public final class HoldPlan {
      * Returns the observed topology plus the direct bindings (from {@code after} to {@code route}) that the hold has
      * removed. {@link TopologyPlan} would otherwise restore them during the hold.
      */
-    public ObservedTopology forRoutes(Topology desired) {
-        if (gated.isEmpty()) {
+    public ObservedTopology observedWithoutHold(Topology desired) {
+        if (gatedSources.isEmpty()) {
             return observed;
         }
         Set<Binding> bindings = new LinkedHashSet<>(observed.bindings());
-        gated.stream()
-                .filter(source -> has(toGate(source)))
-                .map(HoldPlan::direct)
+        gatedSources.stream()
+                .filter(source -> exists(gateBinding(source)))
+                .map(HoldPlan::directBinding)
                 .filter(desired.bindings()::contains)
                 .forEach(bindings::add);
         return new ObservedTopology(observed.exchanges(), observed.queues(), bindings, observed.policies());
     }
 
     /** Returns whether the queue of held kanban exists. */
-    public boolean hasQueue() {
+    public boolean hasHoldQueue() {
         return observed.queues().containsKey(Names.HOLD_QUEUE);
     }
 
     /** Returns whether kanban of sources other than the given ones may be held. */
-    public boolean holdsOthers(Set<String> sources) {
-        return !sources.containsAll(gated);
+    public boolean isHoldingOtherThan(Set<String> sources) {
+        return !sources.containsAll(gatedSources);
     }
 
     /** Returns whether all new kanban of the given sources are being held. */
-    public boolean holds(Set<String> sources) {
-        return sources.stream().allMatch(source -> has(held(source)));
+    public boolean isHoldingAll(Set<String> sources) {
+        return sources.stream().allMatch(source -> exists(holdQueueBinding(source)));
     }
 
     /**
@@ -93,105 +93,105 @@ public final class HoldPlan {
      * @param createdBefore the hold starts only if its queue existed at this time, because a {@linkplain NewQueues
      *     newly declared queue} can lose messages if RabbitMQ crashes
      */
-    public List<TopologyAction> hold(Set<String> sources, Instant createdBefore) {
+    public List<TopologyAction> planHold(Set<String> sources, Instant createdBefore) {
         if (!(observed.queues().get(Names.HOLD_QUEUE) instanceof ObservedQueue queue)) {
-            return List.of(new TopologyAction.DeclareQueue(QUEUE));
+            return List.of(new TopologyAction.DeclareQueue(HOLD_QUEUE));
         }
         return sources.stream()
-                .filter(_ -> !queue.seenSince().isAfter(createdBefore))
-                .filter(source -> !has(held(source)) && (has(direct(source)) || has(toGate(source))))
+                .filter(_ -> !queue.firstSeenAt().isAfter(createdBefore))
+                .filter(source -> !exists(holdQueueBinding(source)) && (exists(directBinding(source)) || exists(gateBinding(source))))
                 .<TopologyAction>map(source -> new Switch(List.of(
                         List.of(
                                 new TopologyAction.DeclareExchange(
-                                        new Exchange(gate(source), Exchange.TOPIC, Names.routeExchange(source))),
-                                new Bind(toGate(source))),
-                        List.of(new Unbind(direct(source))),
-                        List.of(new Bind(held(source))))))
+                                        new Exchange(gateExchange(source), Exchange.TOPIC, Names.routeExchange(source))),
+                                new Bind(gateBinding(source))),
+                        List.of(new Unbind(directBinding(source))),
+                        List.of(new Bind(holdQueueBinding(source))))))
                 .toList();
     }
 
     /** Returns the actions that let new kanban take their routes again. */
-    public List<TopologyAction> release() {
-        return gated.stream()
-                .map(HoldPlan::held)
-                .filter(this::has)
+    public List<TopologyAction> planRelease() {
+        return gatedSources.stream()
+                .map(HoldPlan::holdQueueBinding)
+                .filter(this::exists)
                 .<TopologyAction>map(Unbind::new)
                 .toList();
     }
 
-    /** Returns the next actions to remove the hold after {@link #release}. The queue is deleted only if it is empty. */
-    public List<TopologyAction> remove() {
-        if (hasQueue()) {
+    /** Returns the next actions to remove the hold after {@link #planRelease}. The queue is deleted only if it is empty. */
+    public List<TopologyAction> planRemoval() {
+        if (hasHoldQueue()) {
             // 'false': do not delete the queue while it has a consumer.
-            return List.of(new TopologyAction.DeleteQueue(QUEUE, false));
+            return List.of(new TopologyAction.DeleteQueue(HOLD_QUEUE, false));
         }
-        return gated.stream()
+        return gatedSources.stream()
                 .<TopologyAction>map(source -> new Switch(List.of(
-                        has(toGate(source)) ? List.of(new Bind(direct(source))) : List.of(),
-                        List.of(new Unbind(toGate(source))),
-                        List.of(new TopologyAction.DeleteExchange(gate(source))))))
+                        exists(gateBinding(source)) ? List.of(new Bind(directBinding(source))) : List.of(),
+                        List.of(new Unbind(gateBinding(source))),
+                        List.of(new TopologyAction.DeleteExchange(gateExchange(source))))))
                 .toList();
     }
 
     /**
      * Returns the backlog (the number of kanban) of each microservice whose queues have not stayed empty since the
-     * given time. Covers the microservices in {@code between}, and removed microservices that still have a consumer.
+     * given time. Covers the microservices in {@code oldRouteServices}, and removed microservices that still have a consumer.
      *
-     * @param between the microservices on the old route, which must finish their backlog before the route moves
+     * @param oldRouteServices the microservices on the old route, which must finish their backlog before the route moves
      */
-    public Map<String, Long> busy(Set<String> between, ServicesFile file, Instant since) {
-        Map<String, Long> busy = new TreeMap<>();
+    public Map<String, Long> backlogs(Set<String> oldRouteServices, ServicesFile file, Instant since) {
+        Map<String, Long> backlogs = new TreeMap<>();
         observed.queues()
-                .forEach((name, queue) -> Ownership.unitOf(name)
+                .forEach((name, queue) -> Ownership.instanceRefOf(name)
                         .filter(_ -> queue.emptySince()
-                                .filter(empty -> !empty.isAfter(since))
+                                .filter(emptySince -> !emptySince.isAfter(since))
                                 .isEmpty())
-                        .map(unit -> file.servicesByFormerName().get(unit.service()) instanceof Microservice renamed
+                        .map(instance -> file.servicesByFormerName().get(instance.service()) instanceof Microservice renamed
                                 ? renamed.name()
-                                : unit.service())
-                        .filter(service -> between.contains(service)
+                                : instance.service())
+                        .filter(service -> oldRouteServices.contains(service)
                                 || (file.microservice(service).isEmpty() && queue.consumers() > 0))
-                        .ifPresent(service -> busy.merge(service, Math.max(0, queue.messages()), Long::sum)));
-        return busy;
+                        .ifPresent(service -> backlogs.merge(service, Math.max(0, queue.messages()), Long::sum)));
+        return backlogs;
     }
 
     /** Returns the microservices of this device that have a spill (a disk buffer). */
-    public Stream<String> spilled() {
+    public Stream<String> servicesWithSpill() {
         return observed.queues().keySet().stream()
-                .flatMap(name -> Names.queueOfSpill(name).flatMap(Ownership::unitOf).stream())
-                .map(Ownership.Unit::service);
+                .flatMap(name -> Names.queueOfSpill(name).flatMap(Ownership::instanceRefOf).stream())
+                .map(Ownership.InstanceRef::service);
     }
 
     /**
      * Returns the microservices whose kanban may be rejected and resent, because they send to a full queue or are being
      * held.
      */
-    public Set<String> mayResend(Predicate<String> isFull) {
-        Stream<String> refused = observed.bindings().stream()
+    public Set<String> sendersThatMayResend(Predicate<String> isFull) {
+        Stream<String> sendersToFullQueues = observed.bindings().stream()
                 .filter(binding -> binding.toQueue()
                         && !binding.destination().equals(Names.LOG_STREAM)
                         && isFull.test(binding.destination()))
                 .flatMap(binding -> Ownership.publisherOf(binding.source()).stream());
-        return Stream.concat(refused, gated.stream().filter(_ -> hasQueue())).collect(Collectors.toSet());
+        return Stream.concat(sendersToFullQueues, gatedSources.stream().filter(_ -> hasHoldQueue())).collect(Collectors.toSet());
     }
 
-    private boolean has(Binding binding) {
+    private boolean exists(Binding binding) {
         return observed.bindings().contains(binding);
     }
 
-    private static String gate(String source) {
+    private static String gateExchange(String source) {
         return Names.HOLD_PREFIX + Names.escape(source);
     }
 
-    private static Binding direct(String source) {
-        return Binding.exchange(Names.afterExchange(source), EVERYTHING, Names.routeExchange(source));
+    private static Binding directBinding(String source) {
+        return Binding.exchange(Names.afterExchange(source), MATCH_ALL, Names.routeExchange(source));
     }
 
-    private static Binding toGate(String source) {
-        return Binding.exchange(Names.afterExchange(source), EVERYTHING, gate(source));
+    private static Binding gateBinding(String source) {
+        return Binding.exchange(Names.afterExchange(source), MATCH_ALL, gateExchange(source));
     }
 
-    private static Binding held(String source) {
-        return Binding.queue(gate(source), KANBAN, Names.HOLD_QUEUE);
+    private static Binding holdQueueBinding(String source) {
+        return Binding.queue(gateExchange(source), KANBAN_PATTERN, Names.HOLD_QUEUE);
     }
 }

@@ -18,18 +18,18 @@ import java.util.Optional;
 public final class NamedPolicies {
 
     /** The name of the policy for the dead-letter queue, {@code dead}, outside AION's own virtual host. */
-    public static final String PARKED = Policy.PREFIX + "parked";
+    public static final String DEAD_LETTER_POLICY = Policy.PREFIX + "parked";
 
     /**
      * The name of the policy for bridges, the queues {@code to.<service>.<NNN>.<target>} that forward a traced
      * microservice's output.
      */
-    public static final String BRIDGES = Policy.NAMED + ".bridges";
+    public static final String BRIDGE_POLICY = Policy.NAMED + ".bridges";
 
     private NamedPolicies() {}
 
     /** Returns the policy for the named queues that match a pattern. */
-    public static Policy named(String pattern, TopologyLimits limits, QueueSize limit) {
+    public static Policy forNamedQueues(String pattern, TopologyLimits limits, QueueSize limit) {
         Map<String, Object> definition = new HashMap<>(Policies.inputQueue(limits));
         definition.put("max-length-bytes", limit.bytes());
         definition.put("max-length", limit.messages());
@@ -37,7 +37,7 @@ public final class NamedPolicies {
     }
 
     /** Returns the size limit that a policy sets, or empty if it lacks one, like the policies of earlier releases. */
-    public static Optional<QueueSize> limit(Policy policy) {
+    public static Optional<QueueSize> limitOf(Policy policy) {
         return policy.definition().get("max-length-bytes") instanceof Long bytes
                         && policy.definition().get("max-length") instanceof Long messages
                 ? Optional.of(new QueueSize(bytes, messages))
@@ -49,16 +49,16 @@ public final class NamedPolicies {
      * dead-lettered with the bridge's name as their routing key. Dead-lettering is at-least-once, so the messages stay
      * in the bridge while the target queue is full.
      */
-    public static Policy bridges(String pattern, TopologyLimits limits, QueueSize limit) {
+    public static Policy forBridges(String pattern, TopologyLimits limits, QueueSize limit) {
         Map<String, Object> definition =
-                new HashMap<>(named(pattern, limits, limit).definition());
+                new HashMap<>(forNamedQueues(pattern, limits, limit).definition());
         definition.put("message-ttl", 0L);
         definition.put("dead-letter-exchange", TracedRoute.EXCHANGE);
-        return new Policy(BRIDGES, pattern, definition);
+        return new Policy(BRIDGE_POLICY, pattern, definition);
     }
 
     /** Returns the name of the policy for the given queue, in which copies wait for the log. */
-    public static String copies(String queue) {
+    public static String logCopies(String queue) {
         return Policy.NAMED + "." + queue;
     }
 
@@ -67,14 +67,14 @@ public final class NamedPolicies {
      * oldest copies. It must not reject them: at-least-once dead-lettering waits for every target queue, so logging
      * would block the messages themselves.
      */
-    public static Policy copies(String queue, TopologyLimits limits) {
-        Map<String, Object> definition = new HashMap<>(Policies.parked(limits));
+    public static Policy logCopies(String queue, TopologyLimits limits) {
+        Map<String, Object> definition = new HashMap<>(Policies.parkedQueue(limits));
         definition.put("overflow", "drop-head");
-        return new Policy(copies(queue), "^" + Policy.literal(queue) + "$", definition);
+        return new Policy(logCopies(queue), "^" + Policy.escapeRegex(queue) + "$", definition);
     }
 
     /** Returns the policy for {@code dead}. */
-    public static Policy parked(TopologyLimits limits) {
-        return new Policy(PARKED, "^" + Names.DEAD + "$", Policies.parked(limits));
+    public static Policy forDeadLetters(TopologyLimits limits) {
+        return new Policy(DEAD_LETTER_POLICY, "^" + Names.DEAD + "$", Policies.parkedQueue(limits));
     }
 }

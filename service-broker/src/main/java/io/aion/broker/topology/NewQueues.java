@@ -14,15 +14,15 @@ import java.util.TreeSet;
  * new queue is therefore bound only after a delay. A queue that is already bound needs no delay.
  *
  * @param names the queues that are missing or too new
- * @param next when the first of these queues is old enough
+ * @param nextReadyAt when the first of these queues is old enough
  */
-record NewQueues(Set<String> names, Optional<Instant> next) {
+record NewQueues(Set<String> names, Optional<Instant> nextReadyAt) {
 
-    static NewQueues of(Topology desired, ObservedTopology observed, Instant now, Duration pause) {
+    static NewQueues of(Topology desired, ObservedTopology observed, Instant now, Duration delay) {
         Set<String> names = new TreeSet<>();
-        Optional<Instant> next = Optional.empty();
-        if (pause.isZero()) {
-            return new NewQueues(names, next);
+        Optional<Instant> nextReadyAt = Optional.empty();
+        if (delay.isZero()) {
+            return new NewQueues(names, nextReadyAt);
         }
         Set<String> bound = observed.boundQueues();
         Set<String> toBeBound = Topology.boundQueues(desired.bindings());
@@ -30,23 +30,23 @@ record NewQueues(Set<String> names, Optional<Instant> next) {
             ObservedQueue existing = observed.queues().get(queue.name());
             // To split waiting batches of readings into single kanban, AION moves them to a temporary queue
             // (UNPACKED_SUFFIX) and back. Both queues then receive kanban, even without a binding.
-            boolean receives = toBeBound.contains(queue.name())
+            boolean willReceive = toBeBound.contains(queue.name())
                     || queue.name().endsWith(Names.UNPACKED_SUFFIX)
                     || observed.queues().containsKey(queue.name() + Names.UNPACKED_SUFFIX);
-            if (!queue.kind().quorum() || bound.contains(queue.name()) || !receives) {
+            if (!queue.kind().isQuorum() || bound.contains(queue.name()) || !willReceive) {
                 continue;
             }
             if (existing == null) {
                 names.add(queue.name());
                 continue;
             }
-            Instant readyAt = existing.seenSince().plus(pause);
+            Instant readyAt = existing.firstSeenAt().plus(delay);
             if (readyAt.isAfter(now)) {
                 names.add(queue.name());
-                next = next.filter(other -> other.isBefore(readyAt)).or(() -> Optional.of(readyAt));
+                nextReadyAt = nextReadyAt.filter(other -> other.isBefore(readyAt)).or(() -> Optional.of(readyAt));
             }
         }
-        return new NewQueues(names, next);
+        return new NewQueues(names, nextReadyAt);
     }
 
     boolean contains(String queue) {

@@ -42,7 +42,7 @@ public record ObservedTopology(
      * @param consumers the number of consumers
      * @param emptySince the time since which every poll has found it empty
      * @param idleSince the time since which every poll has found it empty and unbound
-     * @param seenSince when it was first observed
+     * @param firstSeenAt when it was first observed
      */
     public record ObservedQueue(
             Queue queue,
@@ -50,5 +50,5 @@ public record ObservedTopology(
             int consumers,
             Optional<Instant> emptySince,
             Optional<Instant> idleSince,
-            Instant seenSince) {}
+            Instant firstSeenAt) {}
 }

@@ -17,40 +17,40 @@ import java.util.stream.Collectors;
  */
 public final class Ownership {
 
-    private static final String NAME = "([^.]+)";
-    private static final String NUMBER = "\\.(\\d{3,9})";
+    private static final String NAME_GROUP = "([^.]+)";
+    private static final String NUMBER_GROUP = "\\.(\\d{3,9})";
     /**
      * Matches an instance's input queue ({@code before.camera.001}) or the bridge queue that forwards its output
      * ({@code to.camera.001}).
      */
-    private static final Pattern UNIT_QUEUE = pattern(either(Names.BEFORE_PREFIX, Names.TO_PREFIX) + NAME + NUMBER);
+    private static final Pattern INSTANCE_QUEUE = pattern(anyOf(Names.BEFORE_PREFIX, Names.TO_PREFIX) + NAME_GROUP + NUMBER_GROUP);
     /**
      * Matches a second queue. It stands in for an input queue while the input queue's type changes or its batches are
      * unpacked.
      */
     private static final Pattern SECOND_QUEUE =
-            pattern(either(Names.BEFORE_PREFIX) + NAME + NUMBER + either(Names.SECOND_SUFFIX, Names.UNPACKED_SUFFIX));
+            pattern(anyOf(Names.BEFORE_PREFIX) + NAME_GROUP + NUMBER_GROUP + anyOf(Names.SECOND_SUFFIX, Names.UNPACKED_SUFFIX));
     /** Matches a queue for an instance on another device. The groups are device, service and instance number. */
-    private static final Pattern DEVICE_QUEUE = pattern(either(Names.DEVICE_PREFIX) + NAME + "\\." + NAME + NUMBER
+    private static final Pattern DEVICE_QUEUE = pattern(anyOf(Names.DEVICE_PREFIX) + NAME_GROUP + "\\." + NAME_GROUP + NUMBER_GROUP
             + "(?:" + Pattern.quote(Names.URGENT_SUFFIX) + ")?");
 
     /** Matches the queue for kanban that name their target device themselves. */
-    private static final Pattern NAMED_DEVICE_QUEUE = pattern(either(Names.DEVICE_PREFIX) + NAME);
+    private static final Pattern NAMED_DEVICE_QUEUE = pattern(anyOf(Names.DEVICE_PREFIX) + NAME_GROUP);
     /** Matches the queue that signals new kanban for a service that may have to start. */
-    private static final Pattern HINT_QUEUE = pattern(either(Names.ACTIVATE_PREFIX) + NAME);
+    private static final Pattern HINT_QUEUE = pattern(anyOf(Names.ACTIVATE_PREFIX) + NAME_GROUP);
 
     /** Matches the topic exchanges through which a service's outputs are published and routed. */
-    private static final Pattern TOPIC =
-            pattern(either(Names.AFTER_PREFIX, Names.ROUTE_PREFIX) + NAME + "(\\.default)?");
+    private static final Pattern TOPIC_EXCHANGE =
+            pattern(anyOf(Names.AFTER_PREFIX, Names.ROUTE_PREFIX) + NAME_GROUP + "(\\.default)?");
     /** Matches the direct exchange for sending straight to a service. */
-    private static final Pattern DIRECT = pattern(either(Names.BEFORE_PREFIX) + NAME);
+    private static final Pattern DIRECT_EXCHANGE = pattern(anyOf(Names.BEFORE_PREFIX) + NAME_GROUP);
     /** Matches a binding key whose second word is an instance number, such as {@code ok.2}. */
-    private static final Pattern KEY = pattern("[^.]+\\.(\\d{1,9})(?:\\..+)?");
+    private static final Pattern NUMBERED_KEY = pattern("[^.]+\\.(\\d{1,9})(?:\\..+)?");
 
     private Ownership() {}
 
     /** One instance of a service, which has its own queue and routes. */
-    record Unit(String service, int number) {}
+    record InstanceRef(String service, int number) {}
 
     /** Returns whether the queue belongs to AION. */
     public static boolean owns(Queue queue) {
@@ -61,7 +61,7 @@ public final class Ownership {
             case ORDERED, SHARED ->
                 name.equals(Names.DEAD)
                         || name.equals(Names.UNROUTED)
-                        || UNIT_QUEUE.matcher(name).matches()
+                        || INSTANCE_QUEUE.matcher(name).matches()
                         || SECOND_QUEUE.matcher(name).matches()
                         || DEVICE_QUEUE.matcher(name).matches()
                         || isNamedDeviceQueue(name);
@@ -83,7 +83,7 @@ public final class Ownership {
                                         Names.afterExchange(service), Names.routeExchange(service), Names.defaultRouteExchange(service))
                                 .contains(exchange.name()))
                         .isPresent();
-            case Exchange.DIRECT -> DIRECT.matcher(exchange.name()).matches();
+            case Exchange.DIRECT -> DIRECT_EXCHANGE.matcher(exchange.name()).matches();
             default -> false;
         };
     }
@@ -101,16 +101,16 @@ public final class Ownership {
     /** Returns whether the queue name is reserved for AION in its own virtual host. */
     public static boolean isReserved(String queue) {
         return List.of(Names.LOG_STREAM, Names.DEAD, Names.UNROUTED, Names.HOLD_QUEUE).contains(queue)
-                || List.of(UNIT_QUEUE, SECOND_QUEUE, DEVICE_QUEUE, NAMED_DEVICE_QUEUE, HINT_QUEUE).stream()
+                || List.of(INSTANCE_QUEUE, SECOND_QUEUE, DEVICE_QUEUE, NAMED_DEVICE_QUEUE, HINT_QUEUE).stream()
                         .anyMatch(pattern -> pattern.matcher(queue).matches());
     }
 
     /** Returns the instance to which an input queue, a second queue or a {@code to.} bridge belongs. */
-    static Optional<Unit> unitOf(String queue) {
+    static Optional<InstanceRef> instanceRefOf(String queue) {
         Matcher second = SECOND_QUEUE.matcher(queue);
-        Matcher matcher = second.matches() ? second : UNIT_QUEUE.matcher(queue);
+        Matcher matcher = second.matches() ? second : INSTANCE_QUEUE.matcher(queue);
         return matcher.matches()
-                ? Optional.of(new Unit(Names.unescape(matcher.group(1)), Integer.parseInt(matcher.group(2))))
+                ? Optional.of(new InstanceRef(Names.unescape(matcher.group(1)), Integer.parseInt(matcher.group(2))))
                 : Optional.empty();
     }
 
@@ -119,7 +119,7 @@ public final class Ownership {
      * buffer) counts too, because it is named like a second queue.
      */
     static boolean isInputQueue(String queue) {
-        return queue.startsWith(Names.BEFORE_PREFIX) && unitOf(queue).isPresent();
+        return queue.startsWith(Names.BEFORE_PREFIX) && instanceRefOf(queue).isPresent();
     }
 
     /**
@@ -142,15 +142,15 @@ public final class Ownership {
         Matcher device = DEVICE_QUEUE.matcher(queue);
         return device.matches()
                 ? Optional.of(Names.unescape(device.group(2)))
-                : unitOf(queue).filter(unit -> isInputQueue(queue)).map(Unit::service);
+                : instanceRefOf(queue).filter(instance -> isInputQueue(queue)).map(InstanceRef::service);
     }
 
     /** Returns the instance number in a queue's name, or 0 if it has none. */
-    public static int instanceOf(String queue) {
+    public static int instanceNumberOf(String queue) {
         Matcher device = DEVICE_QUEUE.matcher(queue);
         return device.matches()
                 ? Integer.parseInt(device.group(3))
-                : unitOf(queue).map(Unit::number).orElse(0);
+                : instanceRefOf(queue).map(InstanceRef::number).orElse(0);
     }
 
     /**
@@ -163,13 +163,13 @@ public final class Ownership {
 
     /** Returns the service that publishes through this exchange. */
     static Optional<String> publisherOf(String exchange) {
-        Matcher matcher = TOPIC.matcher(exchange);
+        Matcher matcher = TOPIC_EXCHANGE.matcher(exchange);
         return matcher.matches() ? Optional.of(Names.unescape(matcher.group(1))) : Optional.empty();
     }
 
     /** Returns the instance number in the second word of a binding key, or 0 if the key matches all instances. */
-    static int numberOf(String key) {
-        Matcher matcher = KEY.matcher(key);
+    static int instanceNumberInKey(String key) {
+        Matcher matcher = NUMBERED_KEY.matcher(key);
         return matcher.matches() ? Integer.parseInt(matcher.group(1)) : 0;
     }
 
@@ -177,15 +177,15 @@ public final class Ownership {
      * Narrows a wildcard binding key to one instance: for instance 2, {@code ok.*} becomes {@code ok.2}. Returns empty
      * if the key has no wildcard for the instance, or is the key of receipts and progress reports.
      */
-    static Optional<String> narrowKey(String key, int number) {
+    static Optional<String> narrowKey(String key, int instanceNumber) {
         if (key.equals("#")) {
-            return Optional.of("*." + number + ".#");
+            return Optional.of("*." + instanceNumber + ".#");
         }
         String[] words = key.split("\\.", 3);
         if (words.length < 2 || !words[1].equals("*") || key.equals(Names.NOTICES_BINDING_KEY)) {
             return Optional.empty();
         }
-        words[1] = Integer.toString(number);
+        words[1] = Integer.toString(instanceNumber);
         return Optional.of(String.join(".", words));
     }
 
@@ -193,7 +193,7 @@ public final class Ownership {
         return Pattern.compile(expression);
     }
 
-    private static String either(String... prefixes) {
-        return "(?:" + Arrays.stream(prefixes).map(Pattern::quote).collect(Collectors.joining("|")) + ")";
+    private static String anyOf(String... literals) {
+        return "(?:" + Arrays.stream(literals).map(Pattern::quote).collect(Collectors.joining("|")) + ")";
     }
 }

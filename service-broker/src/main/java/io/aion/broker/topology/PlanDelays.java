@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * The waiting times of a topology plan.
  *
- * @param drainQuiet how long a removed queue must stay empty before it is deleted
- * @param newQueue how long a new quorum queue stays unbound; see {@link NewQueues}
+ * @param drainQuietPeriod how long a removed queue must stay empty before it is deleted
+ * @param newQueueDelay how long a new quorum queue stays unbound; see {@link NewQueues}
  */
-public record PlanDelays(Duration drainQuiet, Duration newQueue) {}
+public record PlanDelays(Duration drainQuietPeriod, Duration newQueueDelay) {}

@@ -28,7 +28,7 @@ final class Policies {
      */
     static final Policy UNPACKED = new Policy(
             Policy.UNPACKED,
-            "^" + Policy.literal(Names.BEFORE_PREFIX) + ".*" + Policy.literal(Names.UNPACKED_SUFFIX) + "$",
+            "^" + Policy.escapeRegex(Names.BEFORE_PREFIX) + ".*" + Policy.escapeRegex(Names.UNPACKED_SUFFIX) + "$",
             Map.of("delivery-limit", DELIVERY_LIMIT));
 
     private Policies() {}
@@ -39,30 +39,30 @@ final class Policies {
      */
     static Map<String, Policy> of(TopologyLimits limits, Collection<Microservice> services) {
         Map<String, Policy> policies = new LinkedHashMap<>();
-        Map<String, Object> input = inputQueue(limits);
-        add(policies, "before", "^" + Policy.literal(Names.BEFORE_PREFIX), input);
+        Map<String, Object> inputDefinition = inputQueue(limits);
+        add(policies, "before", "^" + Policy.escapeRegex(Names.BEFORE_PREFIX), inputDefinition);
         // A 'fast' microservice has a classic queue instead of a quorum queue.
         if (services.stream().anyMatch(Microservice::fast)) {
-            policies.put(Policy.FAST, new Policy(Policy.FAST, "^" + Policy.literal(Names.BEFORE_PREFIX), fast(limits)));
+            policies.put(Policy.FAST, new Policy(Policy.FAST, "^" + Policy.escapeRegex(Names.BEFORE_PREFIX), fastQueue(limits)));
         }
-        add(policies, "device", "^" + Policy.literal(Names.DEVICE_PREFIX), input);
+        add(policies, "device", "^" + Policy.escapeRegex(Names.DEVICE_PREFIX), inputDefinition);
         add(
                 policies,
                 "activate",
-                "^" + Policy.literal(Names.ACTIVATE_PREFIX),
+                "^" + Policy.escapeRegex(Names.ACTIVATE_PREFIX),
                 Map.of("max-length", 1L, "overflow", "drop-head"));
-        add(policies, "parked", "^(" + Names.DEAD + "|" + Names.UNROUTED + ")$", parked(limits));
+        add(policies, "parked", "^(" + Names.DEAD + "|" + Names.UNROUTED + ")$", parkedQueue(limits));
         add(
                 policies,
                 "log",
-                "^" + Policy.literal(Names.LOG_STREAM) + "$",
+                "^" + Policy.escapeRegex(Names.LOG_STREAM) + "$",
                 Map.of(
                         "max-length-bytes", limits.logBytes(),
                         "max-age", limits.logAge().toSeconds() + "s",
                         "stream-max-segment-size-bytes", limits.logSegmentBytes()));
         services.stream().filter(InstanceRoutes::publishes).forEach(service -> {
-            for (int number = 1; number <= service.scale(); number++) {
-                addBridge(policies, service.name(), number, limits);
+            for (int instanceNumber = 1; instanceNumber <= service.scale(); instanceNumber++) {
+                addBridge(policies, service.name(), instanceNumber, limits);
             }
         });
         return policies;
@@ -84,7 +84,7 @@ final class Policies {
     }
 
     /** Returns the definition of {@link #inputQueue} without the settings that only quorum queues support. */
-    private static Map<String, Object> fast(TopologyLimits limits) {
+    private static Map<String, Object> fastQueue(TopologyLimits limits) {
         return Map.of(
                 "max-length-bytes",
                 limits.queueBytes(),
@@ -95,7 +95,7 @@ final class Policies {
     }
 
     /** Returns the policy definition for the queues {@code dead} and {@code unrouted}. */
-    static Map<String, Object> parked(TopologyLimits limits) {
+    static Map<String, Object> parkedQueue(TopologyLimits limits) {
         return Map.of(
                 "max-length-bytes",
                 limits.parkedBytes(),
@@ -109,13 +109,13 @@ final class Policies {
      * Adds the policy of an instance's bridge queue, {@code to.<service>.<NNN>}. Its messages expire immediately, and
      * are dead-lettered to the service's exchange as the output of that instance.
      */
-    private static void addBridge(Map<String, Policy> policies, String service, int number, TopologyLimits limits) {
-        String queue = Names.toQueue(service, number);
+    private static void addBridge(Map<String, Policy> policies, String service, int instanceNumber, TopologyLimits limits) {
+        String queue = Names.toQueue(service, instanceNumber);
         Map<String, Object> definition = new HashMap<>(inputQueue(limits));
         definition.put("message-ttl", 0L);
         definition.put("dead-letter-exchange", Names.afterExchange(service));
-        definition.put("dead-letter-routing-key", Names.afterKey(Kanban.DEFAULT_KEY, number));
-        add(policies, queue, "^" + Policy.literal(queue) + "$", definition);
+        definition.put("dead-letter-routing-key", Names.afterKey(Kanban.DEFAULT_KEY, instanceNumber));
+        add(policies, queue, "^" + Policy.escapeRegex(queue) + "$", definition);
     }
 
     private static void add(Map<String, Policy> policies, String name, String pattern, Map<String, Object> definition) {

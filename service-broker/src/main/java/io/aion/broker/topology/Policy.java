@@ -44,15 +44,15 @@ public record Policy(String name, String pattern, Map<String, Object> definition
     }
 
     /** Escapes a name so that it matches literally in any regular expression dialect. */
-    public static String literal(String name) {
-        StringBuilder out = new StringBuilder();
+    public static String escapeRegex(String name) {
+        StringBuilder escaped = new StringBuilder();
         for (int i = 0; i < name.length(); i++) {
             char c = name.charAt(i);
             if (c < 128 && !Character.isLetterOrDigit(c) && c != '_' && c != '-' && c != '%' && c != ' ') {
-                out.append('\\');
+                escaped.append('\\');
             }
-            out.append(c);
+            escaped.append(c);
         }
-        return out.toString();
+        return escaped.toString();
     }
 }

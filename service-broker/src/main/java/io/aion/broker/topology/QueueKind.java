@@ -54,11 +54,11 @@ public enum QueueKind {
         return arguments;
     }
 
-    boolean quorum() {
+    boolean isQuorum() {
         return this == ORDERED || this == SHARED;
     }
 
-    boolean fast() {
+    boolean isFast() {
         return this == FAST_ORDERED || this == FAST_SHARED;
     }
 }

@@ -1,7 +1,7 @@
 package io.aion.broker.topology;
 
 import io.aion.broker.topology.ObservedTopology.ObservedQueue;
-import io.aion.broker.topology.Ownership.Unit;
+import io.aion.broker.topology.Ownership.InstanceRef;
 import io.aion.broker.topology.Topology.Successor;
 import io.aion.broker.topology.TopologyAction.Move;
 import io.aion.topology.Names;
@@ -24,19 +24,19 @@ import org.jspecify.annotations.Nullable;
  * to read it. Such a program can't read batches, and moving them unpacks them.
  *
  * @param topology the interim topology, with a second queue in place of each replaced queue
- * @param replaced the queues that have the wrong type or must be unpacked, which are deleted once empty
+ * @param replacedQueues the queues that have the wrong type or must be unpacked, which are deleted once empty
  * @param moves the moves of kanban out of replaced, renamed and leftover second queues
  */
-record QueueMigration(Topology topology, Set<String> replaced, List<Move> moves) {
+record QueueMigration(Topology topology, Set<String> replacedQueues, List<Move> moves) {
 
     static QueueMigration of(Topology desired, ObservedTopology observed) {
         Map<String, String> secondQueues = new LinkedHashMap<>();
         for (Queue queue : desired.queues().values()) {
             if (BatchPlan.isUnpacking(queue.name(), observed)) {
                 secondQueues.put(queue.name(), queue.name() + Names.UNPACKED_SUFFIX);
-            } else if (changesType(queue, observed.queues().get(queue.name()))) {
-                Unit unit = Ownership.unitOf(queue.name()).orElseThrow();
-                secondQueues.put(queue.name(), Names.secondQueue(unit.service(), unit.number()));
+            } else if (needsTypeChange(queue, observed.queues().get(queue.name()))) {
+                InstanceRef instance = Ownership.instanceRefOf(queue.name()).orElseThrow();
+                secondQueues.put(queue.name(), Names.secondQueue(instance.service(), instance.number()));
             }
         }
         List<Move> moves = new ArrayList<>();
@@ -44,7 +44,7 @@ record QueueMigration(Topology topology, Set<String> replaced, List<Move> moves)
         // wait until their source has no consumer.
         secondQueues.forEach((from, to) -> moves.add(new Move(from, to, true)));
         for (ObservedQueue queue : observed.queues().values()) {
-            destination(desired, queue.queue())
+            moveTarget(desired, queue.queue())
                     .map(to -> secondQueues.getOrDefault(to, to))
                     .filter(to -> !to.equals(queue.queue().name()))
                     .ifPresent(to -> moves.add(new Move(queue.queue().name(), to, false)));
@@ -56,10 +56,10 @@ record QueueMigration(Topology topology, Set<String> replaced, List<Move> moves)
     }
 
     /** Returns whether the existing queue is AION's and has the wrong kind. */
-    private static boolean changesType(Queue wanted, @Nullable ObservedQueue existing) {
+    private static boolean needsTypeChange(Queue desired, @Nullable ObservedQueue existing) {
         return existing != null
-                && existing.queue().kind() != wanted.kind()
-                && Ownership.isInputQueue(wanted.name())
+                && existing.queue().kind() != desired.kind()
+                && Ownership.isInputQueue(desired.name())
                 && Ownership.owns(existing.queue());
     }
 
@@ -67,17 +67,17 @@ record QueueMigration(Topology topology, Set<String> replaced, List<Move> moves)
      * Returns the queue into which the kanban of a leftover second queue, or of a renamed service's queue, must be
      * moved. Returns empty for any other queue.
      */
-    static Optional<String> destination(Topology desired, Queue existing) {
+    static Optional<String> moveTarget(Topology desired, Queue existing) {
         if (!Ownership.isInputQueue(existing.name())
                 || !Ownership.owns(existing)
                 || desired.queues().containsKey(existing.name())) {
             return Optional.empty();
         }
-        return Ownership.unitOf(existing.name()).flatMap(unit -> {
-            Successor successor = desired.renamed().get(unit.service());
+        return Ownership.instanceRefOf(existing.name()).flatMap(instance -> {
+            Successor successor = desired.successors().get(instance.service());
             String target = successor == null
-                    ? Names.beforeQueue(unit.service(), unit.number())
-                    : Names.beforeQueue(successor.service(), InstanceNumbers.sameOrWrapped(unit.number(), successor.scale()));
+                    ? Names.beforeQueue(instance.service(), instance.number())
+                    : Names.beforeQueue(successor.service(), InstanceNumbers.sameOrWrapped(instance.number(), successor.scale()));
             return Optional.of(target).filter(desired.queues()::containsKey);
         });
     }
@@ -107,6 +107,6 @@ record QueueMigration(Topology topology, Set<String> replaced, List<Move> moves)
         if (secondQueues.values().stream().anyMatch(name -> name.endsWith(Names.UNPACKED_SUFFIX))) {
             policies.put(Policy.UNPACKED, Policies.UNPACKED);
         }
-        return new Topology(desired.exchanges(), queues, bindings, policies, desired.renamed(), desired.ruleQueues());
+        return new Topology(desired.exchanges(), queues, bindings, policies, desired.successors(), desired.ruleQueues());
     }
 }

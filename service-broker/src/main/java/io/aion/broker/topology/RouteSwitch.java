@@ -27,11 +27,11 @@ import java.util.stream.Stream;
  * <p>Unbinding old from the gate then switches all targets at once. The other steps have no visible effect, because
  * RabbitMQ enqueues a message only once, however many paths lead to a queue.
  *
- * @param opens whether the key had no binding before, so that its kanban went to the source's alternate exchange
- * @param closes whether the key has no binding afterwards
+ * @param wasUnbound whether the key had no binding before, so that its kanban went to the source's alternate exchange
+ * @param becomesUnbound whether the key has no binding afterwards
  */
 public record RouteSwitch(
-        Exchange source, String key, List<Binding> adds, List<Binding> removes, boolean opens, boolean closes) {
+        Exchange source, String key, List<Binding> additions, List<Binding> removals, boolean wasUnbound, boolean becomesUnbound) {
 
     private static final String GATE = Names.SWITCH_PREFIX + "gate";
     /** The exchange that leads to the old targets. Kanban pass through it until {@link #CUT_OVER}. */
@@ -48,20 +48,20 @@ public record RouteSwitch(
             new Exchange(OLD, Exchange.FANOUT, ""),
             new Exchange(GATE, Exchange.FANOUT, NEW));
 
-    private record Route(String source, String key) {
-        static Route of(Binding binding) {
-            return new Route(binding.source(), binding.key());
+    private record RouteKey(String source, String key) {
+        static RouteKey of(Binding binding) {
+            return new RouteKey(binding.source(), binding.key());
         }
     }
 
     /** Returns the switches that the given binding changes require. */
     static List<RouteSwitch> of(
-            Topology desired, ObservedTopology observed, List<Binding> adds, List<Binding> removes, List<Move> moves) {
-        Map<Route, List<Binding>> added = byRoute(adds);
-        Map<Route, List<Binding>> removed = byRoute(removes);
-        Map<Route, List<Binding>> present = byRoute(observed.bindings());
+            Topology desired, ObservedTopology observed, List<Binding> additions, List<Binding> removals, List<Move> moves) {
+        Map<RouteKey, List<Binding>> added = byRoute(additions);
+        Map<RouteKey, List<Binding>> removed = byRoute(removals);
+        Map<RouteKey, List<Binding>> existing = byRoute(observed.bindings());
         List<RouteSwitch> switches = new ArrayList<>();
-        Stream.concat(adds.stream(), removes.stream()).map(Route::of).distinct().forEach(route -> {
+        Stream.concat(additions.stream(), removals.stream()).map(RouteKey::of).distinct().forEach(route -> {
             Exchange source = observed.exchanges().get(route.source());
             // Switch only on a microservice's route exchange that already exists as desired. Its alternate must exist
             // too, because the switch may bind to it.
@@ -69,14 +69,14 @@ public record RouteSwitch(
                     && source.name().startsWith(Names.ROUTE_PREFIX)
                     && source.equals(desired.exchanges().get(source.name()))
                     && observed.exchanges().containsKey(source.alternate())) {
-                List<Binding> gained = added.getOrDefault(route, List.of());
-                List<Binding> lost = removed.getOrDefault(route, List.of());
-                int bound = present.getOrDefault(route, List.of()).size();
+                List<Binding> keyAdditions = added.getOrDefault(route, List.of());
+                List<Binding> keyRemovals = removed.getOrDefault(route, List.of());
+                int existingCount = existing.getOrDefault(route, List.of()).size();
                 switches.add(new RouteSwitch(
-                        source, route.key(), gained, lost, bound == 0, gained.isEmpty() && lost.size() == bound));
+                        source, route.key(), keyAdditions, keyRemovals, existingCount == 0, keyAdditions.isEmpty() && keyRemovals.size() == existingCount));
             }
         });
-        return switches.stream().filter(one -> one.isNeeded(moves)).toList();
+        return switches.stream().filter(candidate -> candidate.isNeeded(moves)).toList();
     }
 
     /**
@@ -84,13 +84,13 @@ public record RouteSwitch(
      * them all to another queue, whereas switching key by key could reorder a sender's kanban. {@link #cleanUp} removes
      * the gate afterwards.
      */
-    static TopologyAction prepare(List<Binding> bindings, String from, String to) {
+    static TopologyAction prepare(List<Binding> bindings, String fromQueue, String toQueue) {
         List<TopologyAction> steps = new ArrayList<>();
-        EXCHANGES.forEach(one -> steps.add(new TopologyAction.DeclareExchange(one)));
-        Stream.of(Binding.queue(OLD, "", from), Binding.queue(NEW, "", to), GATE_TO_OLD)
-                .forEach(one -> steps.add(new Bind(one)));
-        bindings.forEach(one -> steps.add(new Bind(Binding.exchange(one.source(), one.key(), GATE))));
-        bindings.forEach(one -> steps.add(new Unbind(one)));
+        EXCHANGES.forEach(exchange -> steps.add(new TopologyAction.DeclareExchange(exchange)));
+        Stream.of(Binding.queue(OLD, "", fromQueue), Binding.queue(NEW, "", toQueue), GATE_TO_OLD)
+                .forEach(binding -> steps.add(new Bind(binding)));
+        bindings.forEach(binding -> steps.add(new Bind(Binding.exchange(binding.source(), binding.key(), GATE))));
+        bindings.forEach(binding -> steps.add(new Unbind(binding)));
         // The empty second phase adds a pause, in which kanban on the direct bindings finish routing.
         return new TopologyAction.Switch(List.of(steps, List.of()));
     }
@@ -98,29 +98,29 @@ public record RouteSwitch(
     /** Returns the action that cleans up an unfinished switch. Its keys keep the targets that they have now. */
     static Optional<TopologyAction> cleanUp(ObservedTopology observed) {
         List<Exchange> leftovers = EXCHANGES.stream()
-                .filter(one -> one.equals(observed.exchanges().get(one.name())))
+                .filter(exchange -> exchange.equals(observed.exchanges().get(exchange.name())))
                 .toList();
         if (leftovers.isEmpty()) {
             return Optional.empty();
         }
-        Set<Binding> all = observed.bindings();
-        List<Binding> inner = all.stream()
-                .filter(one -> Set.of(GATE, OLD, NEW).contains(one.source()))
+        Set<Binding> existing = observed.bindings();
+        List<Binding> innerBindings = existing.stream()
+                .filter(binding -> Set.of(GATE, OLD, NEW).contains(binding.source()))
                 .toList();
-        String inEffect = all.contains(GATE_TO_OLD) ? OLD : NEW;
+        String activeExchange = existing.contains(GATE_TO_OLD) ? OLD : NEW;
         // Replace each binding to the gate with direct bindings to the active exchange's targets.
-        List<TopologyAction> direct = new ArrayList<>();
-        all.stream()
-                .filter(one -> !one.toQueue() && one.destination().equals(GATE))
-                .forEach(entry -> {
-                    inner.stream()
-                            .filter(one -> one.source().equals(inEffect))
-                            .map(one -> new Binding(entry.source(), one.destination(), one.toQueue(), entry.key()))
-                            .filter(one -> !all.contains(one))
-                            .forEach(one -> direct.add(new Bind(one)));
-                    direct.add(new Unbind(entry));
+        List<TopologyAction> rebindSteps = new ArrayList<>();
+        existing.stream()
+                .filter(binding -> !binding.toQueue() && binding.destination().equals(GATE))
+                .forEach(gateBinding -> {
+                    innerBindings.stream()
+                            .filter(binding -> binding.source().equals(activeExchange))
+                            .map(binding -> new Binding(gateBinding.source(), binding.destination(), binding.toQueue(), gateBinding.key()))
+                            .filter(binding -> !existing.contains(binding))
+                            .forEach(binding -> rebindSteps.add(new Bind(binding)));
+                    rebindSteps.add(new Unbind(gateBinding));
                 });
-        return Optional.of(new TopologyAction.Switch(List.of(direct, removal(inner, leftovers))));
+        return Optional.of(new TopologyAction.Switch(List.of(rebindSteps, removalSteps(innerBindings, leftovers))));
     }
 
     /**
@@ -128,21 +128,21 @@ public record RouteSwitch(
      * the gate.
      */
     TopologyAction action() {
-        Binding entry = Binding.exchange(source.name(), key, GATE);
-        List<Binding> inner = Stream.concat(targets(OLD, opens, removes), targets(NEW, closes, adds))
+        Binding gateBinding = Binding.exchange(source.name(), key, GATE);
+        List<Binding> innerBindings = Stream.concat(targetBindings(OLD, wasUnbound, removals), targetBindings(NEW, becomesUnbound, additions))
                 .toList();
 
         List<TopologyAction> detour = new ArrayList<>();
-        EXCHANGES.forEach(one -> detour.add(new TopologyAction.DeclareExchange(one)));
-        inner.forEach(one -> detour.add(new Bind(one)));
+        EXCHANGES.forEach(exchange -> detour.add(new TopologyAction.DeclareExchange(exchange)));
+        innerBindings.forEach(binding -> detour.add(new Bind(binding)));
         detour.add(new Bind(GATE_TO_OLD));
-        detour.add(new Bind(entry));
-        removes.forEach(one -> detour.add(new Unbind(one)));
+        detour.add(new Bind(gateBinding));
+        removals.forEach(binding -> detour.add(new Unbind(binding)));
 
         List<TopologyAction> cutOver = new ArrayList<>(List.of(CUT_OVER));
-        adds.forEach(one -> cutOver.add(new Bind(one)));
-        cutOver.add(new Unbind(entry));
-        return new TopologyAction.Switch(List.of(detour, cutOver, removal(inner, EXCHANGES)));
+        additions.forEach(binding -> cutOver.add(new Bind(binding)));
+        cutOver.add(new Unbind(gateBinding));
+        return new TopologyAction.Switch(List.of(detour, cutOver, removalSteps(innerBindings, EXCHANGES)));
     }
 
     /**
@@ -157,33 +157,33 @@ public record RouteSwitch(
      */
     private boolean isNeeded(List<Move> moves) {
         // Adding a key's first binding, or removing its only one, is atomic already.
-        if (opens || closes) {
-            return adds.size() + removes.size() > 1;
+        if (wasUnbound || becomesUnbound) {
+            return additions.size() + removals.size() > 1;
         }
-        Set<String> gained = destinations(adds);
-        Set<String> lost = destinations(removes);
+        Set<String> addedTargets = destinations(additions);
+        Set<String> removedTargets = destinations(removals);
         for (Move move : moves) {
-            if (gained.contains(move.to()) && lost.remove(move.from())) {
-                gained.remove(move.to());
+            if (addedTargets.contains(move.to()) && removedTargets.remove(move.from())) {
+                addedTargets.remove(move.to());
             }
         }
-        return !gained.isEmpty() && !lost.isEmpty();
+        return !addedTargets.isEmpty() && !removedTargets.isEmpty();
     }
 
     /**
      * Returns the bindings from the old or the new exchange to its targets. If the key has no targets on that side, the
      * exchange is bound to the source's alternate exchange instead.
      */
-    private Stream<Binding> targets(String from, boolean alternate, List<Binding> bindings) {
-        return alternate
-                ? Stream.of(Binding.exchange(from, "", source.alternate()))
-                : bindings.stream().map(one -> new Binding(from, one.destination(), one.toQueue(), ""));
+    private Stream<Binding> targetBindings(String exchange, boolean hasNoTargets, List<Binding> bindings) {
+        return hasNoTargets
+                ? Stream.of(Binding.exchange(exchange, "", source.alternate()))
+                : bindings.stream().map(binding -> new Binding(exchange, binding.destination(), binding.toQueue(), ""));
     }
 
-    private static List<TopologyAction> removal(List<Binding> inner, List<Exchange> exchanges) {
+    private static List<TopologyAction> removalSteps(List<Binding> innerBindings, List<Exchange> exchanges) {
         return Stream.<TopologyAction>concat(
-                        inner.stream().map(Unbind::new),
-                        exchanges.reversed().stream().map(one -> new TopologyAction.DeleteExchange(one.name())))
+                        innerBindings.stream().map(Unbind::new),
+                        exchanges.reversed().stream().map(exchange -> new TopologyAction.DeleteExchange(exchange.name())))
                 .toList();
     }
 
@@ -194,7 +194,7 @@ public record RouteSwitch(
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
-    private static Map<Route, List<Binding>> byRoute(Collection<Binding> bindings) {
-        return bindings.stream().collect(Collectors.groupingBy(Route::of));
+    private static Map<RouteKey, List<Binding>> byRoute(Collection<Binding> bindings) {
+        return bindings.stream().collect(Collectors.groupingBy(RouteKey::of));
     }
 }

@@ -32,7 +32,7 @@ public final class SpillPlan {
      */
     private static final Policy POLICY = new Policy(
             Policy.PREFIX + "spill",
-            "^" + Policy.literal(Names.SPILL_PREFIX),
+            "^" + Policy.escapeRegex(Names.SPILL_PREFIX),
             Map.of("delivery-limit", 1_000_000_000L));
 
     private final Topology desired;
@@ -40,7 +40,7 @@ public final class SpillPlan {
     private final Instant createdBefore;
     private final List<Spill> spills;
     /** The intake queue of each diverted queue. */
-    private final Map<String, String> intakes = new HashMap<>();
+    private final Map<String, String> intakeByQueue = new HashMap<>();
 
     /**
      * The spill of one queue.
@@ -51,12 +51,12 @@ public final class SpillPlan {
      */
     public record Spill(String queue, String target) {
         /** Returns the queue that receives new kanban. */
-        public String intake() {
+        public String intakeQueue() {
             return Names.intakeQueue(queue);
         }
 
         /** Returns the queue that holds the older kanban in packs (compressed batches). */
-        public String packs() {
+        public String packQueue() {
             return Names.spillQueue(queue);
         }
     }
@@ -77,15 +77,15 @@ public final class SpillPlan {
                 .sorted()
                 .map(queue -> new Spill(
                         queue,
-                        QueueMigration.destination(desired, new Queue(queue, QueueKind.SHARED))
+                        QueueMigration.moveTarget(desired, new Queue(queue, QueueKind.SHARED))
                                 .orElse(queue)))
                 .toList();
         for (Spill spill : spills) {
             // Use the intake unless senders already publish directly to the target. Also use it for a receiver that was
             // added back to services.yml and has no bindings yet, because new kanban must not overtake its spill.
-            boolean direct = isBound(spill.target()) && !isDiverted(spill);
-            if (!direct && exists(spill.intake()) && desired.queues().containsKey(spill.target())) {
-                intakes.putIfAbsent(spill.target(), spill.intake());
+            boolean isPublishedDirectly = isBound(spill.target()) && !isDiverted(spill);
+            if (!isPublishedDirectly && exists(spill.intakeQueue()) && desired.queues().containsKey(spill.target())) {
+                intakeByQueue.putIfAbsent(spill.target(), spill.intakeQueue());
             }
         }
     }
@@ -104,10 +104,10 @@ public final class SpillPlan {
             return desired;
         }
         Map<String, Queue> queues = new LinkedHashMap<>(desired.queues());
-        Map<String, Successor> renamed = new HashMap<>(desired.renamed());
+        Map<String, Successor> renamed = new HashMap<>(desired.successors());
         for (Spill spill : spills) {
             if (queues.containsKey(spill.target())) {
-                for (String name : List.of(spill.target(), spill.intake())) {
+                for (String name : List.of(spill.target(), spill.intakeQueue())) {
                     if (observed.queues().get(name) instanceof ObservedQueue existing
                             && Ownership.owns(existing.queue())) {
                         queues.put(name, existing.queue());
@@ -122,7 +122,7 @@ public final class SpillPlan {
         }
         Set<Binding> bindings = new LinkedHashSet<>();
         for (Binding binding : desired.bindings()) {
-            String intake = binding.toQueue() ? intakes.get(binding.destination()) : null;
+            String intake = binding.toQueue() ? intakeByQueue.get(binding.destination()) : null;
             bindings.add(intake == null ? binding : Binding.queue(binding.source(), binding.key(), intake));
         }
         Map<String, Policy> policies = new LinkedHashMap<>(desired.policies());
@@ -135,28 +135,28 @@ public final class SpillPlan {
      * queue itself.
      */
     public String entryQueue(String queue) {
-        return intakes.getOrDefault(queue, queue);
+        return intakeByQueue.getOrDefault(queue, queue);
     }
 
     /** Returns the actions that start a spill, or none if the queue already has one or is being changed. */
-    public List<TopologyAction> begin(String queue) {
-        boolean eligible = spills.stream().noneMatch(spill -> spill.target().equals(queue))
+    public List<TopologyAction> planStart(String queue) {
+        boolean isEligible = spills.stream().noneMatch(spill -> spill.target().equals(queue))
                 && observed.queues().get(queue) instanceof ObservedQueue existing
                 && existing.queue().equals(desired.queues().get(queue))
                 && isBound(queue)
                 && !exists(Names.intakeQueue(queue))
                 && !awaitsMove(queue);
-        return eligible ? List.of(new DeclareQueue(new Queue(Names.spillQueue(queue), QueueKind.SHARED))) : List.of();
+        return isEligible ? List.of(new DeclareQueue(new Queue(Names.spillQueue(queue), QueueKind.SHARED))) : List.of();
     }
 
     /**
      * Returns the actions that declare a spill's missing queues. This includes a removed receiver's queue, which
      * {@code aionctl drain} needs.
      */
-    public List<TopologyAction> declareMissing(Spill spill) {
+    public List<TopologyAction> planMissingQueues(Spill spill) {
         List<TopologyAction> actions = new ArrayList<>();
-        if (!exists(spill.intake())) {
-            actions.add(new DeclareQueue(new Queue(spill.intake(), QueueKind.ORDERED)));
+        if (!exists(spill.intakeQueue())) {
+            actions.add(new DeclareQueue(new Queue(spill.intakeQueue(), QueueKind.ORDERED)));
         }
         if (!exists(spill.target()) && !desired.queues().containsKey(spill.target())) {
             actions.add(new DeclareQueue(new Queue(spill.target(), QueueKind.SHARED)));
@@ -166,8 +166,8 @@ public final class SpillPlan {
 
     /** Returns whether the queues of a spill may receive kanban. */
     public boolean isReady(Spill spill) {
-        return isOldEnough(spill.packs())
-                && isOldEnough(spill.intake())
+        return isOldEnough(spill.packQueue())
+                && isOldEnough(spill.intakeQueue())
                 && observed.policies().containsKey(POLICY.name());
     }
 
@@ -175,20 +175,20 @@ public final class SpillPlan {
      * Returns whether the spill may refill its target. After a rename, it must wait until the kanban of the former
      * queue have been moved there.
      */
-    public boolean mayFeed(Spill spill) {
+    public boolean mayRefillTarget(Spill spill) {
         return isOldEnough(spill.target()) && !awaitsMove(spill.target());
     }
 
     /** Returns whether senders publish to the spill's intake queue. */
     public boolean isDiverted(Spill spill) {
-        return isBound(spill.intake());
+        return isBound(spill.intakeQueue());
     }
 
     /** Returns the actions that switch all senders to the intake queue atomically. */
-    public List<TopologyAction> divert(Spill spill) {
+    public List<TopologyAction> planDiversion(Spill spill) {
         return isBound(spill.target())
                 ? List.of(
-                        RouteSwitch.prepare(bindings(spill.target()), spill.target(), spill.intake()),
+                        RouteSwitch.prepare(ownedBindingsTo(spill.target()), spill.target(), spill.intakeQueue()),
                         RouteSwitch.CUT_OVER)
                 : List.of();
     }
@@ -197,9 +197,9 @@ public final class SpillPlan {
      * Returns the actions that prepare the direct route to the target, or none if the receiver was removed.
      * {@link RouteSwitch#CUT_OVER} then activates that route.
      */
-    public List<TopologyAction> prepareReturn(Spill spill) {
-        return entryQueue(spill.target()).equals(spill.intake())
-                ? List.of(RouteSwitch.prepare(bindings(spill.intake()), spill.intake(), spill.target()))
+    public List<TopologyAction> planDirectRoute(Spill spill) {
+        return entryQueue(spill.target()).equals(spill.intakeQueue())
+                ? List.of(RouteSwitch.prepare(ownedBindingsTo(spill.intakeQueue()), spill.intakeQueue(), spill.target()))
                 : List.of();
     }
 
@@ -207,14 +207,14 @@ public final class SpillPlan {
      * Returns the actions that delete the spill's queues, or none unless the intake has been empty and unbound since
      * the given time. A queue is deleted only if it is empty and has no consumer.
      */
-    public List<TopologyAction> remove(Spill spill, Instant unusedSince) {
-        return observed.queues().get(spill.intake()) instanceof ObservedQueue intake
+    public List<TopologyAction> planRemoval(Spill spill, Instant unusedSince) {
+        return observed.queues().get(spill.intakeQueue()) instanceof ObservedQueue intake
                         && intake.idleSince()
                                 .filter(since -> !since.isAfter(unusedSince))
                                 .isPresent()
                 ? List.of(
                         new TopologyAction.DeleteQueue(intake.queue(), false),
-                        new TopologyAction.DeleteQueue(new Queue(spill.packs(), QueueKind.SHARED), false))
+                        new TopologyAction.DeleteQueue(new Queue(spill.packQueue(), QueueKind.SHARED), false))
                 : List.of();
     }
 
@@ -223,8 +223,8 @@ public final class SpillPlan {
         return observed.queues().values().stream()
                 .map(ObservedQueue::queue)
                 .filter(other ->
-                        spills.stream().noneMatch(spill -> spill.intake().equals(other.name())))
-                .anyMatch(other -> QueueMigration.destination(desired, other)
+                        spills.stream().noneMatch(spill -> spill.intakeQueue().equals(other.name())))
+                .anyMatch(other -> QueueMigration.moveTarget(desired, other)
                         .filter(queue::equals)
                         .isPresent());
     }
@@ -235,14 +235,14 @@ public final class SpillPlan {
 
     private boolean isOldEnough(String queue) {
         return observed.queues().get(queue) instanceof ObservedQueue existing
-                && !existing.seenSince().isAfter(createdBefore);
+                && !existing.firstSeenAt().isAfter(createdBefore);
     }
 
     private boolean isBound(String queue) {
-        return !bindings(queue).isEmpty();
+        return !ownedBindingsTo(queue).isEmpty();
     }
 
-    private List<Binding> bindings(String queue) {
+    private List<Binding> ownedBindingsTo(String queue) {
         return observed.bindings().stream()
                 .filter(binding -> binding.toQueue() && binding.destination().equals(queue))
                 .filter(binding ->

@@ -1,6 +1,6 @@
 package io.aion.broker.topology;
 
-import io.aion.broker.topology.Ownership.Unit;
+import io.aion.broker.topology.Ownership.InstanceRef;
 import io.aion.services.Fault;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
@@ -20,34 +20,34 @@ public final class StrandedKanbanCheck {
      * Returns a warning for each service that has kanban waiting for a removed instance. Renamed services get no
      * warning.
      *
-     * @param unread the number of kanban in each queue that has no consumer; queues with a consumer are left out,
+     * @param unreadByQueue the number of kanban in each queue that has no consumer; queues with a consumer are left out,
      *     because a running instance finishes its own backlog
      */
-    public static List<Fault> warnings(ServicesFile file, Map<String, Long> unread) {
-        Map<String, Long> stranded = new TreeMap<>();
-        unread.forEach((queue, kanban) -> {
-            if (kanban > 0 && Ownership.isInputQueue(queue)) {
-                Ownership.unitOf(queue)
-                        .filter(unit -> !remains(file, unit))
-                        .ifPresent(unit -> stranded.merge(unit.service(), kanban, Long::sum));
+    public static List<Fault> warnings(ServicesFile file, Map<String, Long> unreadByQueue) {
+        Map<String, Long> strandedByService = new TreeMap<>();
+        unreadByQueue.forEach((queue, kanbanCount) -> {
+            if (kanbanCount > 0 && Ownership.isInputQueue(queue)) {
+                Ownership.instanceRefOf(queue)
+                        .filter(instance -> !isKeptOrRenamed(file, instance))
+                        .ifPresent(instance -> strandedByService.merge(instance.service(), kanbanCount, Long::sum));
             }
         });
-        return stranded.entrySet().stream()
+        return strandedByService.entrySet().stream()
                 .map(entry -> warning(entry.getKey(), entry.getValue()))
                 .toList();
     }
 
-    private static boolean remains(ServicesFile file, Unit unit) {
-        Microservice service = file.microservices().get(unit.service());
-        return (service != null && service.hasQueue() && unit.number() <= service.scale())
-                || (file.servicesByFormerName().get(unit.service()) instanceof Microservice successor && successor.hasQueue());
+    private static boolean isKeptOrRenamed(ServicesFile file, InstanceRef instance) {
+        Microservice service = file.microservices().get(instance.service());
+        return (service != null && service.hasQueue() && instance.number() <= service.scale())
+                || (file.servicesByFormerName().get(instance.service()) instanceof Microservice successor && successor.hasQueue());
     }
 
-    private static Fault warning(String service, long kanban) {
+    private static Fault warning(String service, long kanbanCount) {
         // The warning concerns the whole file, so it points at line 1.
         return Fault.warning(
                 1,
-                kanban + " kanban wait for " + service + ", or for numbers of it, that this file does not have: nothing"
+                kanbanCount + " kanban wait for " + service + ", or for numbers of it, that this file does not have: nothing"
                         + " will handle them",
                 "once the file is applied, 'aionctl drain " + service
                         + "' moves them to dead, and with --to SERVICE to another microservice");

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * @param queues the queues by name
  * @param bindings all bindings
  * @param policies the policies by name
- * @param renamed the new identity of each renamed service, by old name; its waiting kanban are moved there
+ * @param successors the new identity of each renamed service, by old name; its waiting kanban are moved there
  * @param ruleQueues the input queues of rules, which are microservices that run inside AION
  */
 public record Topology(
@@ -22,7 +22,7 @@ public record Topology(
         Map<String, Queue> queues,
         Set<Binding> bindings,
         Map<String, Policy> policies,
-        Map<String, Successor> renamed,
+        Map<String, Successor> successors,
         Set<String> ruleQueues) {
 
     public Topology {
@@ -30,7 +30,7 @@ public record Topology(
         queues = Collections.unmodifiableMap(new LinkedHashMap<>(queues));
         bindings = Collections.unmodifiableSet(new LinkedHashSet<>(bindings));
         policies = Collections.unmodifiableMap(new LinkedHashMap<>(policies));
-        renamed = Map.copyOf(renamed);
+        successors = Map.copyOf(successors);
     }
 
     /** Returns the destination queues of the given bindings. */

@@ -66,37 +66,37 @@ public sealed interface TopologyAction {
      * The result of planning the topology.
      *
      * @param actions the actions, in order
-     * @param draining the queues that still exist although they were removed from services.yml
-     * @param refused one message for each object that can't be created, with the reason and a suggested fix
+     * @param drainingQueues the queues that still exist although they were removed from services.yml
+     * @param problems one message for each object that can't be created, with the reason and a suggested fix
      * @param newQueues the queues that must not receive kanban yet
-     * @param pending the changes in progress, one sentence each
-     * @param next when to plan again even without an event, if ever
+     * @param pendingChanges the changes in progress, one sentence each
+     * @param replanAt when to plan again even without an event, if ever
      */
     record Plan(
             List<TopologyAction> actions,
-            List<String> draining,
-            List<String> refused,
+            List<String> drainingQueues,
+            List<String> problems,
             Set<String> newQueues,
-            List<String> pending,
-            Optional<Instant> next) {
+            List<String> pendingChanges,
+            Optional<Instant> replanAt) {
         public Plan {
             actions = List.copyOf(actions);
-            draining = List.copyOf(draining);
-            refused = List.copyOf(refused);
+            drainingQueues = List.copyOf(drainingQueues);
+            problems = List.copyOf(problems);
             newQueues = Set.copyOf(newQueues);
-            pending = List.copyOf(pending);
+            pendingChanges = List.copyOf(pendingChanges);
         }
 
         /** Returns whether anything that services.yml needs was still missing when this plan was made. */
-        public boolean unfinished() {
+        public boolean isUnfinished() {
             return !newQueues.isEmpty()
-                    || !pending.isEmpty()
+                    || !pendingChanges.isEmpty()
                     || actions.stream().anyMatch(Plan::isAddition);
         }
 
         /** Returns whether there is nothing to do, to wait for or to report. */
         public boolean isEmpty() {
-            return actions.isEmpty() && draining.isEmpty() && refused.isEmpty() && !unfinished();
+            return actions.isEmpty() && drainingQueues.isEmpty() && problems.isEmpty() && !isUnfinished();
         }
 
         /** Returns whether the routes still differ from those in services.yml. */
@@ -106,33 +106,33 @@ public sealed interface TopologyAction {
         }
 
         /** Returns a copy with additional changes in progress. */
-        public Plan withPending(List<String> more) {
+        public Plan withPending(List<String> additional) {
             return new Plan(
                     actions,
-                    draining,
-                    refused,
+                    drainingQueues,
+                    problems,
                     newQueues,
-                    Stream.concat(pending.stream(), more.stream()).toList(),
-                    next);
+                    Stream.concat(pendingChanges.stream(), additional.stream()).toList(),
+                    replanAt);
         }
 
         /** Returns a copy without the actions that remove something. */
-        public Plan additions() {
+        public Plan withoutRemovals() {
             return new Plan(
-                    actions.stream().filter(Plan::isAddition).toList(), List.of(), refused, newQueues, pending, next);
+                    actions.stream().filter(Plan::isAddition).toList(), List.of(), problems, newQueues, pendingChanges, replanAt);
         }
 
         /** Returns whether the plan deletes a queue whose consumers will wait for its replacement. */
         public boolean replacesConsumedQueue() {
             return actions.stream()
-                    .anyMatch(action -> action instanceof DeleteQueue(Queue _, boolean evenIfRead) && evenIfRead);
+                    .anyMatch(action -> action instanceof DeleteQueue(Queue _, boolean allowConsumers) && allowConsumers);
         }
 
         private static boolean isAddition(TopologyAction action) {
             return switch (action) {
                 case DeclareExchange _, DeclareQueue _, PutPolicy _, Bind _, Switch _ -> true;
-                case HandOver(List<Move> _, List<TopologyAction> then) ->
-                    then.stream().anyMatch(Plan::isAddition);
+                case HandOver(List<Move> _, List<TopologyAction> bindingChanges) ->
+                    bindingChanges.stream().anyMatch(Plan::isAddition);
                 case Unbind _, DeleteQueue _, DeleteExchange _, DeletePolicy _ -> false;
             };
         }

@@ -27,20 +27,20 @@ import java.util.Set;
  */
 public final class TopologyCompiler {
 
-    private static final String EVERYTHING = "#";
+    private static final String MATCH_ALL = "#";
     private static final String ANY_KEY = "*";
 
     private final ServicesFile file;
-    private final Set<Names.Instance> running;
+    private final Set<Names.Instance> runningInstances;
     private final InstanceRoutes routes;
     private final Map<String, Exchange> exchanges = new LinkedHashMap<>();
     private final Map<String, Queue> queues = new LinkedHashMap<>();
     private final Set<String> ruleQueues = new LinkedHashSet<>();
     private final Set<Binding> bindings = new LinkedHashSet<>();
 
-    private TopologyCompiler(ServicesFile file, Set<Names.Instance> running) {
+    private TopologyCompiler(ServicesFile file, Set<Names.Instance> runningInstances) {
         this.file = file;
-        this.running = running;
+        this.runningInstances = runningInstances;
         this.routes = InstanceRoutes.of(file);
     }
 
@@ -52,12 +52,12 @@ public final class TopologyCompiler {
     /**
      * Returns the topology of a valid file.
      *
-     * @param running the running instances, which get no hint binding, because a hint would only be a useless copy of
+     * @param runningInstances the running instances, which get no hint binding, because a hint would only be a useless copy of
      *     each kanban
      */
-    public static Topology compile(ServicesFile file, TopologyLimits limits, Set<Names.Instance> running) {
-        TopologyCompiler compiler = new TopologyCompiler(file, running);
-        compiler.addCommon();
+    public static Topology compile(ServicesFile file, TopologyLimits limits, Set<Names.Instance> runningInstances) {
+        TopologyCompiler compiler = new TopologyCompiler(file, runningInstances);
+        compiler.addSharedQueues();
         file.microservices().values().forEach(compiler::addInputs);
         file.microservices().values().stream().filter(InstanceRoutes::publishes).forEach(compiler::addOutputs);
         return new Topology(
@@ -65,27 +65,27 @@ public final class TopologyCompiler {
                 compiler.queues,
                 compiler.bindings,
                 Policies.of(limits, file.microservices().values()),
-                renamed(file),
+                successors(file),
                 Set.copyOf(compiler.ruleQueues));
     }
 
-    private static Map<String, Successor> renamed(ServicesFile file) {
-        Map<String, Successor> renamed = new LinkedHashMap<>();
+    private static Map<String, Successor> successors(ServicesFile file) {
+        Map<String, Successor> successors = new LinkedHashMap<>();
         file.servicesByFormerName().forEach((oldName, service) -> {
             if (service.hasQueue()) {
-                renamed.put(oldName, new Successor(service.name(), service.scale()));
+                successors.put(oldName, new Successor(service.name(), service.scale()));
             }
         });
-        return renamed;
+        return successors;
     }
 
     /** Adds the log and the queues for dead and unrouted kanban. */
-    private void addCommon() {
-        queue(Names.LOG_STREAM, QueueKind.LOG);
-        for (String parked : new String[] {Names.DEAD, Names.UNROUTED}) {
-            exchange(parked, Exchange.FANOUT, "");
-            queue(parked, QueueKind.SHARED);
-            bindings.add(Binding.queue(parked, "", parked));
+    private void addSharedQueues() {
+        addQueue(Names.LOG_STREAM, QueueKind.LOG);
+        for (String name : new String[] {Names.DEAD, Names.UNROUTED}) {
+            addExchange(name, Exchange.FANOUT, "");
+            addQueue(name, QueueKind.SHARED);
+            bindings.add(Binding.queue(name, "", name));
         }
     }
 
@@ -94,35 +94,35 @@ public final class TopologyCompiler {
         if (!service.hasQueue()) {
             return;
         }
-        String direct = Names.beforeExchange(service.name());
-        exchange(direct, Exchange.DIRECT, Names.UNROUTED);
+        String directExchange = Names.beforeExchange(service.name());
+        addExchange(directExchange, Exchange.DIRECT, Names.UNROUTED);
         if (InstanceRoutes.isStartedByKanban(service)) {
-            queue(Names.activationQueue(service.name()), QueueKind.HINT);
+            addQueue(Names.activationQueue(service.name()), QueueKind.HINT);
         }
-        for (int number = 1; number <= service.scale(); number++) {
-            String queue = Names.beforeQueue(service.name(), number);
-            queue(queue, QueueKind.of(service));
+        for (int instanceNumber = 1; instanceNumber <= service.scale(); instanceNumber++) {
+            String queue = Names.beforeQueue(service.name(), instanceNumber);
+            addQueue(queue, QueueKind.of(service));
             if (service.isRule()) {
                 ruleQueues.add(queue);
             }
-            bindings.add(Binding.queue(direct, Names.directKey(number), queue));
-            if (needsHint(service, number)) {
-                bindings.add(Binding.queue(direct, Names.directKey(number), Names.activationQueue(service.name())));
+            bindings.add(Binding.queue(directExchange, Names.directKey(instanceNumber), queue));
+            if (needsHint(service, instanceNumber)) {
+                bindings.add(Binding.queue(directExchange, Names.directKey(instanceNumber), Names.activationQueue(service.name())));
             }
         }
     }
 
     /** Adds the exchanges and bindings for the output of a microservice. */
     private void addOutputs(Microservice service) {
-        String after = Names.afterExchange(service.name());
-        exchange(after, Exchange.TOPIC, "");
-        for (int number = 1; number <= service.scale(); number++) {
+        String afterExchange = Names.afterExchange(service.name());
+        addExchange(afterExchange, Exchange.TOPIC, "");
+        for (int instanceNumber = 1; instanceNumber <= service.scale(); instanceNumber++) {
             // This queue forwards to the 'after' exchange, for programs that can only publish to a queue.
-            queue(Names.toQueue(service.name(), number), QueueKind.SHARED);
+            addQueue(Names.toQueue(service.name(), instanceNumber), QueueKind.SHARED);
         }
         if (!service.nextService().isEmpty()) {
-            exchange(Names.routeExchange(service.name()), Exchange.TOPIC, Names.defaultRouteExchange(service.name()));
-            exchange(Names.defaultRouteExchange(service.name()), Exchange.TOPIC, Names.UNROUTED);
+            addExchange(Names.routeExchange(service.name()), Exchange.TOPIC, Names.defaultRouteExchange(service.name()));
+            addExchange(Names.defaultRouteExchange(service.name()), Exchange.TOPIC, Names.UNROUTED);
             service.nextService().keySet().forEach(key -> addEdges(service, key));
             // Some outputs of built-in rules are delivered only if nextService lists their key. Bind these keys even
             // without an entry, so that they never fall back to 'default'.
@@ -132,33 +132,33 @@ public final class TopologyCompiler {
                 // Without a default entry, a kanban with the default key ends its flow and must not count as unrouted.
                 // Route it to the log. Bind each instance number instead of a wildcard, because a removed instance may
                 // still be working off its queue with the default entry of an earlier file.
-                for (int number = 1; number <= service.scale(); number++) {
+                for (int instanceNumber = 1; instanceNumber <= service.scale(); instanceNumber++) {
                     bindings.add(Binding.queue(
-                            Names.routeExchange(service.name()), Names.afterKey(Kanban.DEFAULT_KEY, number), Names.LOG_STREAM));
+                            Names.routeExchange(service.name()), Names.afterKey(Kanban.DEFAULT_KEY, instanceNumber), Names.LOG_STREAM));
                 }
             }
             // Keeps receipts and progress reports off the default route. The log stores each only once.
             bindings.add(Binding.queue(Names.routeExchange(service.name()), Names.NOTICES_BINDING_KEY, Names.LOG_STREAM));
-            bindings.add(Binding.exchange(after, EVERYTHING, Names.routeExchange(service.name())));
+            bindings.add(Binding.exchange(afterExchange, MATCH_ALL, Names.routeExchange(service.name())));
         }
-        bindings.add(Binding.queue(after, EVERYTHING, Names.LOG_STREAM));
+        bindings.add(Binding.queue(afterExchange, MATCH_ALL, Names.LOG_STREAM));
     }
 
     private void addEdges(Microservice service, String key) {
         boolean isDefault = key.equals(Kanban.DEFAULT_KEY);
         String source = isDefault ? Names.defaultRouteExchange(service.name()) : Names.routeExchange(service.name());
-        for (int number = 1; number <= service.scale(); number++) {
-            String pattern = isDefault ? ANY_KEY + "." + number : Names.afterKey(key, number);
+        for (int instanceNumber = 1; instanceNumber <= service.scale(); instanceNumber++) {
+            String pattern = isDefault ? ANY_KEY + "." + instanceNumber : Names.afterKey(key, instanceNumber);
             if (routes.endsFlow(service.name(), key)) {
                 // The key has an empty list of targets. Without a binding, its kanban would go to the alternate
                 // exchange.
                 bindings.add(Binding.queue(source, pattern, Names.LOG_STREAM));
             }
-            for (Destination target : routes.destinationsOfEntry(service, key, number)) {
+            for (Destination target : routes.destinationsOfEntry(service, key, instanceNumber)) {
                 if (!target.isLocal()) {
-                    queue(target.queue(), QueueKind.SHARED);
+                    addQueue(target.queue(), QueueKind.SHARED);
                     // The normal queue may still hold kanban from before the route became urgent.
-                    queue(target.withNormalPriority().queue(), QueueKind.SHARED);
+                    addQueue(target.withNormalPriority().queue(), QueueKind.SHARED);
                 }
                 bindings.add(Binding.queue(source, pattern, target.queue()));
                 Microservice receiver = file.microservices().get(target.service());
@@ -175,21 +175,21 @@ public final class TopologyCompiler {
      */
     private void addDeviceRoute(Microservice service, String device) {
         String queue = Names.deviceQueue(device);
-        queue(queue, QueueKind.SHARED);
+        addQueue(queue, QueueKind.SHARED);
         bindings.add(Binding.queue(Names.routeExchange(service.name()), Names.deviceBindingKey(device), queue));
     }
 
     /** Returns whether a kanban could start the instance or another copy of it. */
-    private boolean needsHint(Microservice service, int number) {
+    private boolean needsHint(Microservice service, int instanceNumber) {
         return InstanceRoutes.isStartedByKanban(service)
-                && (service.multiple() || !running.contains(new Names.Instance(service.name(), number)));
+                && (service.multiple() || !runningInstances.contains(new Names.Instance(service.name(), instanceNumber)));
     }
 
-    private void exchange(String name, String type, String alternate) {
+    private void addExchange(String name, String type, String alternate) {
         exchanges.put(name, new Exchange(name, type, alternate));
     }
 
-    private void queue(String name, QueueKind kind) {
+    private void addQueue(String name, QueueKind kind) {
         queues.put(name, new Queue(name, kind));
     }
 }

@@ -32,21 +32,21 @@ public final class TopologyPlan {
     private final Topology desired;
     private final ObservedTopology observed;
     private final QueueMigration migration;
-    private final DrainState drained;
+    private final DrainState drainState;
     private final NewQueues newQueues;
     private final List<TopologyAction> actions = new ArrayList<>();
-    private final List<String> refused = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
     /** The exchanges that exist with other properties and therefore must not be bound. */
-    private final Set<String> unusable = new HashSet<>();
+    private final Set<String> conflictingExchanges = new HashSet<>();
     /** The queues that have one of AION's names but were not created by AION. */
-    private final Set<String> foreign = new HashSet<>();
+    private final Set<String> foreignQueues = new HashSet<>();
 
-    private TopologyPlan(Topology wanted, ObservedTopology observed, Instant now, PlanDelays delays) {
-        this.migration = QueueMigration.of(wanted, observed);
+    private TopologyPlan(Topology target, ObservedTopology observed, Instant now, PlanDelays delays) {
+        this.migration = QueueMigration.of(target, observed);
         this.desired = migration.topology();
         this.observed = observed;
-        this.drained = DrainState.of(desired, observed, now, delays.drainQuiet(), migration.replaced());
-        this.newQueues = NewQueues.of(desired, observed, now, delays.newQueue());
+        this.drainState = DrainState.of(desired, observed, now, delays.drainQuietPeriod(), migration.replacedQueues());
+        this.newQueues = NewQueues.of(desired, observed, now, delays.newQueueDelay());
     }
 
     /** Returns the next plan. It has no actions if RabbitMQ is as desired or the next step is not due yet. */
@@ -56,27 +56,27 @@ public final class TopologyPlan {
         plan.addPolicies();
         plan.addQueues();
         plan.checkLog(now);
-        plan.addRoutes(plan.bindings());
+        plan.addRoutes(plan.planBindings());
         plan.removeQueues();
         plan.removeExchanges();
         plan.removePolicies();
         // If a route switch is half done, only clean it up: until then, the bindings do not show where kanban go.
         return new Plan(
                 RouteSwitch.cleanUp(observed).map(List::of).orElse(plan.actions),
-                List.copyOf(plan.drained.draining()),
-                plan.refused,
+                List.copyOf(plan.drainState.drainingQueues()),
+                plan.problems,
                 plan.newQueues.names(),
-                plan.pending(),
-                plan.newQueues.next());
+                plan.pendingChanges(),
+                plan.newQueues.nextReadyAt());
     }
 
     private void checkExchanges() {
-        for (Exchange wanted : desired.exchanges().values()) {
-            Exchange existing = observed.exchanges().get(wanted.name());
-            if (existing != null && !existing.equals(wanted)) {
-                unusable.add(wanted.name());
-                refused.add("exchange " + wanted.name() + " exists as " + describe(existing) + " but should be "
-                        + describe(wanted)
+        for (Exchange exchange : desired.exchanges().values()) {
+            Exchange existing = observed.exchanges().get(exchange.name());
+            if (existing != null && !existing.equals(exchange)) {
+                conflictingExchanges.add(exchange.name());
+                problems.add("exchange " + exchange.name() + " exists as " + describe(existing) + " but should be "
+                        + describe(exchange)
                         + "; nothing was changed. Delete it, or give AION a virtual host of its own");
             }
         }
@@ -88,20 +88,20 @@ public final class TopologyPlan {
      * services.yml is applied, so such an exchange is declared immediately before its first binding.
      */
     private void addRoutes(BindingPlan bindings) {
-        Map<String, TopologyAction> direct = new HashMap<>();
-        for (Exchange wanted : desired.exchanges().values()) {
+        Map<String, TopologyAction> deferredDeclarations = new HashMap<>();
+        for (Exchange exchange : desired.exchanges().values()) {
             // A frozen exchange lies on a route that must not change yet.
-            if (observed.exchanges().containsKey(wanted.name()) || bindings.isFrozen(wanted.name())) {
+            if (observed.exchanges().containsKey(exchange.name()) || bindings.isFrozen(exchange.name())) {
                 continue;
             }
-            TopologyAction declare = new TopologyAction.DeclareExchange(wanted);
-            if (wanted.type().equals(Exchange.DIRECT) && bindings.binds(wanted.name())) {
-                direct.put(wanted.name(), declare);
+            TopologyAction declaration = new TopologyAction.DeclareExchange(exchange);
+            if (exchange.type().equals(Exchange.DIRECT) && bindings.getsNewBinding(exchange.name())) {
+                deferredDeclarations.put(exchange.name(), declaration);
             } else {
-                actions.add(declare);
+                actions.add(declaration);
             }
         }
-        actions.addAll(withDeclarations(direct, bindings.actions()));
+        actions.addAll(withDeclarations(deferredDeclarations, bindings.actions()));
     }
 
     /**
@@ -109,43 +109,43 @@ public final class TopologyPlan {
      * move of kanban, followed by binding changes).
      */
     private static List<TopologyAction> withDeclarations(
-            Map<String, TopologyAction> exchanges, List<TopologyAction> changes) {
-        List<TopologyAction> all = new ArrayList<>();
+            Map<String, TopologyAction> declarations, List<TopologyAction> changes) {
+        List<TopologyAction> result = new ArrayList<>();
         for (TopologyAction change : changes) {
             if (change instanceof TopologyAction.Bind(Binding binding)
-                    && exchanges.remove(binding.source()) instanceof TopologyAction declare) {
-                all.add(declare);
+                    && declarations.remove(binding.source()) instanceof TopologyAction declaration) {
+                result.add(declaration);
             }
-            all.add(
-                    change instanceof TopologyAction.HandOver(List<Move> moves, List<TopologyAction> then)
-                            ? new TopologyAction.HandOver(moves, withDeclarations(exchanges, then))
+            result.add(
+                    change instanceof TopologyAction.HandOver(List<Move> moves, List<TopologyAction> bindingChanges)
+                            ? new TopologyAction.HandOver(moves, withDeclarations(declarations, bindingChanges))
                             : change);
         }
-        return all;
+        return result;
     }
 
     /** Adds the policies. They precede the queues, so that no queue ever exists without limits. */
     private void addPolicies() {
-        for (Policy wanted : desired.policies().values()) {
-            if (!wanted.equals(observed.policies().get(wanted.name()))) {
-                actions.add(new TopologyAction.PutPolicy(wanted));
+        for (Policy policy : desired.policies().values()) {
+            if (!policy.equals(observed.policies().get(policy.name()))) {
+                actions.add(new TopologyAction.PutPolicy(policy));
             }
         }
     }
 
     private void addQueues() {
-        for (Queue wanted : desired.queues().values()) {
-            ObservedQueue existing = observed.queues().get(wanted.name());
+        for (Queue queue : desired.queues().values()) {
+            ObservedQueue existing = observed.queues().get(queue.name());
             if (existing == null) {
-                actions.add(new TopologyAction.DeclareQueue(wanted));
+                actions.add(new TopologyAction.DeclareQueue(queue));
             } else if (!Ownership.owns(existing.queue())) {
-                foreign.add(wanted.name());
-                refused.add("queue " + wanted.name() + " exists but is not AION's, which should be " + wanted.kind()
+                foreignQueues.add(queue.name());
+                problems.add("queue " + queue.name() + " exists but is not AION's, which should be " + queue.kind()
                         + "; nothing was changed. Delete it, or give AION a virtual host of its own");
-            } else if (existing.queue().kind() != wanted.kind()) {
-                refused.add("queue " + wanted.name() + " exists as "
+            } else if (existing.queue().kind() != queue.kind()) {
+                problems.add("queue " + queue.name() + " exists as "
                         + existing.queue().kind() + " but should be "
-                        + wanted.kind()
+                        + queue.kind()
                         + "; RabbitMQ can't change that, and it may hold kanban, so AION leaves it alone. "
                         + "Empty and delete it, and AION creates it again");
             }
@@ -161,8 +161,8 @@ public final class TopologyPlan {
         if (existing != null
                 && existing.queue().kind() == QueueKind.LOG
                 && existing.messages() < 0
-                && existing.seenSince().plus(COUNT_TIMEOUT).isBefore(now)) {
-            refused.add("RabbitMQ has not counted what is in " + Names.LOG_STREAM + " for " + COUNT_TIMEOUT.toSeconds()
+                && existing.firstSeenAt().plus(COUNT_TIMEOUT).isBefore(now)) {
+            problems.add("RabbitMQ has not counted what is in " + Names.LOG_STREAM + " for " + COUNT_TIMEOUT.toSeconds()
                     + " s. If senders get the error \"Stream not found\", the stream exists by name only: delete "
                     + Names.LOG_STREAM + " in RabbitMQ's management, and AION creates it again (docs/internals/topology.md)");
         }
@@ -172,31 +172,31 @@ public final class TopologyPlan {
      * Finds the obsolete and missing bindings. Removed instances keep the bindings that they need to finish their
      * backlog.
      */
-    private BindingPlan bindings() {
+    private BindingPlan planBindings() {
         List<Binding> obsolete = observed.bindings().stream()
                 .filter(binding -> !desired.bindings().contains(binding))
                 .filter(this::isOwned)
-                .filter(binding -> !drained.needs(binding))
+                .filter(binding -> !drainState.needs(binding))
                 .toList();
         // Besides the desired bindings, removed instances need their own copies of obsolete wildcard bindings, and any
         // output bindings that they never got.
         List<Binding> missing = Stream.of(
                         desired.bindings().stream(),
-                        obsolete.stream().flatMap(drained::narrowed),
-                        drained.outputBindings(observed).filter(this::isOwned))
-                .flatMap(some -> some)
+                        obsolete.stream().flatMap(drainState::narrowWildcard),
+                        drainState.missingOutputBindings(observed).filter(this::isOwned))
+                .flatMap(stream -> stream)
                 .filter(binding -> !observed.bindings().contains(binding))
-                .filter(binding -> !unusable.contains(binding.source()))
-                .filter(binding -> !(binding.toQueue() ? foreign : unusable).contains(binding.destination()))
+                .filter(binding -> !conflictingExchanges.contains(binding.source()))
+                .filter(binding -> !(binding.toQueue() ? foreignQueues : conflictingExchanges).contains(binding.destination()))
                 .toList();
         List<Move> moves = migration.moves().stream()
-                .filter(move -> !foreign.contains(move.to()))
+                .filter(move -> !foreignQueues.contains(move.to()))
                 .toList();
         return new BindingPlan(desired, observed, missing, obsolete, moves, newQueues);
     }
 
-    private List<String> pending() {
-        return migration.replaced().stream()
+    private List<String> pendingChanges() {
+        return migration.replacedQueues().stream()
                 .map(queue ->
                         "queue " + queue + " is changing its type: new kanban wait in a second queue until AION has "
                                 + "emptied and recreated it")
@@ -204,22 +204,22 @@ public final class TopologyPlan {
     }
 
     private void removeQueues() {
-        Set<String> bound = observed.boundQueues();
-        for (String name : drained.done()) {
+        Set<String> boundQueues = observed.boundQueues();
+        for (String name : drainState.deletableQueues()) {
             ObservedQueue queue = observed.queues().get(name);
-            if (queue != null && !bound.contains(name)) {
+            if (queue != null && !boundQueues.contains(name)) {
                 actions.add(new TopologyAction.DeleteQueue(
-                        queue.queue(), drained.idle().contains(name)));
+                        queue.queue(), drainState.idleQueues().contains(name)));
             }
         }
     }
 
     private void removeExchanges() {
-        Set<String> bound = new HashSet<>();
+        Set<String> boundExchanges = new HashSet<>();
         for (Binding binding : observed.bindings()) {
-            bound.add(binding.source());
+            boundExchanges.add(binding.source());
             if (!binding.toQueue()) {
-                bound.add(binding.destination());
+                boundExchanges.add(binding.destination());
             }
         }
         Set<String> alternates = new HashSet<>();
@@ -227,8 +227,8 @@ public final class TopologyPlan {
         observed.exchanges().values().stream()
                 .filter(exchange -> !desired.exchanges().containsKey(exchange.name()))
                 .filter(Ownership::owns)
-                .filter(exchange -> !bound.contains(exchange.name()) && !alternates.contains(exchange.name()))
-                .filter(exchange -> !drained.needs(exchange.name()))
+                .filter(exchange -> !boundExchanges.contains(exchange.name()) && !alternates.contains(exchange.name()))
+                .filter(exchange -> !drainState.needs(exchange.name()))
                 .forEach(exchange -> actions.add(new TopologyAction.DeleteExchange(exchange.name())));
     }
 
@@ -238,16 +238,16 @@ public final class TopologyPlan {
      */
     private void removePolicies() {
         for (Policy policy : observed.policies().values()) {
-            if (!desired.policies().containsKey(policy.name()) && Ownership.owns(policy) && !inUse(policy)) {
+            if (!desired.policies().containsKey(policy.name()) && Ownership.owns(policy) && !matchesDrainingQueue(policy)) {
                 actions.add(new TopologyAction.DeletePolicy(policy.name()));
             }
         }
     }
 
-    private boolean inUse(Policy policy) {
+    private boolean matchesDrainingQueue(Policy policy) {
         try {
             Pattern pattern = Pattern.compile(policy.pattern());
-            return drained.draining().stream()
+            return drainState.drainingQueues().stream()
                     .anyMatch(name -> pattern.matcher(name).find());
         } catch (PatternSyntaxException e) {
             return true; // AION did not write this pattern, so keep the policy

@@ -12,7 +12,7 @@ import io.aion.broker.instances.Backlog;
 import io.aion.broker.instances.InstanceId;
 import io.aion.broker.instances.InstanceState;
 import io.aion.broker.instances.InstanceStatus;
-import io.aion.broker.instances.Mode;
+import io.aion.broker.instances.StartMode;
 import io.aion.spring.HealthFacts;
 import io.aion.spring.HealthFacts.Condition;
 import java.time.Clock;
@@ -37,8 +37,8 @@ class InstanceConditionsTest {
 
     @Test
     void aPodThatCanNotStartIsObstructedUntilItRuns() {
-        assertThat(at(0, Mode.ALWAYS, STARTING).condition()).isEqualTo(Condition.STARTING);
-        await().untilAsserted(() -> assertThat(at(30_000, Mode.ALWAYS, STARTING))
+        assertThat(at(0, StartMode.ALWAYS, STARTING).condition()).isEqualTo(Condition.STARTING);
+        await().untilAsserted(() -> assertThat(at(30_000, StartMode.ALWAYS, STARTING))
                 .isEqualTo(new HealthFacts.Instance(
                         "press",
                         1,
@@ -50,18 +50,18 @@ class InstanceConditionsTest {
                         "image-missing",
                         "no image",
                         "Build it.")));
-        assertThat(at(40_000, Mode.ALWAYS, new InstanceState.Running("")).cause())
+        assertThat(at(40_000, StartMode.ALWAYS, new InstanceState.Running("")).cause())
                 .isEmpty();
     }
 
     @Test
     void theNextRunOfAJobIsNoRetry() {
-        assertThat(at(0, Mode.INTERVAL, STARTING).condition()).isEqualTo(Condition.RESTING);
+        assertThat(at(0, StartMode.INTERVAL, STARTING).condition()).isEqualTo(Condition.RESTING);
     }
 
-    private HealthFacts.Instance at(long millis, Mode mode, InstanceState state) {
+    private HealthFacts.Instance at(long millis, StartMode mode, InstanceState state) {
         var status = new InstanceStatus(
-                InstanceId.first("press", 1),
+                InstanceId.firstCopy("press", 1),
                 mode,
                 state,
                 OptionalLong.empty(),

@@ -75,7 +75,7 @@ class DrainTest {
 
     @Test
     void toDeadWithReasonAndPlace() throws Exception {
-        assertThat(drain.toDead("gone"))
+        assertThat(drain.drainToDeadLetters("gone"))
                 .containsExactly(
                         new Drain.Drained("before.gone.001", "dead", 2, ""),
                         new Drain.Drained("before.gone.002", "dead", 1, ""));
@@ -93,7 +93,7 @@ class DrainTest {
 
     @Test
     void toAnotherServiceByNumber() throws Exception {
-        assertThat(drain.toService("gone", OTHER))
+        assertThat(drain.drainToService("gone", OTHER))
                 .containsExactly(
                         new Drain.Drained("before.gone.001", "before.other 1", 2, ""),
                         new Drain.Drained("before.gone.002", "before.other 1", 1, ""));
@@ -104,7 +104,7 @@ class DrainTest {
     void leavesAQueueToTheInstanceThatStillReadsIt() throws Exception {
         Channel instance = connection.createChannel();
         instance.basicConsume("before.gone.001", false, (tag, delivery) -> {}, tag -> {});
-        List<Drain.Drained> drained = drain.toDead("gone");
+        List<Drain.Drained> drained = drain.drainToDeadLetters("gone");
         assertThat(drained.get(0).moved()).isZero();
         assertThat(drained.get(0).trouble()).contains("still has a consumer");
         assertThat(drained.get(1).moved()).isEqualTo(1);

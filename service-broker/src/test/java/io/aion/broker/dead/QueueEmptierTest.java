@@ -138,10 +138,10 @@ class QueueEmptierTest {
         assertThat(done.trouble()).contains("a consumer that AION did not start reads " + FIRST);
     }
 
-    private Emptying empty(boolean keep, QueueEmptier.Restart restart) {
+    private Emptying empty(boolean keep, QueueEmptier.Restarter restart) {
         QueueEmptier emptier = new QueueEmptier(owner, owner.mover(), restart, CLOCK);
-        assertThat(emptier.begin("slow", keep)).isTrue();
-        return await().until(() -> emptier.state("slow").orElseThrow(), state -> !state.running());
+        assertThat(emptier.start("slow", keep)).isTrue();
+        return await().until(() -> emptier.progress("slow").orElseThrow(), state -> !state.running());
     }
 
     /** The ids of the first ten kanban of instance 1. None is acknowledged. */

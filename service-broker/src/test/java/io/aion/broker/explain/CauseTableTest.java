@@ -16,13 +16,13 @@ class CauseTableTest {
         StringBuilder table = new StringBuilder("| code | where | meaning |\n|---|---|---|\n");
         for (CauseCode code : CauseCode.values()) {
             table.append("| `")
-                    .append(code.text())
+                    .append(code.apiName())
                     .append("` | ")
-                    .append(code.platform().text())
+                    .append(code.platform().label())
                     .append(" | ");
-            table.append(code.meaning()).append(" |\n");
+            table.append(code.description()).append(" |\n");
         }
         Generated.part(Path.of("..", "docs", "reference", "explain.md"), "causes", table.toString());
-        assertThat(Arrays.stream(CauseCode.values()).map(CauseCode::text)).doesNotHaveDuplicates();
+        assertThat(Arrays.stream(CauseCode.values()).map(CauseCode::apiName)).doesNotHaveDuplicates();
     }
 }

@@ -10,8 +10,8 @@ import io.aion.broker.instances.InstanceId.InstanceNumber;
 import io.aion.broker.instances.InstancePlan;
 import io.aion.broker.instances.InstanceStatus;
 import io.aion.broker.instances.Launchable;
-import io.aion.broker.instances.Limits;
-import io.aion.broker.instances.Mode;
+import io.aion.broker.instances.InstanceLimits;
+import io.aion.broker.instances.StartMode;
 import io.aion.broker.instances.ObservedInstances;
 import io.aion.broker.instances.PlannerState;
 import io.aion.broker.instances.Run;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class InstanceCausesTest {
 
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
-    private static final InstanceId ID = InstanceId.first("camera", 1);
+    private static final InstanceId ID = InstanceId.firstCopy("camera", 1);
     private static final String QUEUE = "before.camera.001";
     private static final RabbitFacts RABBIT = new RabbitFacts(true, "", false, List.of(), "", List.of());
     private static final Launchable READY = new Launchable.Ready("v1");
@@ -36,28 +36,28 @@ class InstanceCausesTest {
 
     @Test
     void oneThatRunsHasNone() {
-        assertThat(InstanceCauses.diagnose(facts(Mode.ALWAYS, READY, EMPTY, run(Optional.empty(), false)), RABBIT, NOW))
+        assertThat(InstanceCauses.diagnose(facts(StartMode.ALWAYS, READY, EMPTY, run(Optional.empty(), false)), RABBIT, NOW))
                 .isEmpty();
     }
 
     @Test
     void whatItWaitsFor() {
-        assertCause(facts(Mode.ON_DEMAND, READY, EMPTY), CauseCode.WAITING_FOR_KANBAN, "no kanban is waiting");
+        assertCause(facts(StartMode.ON_DEMAND, READY, EMPTY), CauseCode.WAITING_FOR_KANBAN, "no kanban is waiting");
         assertCause(
-                facts(Mode.ALWAYS, READY, EMPTY),
+                facts(StartMode.ALWAYS, READY, EMPTY),
                 CauseCode.WAITING_FOR_KANBAN,
                 "no kanban has arrived yet; the first one");
-        assertCause(facts(Mode.INTERVAL, READY, EMPTY), CauseCode.INTERVAL_NOT_DUE, "next start, in 60 s");
-        assertCause(facts(Mode.ON_DEMAND, READY, new Backlog.Known(2, 0, 0)), CauseCode.STARTING, "about to start");
+        assertCause(facts(StartMode.INTERVAL, READY, EMPTY), CauseCode.INTERVAL_NOT_DUE, "next start, in 60 s");
+        assertCause(facts(StartMode.ON_DEMAND, READY, new Backlog.Known(2, 0, 0)), CauseCode.STARTING, "about to start");
         assertCause(
-                facts(Mode.ON_DEMAND, new Launchable.NotYet("the user is missing"), EMPTY),
+                facts(StartMode.ON_DEMAND, new Launchable.NotYet("the user is missing"), EMPTY),
                 CauseCode.NOT_YET,
                 "the user is missing");
     }
 
     @Test
     void whatIsWrongWithItsQueueOrRabbitMq() {
-        InstanceFacts missing = facts(Mode.ON_DEMAND, READY, new Backlog.Missing());
+        InstanceFacts missing = facts(StartMode.ON_DEMAND, READY, new Backlog.Missing());
         assertCause(missing, CauseCode.QUEUE_MISSING, "its queue before.camera.001 does not exist yet");
         assertCause(missing, new RabbitFacts(true, "", true, List.of(), "", List.of()), CauseCode.QUEUE_TOO_NEW, QUEUE);
         assertCause(
@@ -68,12 +68,12 @@ class InstanceCausesTest {
         RabbitFacts away = new RabbitFacts(false, "connection refused", false, List.of(), "", List.of());
         assertCause(missing, away, CauseCode.BROKER_UNREACHABLE, "connection refused");
         assertCause(
-                facts(Mode.ON_DEMAND, READY, new Backlog.Unknown()),
+                facts(StartMode.ON_DEMAND, READY, new Backlog.Unknown()),
                 away,
                 CauseCode.BROKER_UNREACHABLE,
                 "connection refused");
         assertCause(
-                facts(Mode.ON_DEMAND, new Launchable.NotYet("the user is missing"), EMPTY),
+                facts(StartMode.ON_DEMAND, new Launchable.NotYet("the user is missing"), EMPTY),
                 away,
                 CauseCode.BROKER_UNREACHABLE,
                 "connection refused");
@@ -83,14 +83,14 @@ class InstanceCausesTest {
     void aFullDiskIsTheCauseWhetherItRunsOrWaits() {
         RabbitFacts full = new RabbitFacts(
                 true, "", false, List.of(), "RabbitMQ takes no kanban: its disk has 1 MB free", List.of());
-        assertCause(facts(Mode.ON_DEMAND, READY, EMPTY), full, CauseCode.BROKER_FULL, "its disk has 1 MB free");
+        assertCause(facts(StartMode.ON_DEMAND, READY, EMPTY), full, CauseCode.BROKER_FULL, "its disk has 1 MB free");
         assertCause(
-                facts(Mode.ALWAYS, READY, EMPTY, run(Optional.empty(), false)),
+                facts(StartMode.ALWAYS, READY, EMPTY, run(Optional.empty(), false)),
                 full,
                 CauseCode.BROKER_FULL,
                 "its disk has 1 MB free");
         assertThat(InstanceCauses.diagnose(
-                        factsWithoutQueue(Mode.ALWAYS, READY, run(Optional.empty(), false)), full, NOW))
+                        factsWithoutQueue(StartMode.ALWAYS, READY, run(Optional.empty(), false)), full, NOW))
                 .isEmpty();
     }
 
@@ -103,7 +103,7 @@ class InstanceCausesTest {
                 List.of(),
                 "RabbitMQ takes no kanban: it does not answer",
                 List.of());
-        InstanceFacts runs = facts(Mode.ALWAYS, READY, EMPTY, run(Optional.empty(), false));
+        InstanceFacts runs = facts(StartMode.ALWAYS, READY, EMPTY, run(Optional.empty(), false));
         assertCause(runs, away, CauseCode.BROKER_UNREACHABLE, "it does not answer: connection refused");
         RabbitFacts onlyManagement = new RabbitFacts(false, "connection refused", false, List.of(), "", List.of());
         assertThat(InstanceCauses.diagnose(runs, onlyManagement, NOW)).isEmpty();
@@ -118,25 +118,25 @@ class InstanceCausesTest {
             {3, CauseCode.EXITED, "exited 3, next try in 1 s; last lines: no camera"},
             {0, CauseCode.EXITED, "exited 0, next try in 1 s"},
         }) {
-            InstanceFacts facts = factsWithoutQueue(Mode.ALWAYS, READY, ended((int) each[0]));
+            InstanceFacts facts = factsWithoutQueue(StartMode.ALWAYS, READY, ended((int) each[0]));
             assertCause(facts, (CauseCode) each[1], (String) each[2]);
         }
         InstanceFacts never =
-                factsWithoutQueue(Mode.ALWAYS, READY, ended(OptionalInt.empty(), "could not be started: no memory"));
+                factsWithoutQueue(StartMode.ALWAYS, READY, ended(OptionalInt.empty(), "could not be started: no memory"));
         assertCause(never, CauseCode.NOT_STARTED, "no memory");
-        InstanceFacts unknown = factsWithoutQueue(Mode.ALWAYS, READY, ended(OptionalInt.empty(), "No space left"));
+        InstanceFacts unknown = factsWithoutQueue(StartMode.ALWAYS, READY, ended(OptionalInt.empty(), "No space left"));
         assertCause(unknown, CauseCode.EXITED, "its exit code is not known");
-        assertCause(factsWithoutQueue(Mode.STARTUP, READY, ended(0)), CauseCode.FINISHED, "exited 0; it starts again");
-        assertCause(factsWithoutQueue(Mode.STARTUP, READY, ended(4)), CauseCode.EXITED, "last lines: no camera");
+        assertCause(factsWithoutQueue(StartMode.STARTUP, READY, ended(0)), CauseCode.FINISHED, "exited 0; it starts again");
+        assertCause(factsWithoutQueue(StartMode.STARTUP, READY, ended(4)), CauseCode.EXITED, "last lines: no camera");
     }
 
     @Test
     void whatWaitsAfterAFailureIsNotCalledRight() {
-        for (Mode mode : List.of(Mode.INTERVAL, Mode.ON_DEMAND)) {
+        for (StartMode mode : List.of(StartMode.INTERVAL, StartMode.ON_DEMAND)) {
             assertThat(InstanceCauses.diagnose(facts(mode, READY, EMPTY, ended(5)), RABBIT, NOW))
                     .as("%s", mode)
                     .singleElement()
-                    .satisfies(cause -> assertThat(cause.todo())
+                    .satisfies(cause -> assertThat(cause.advice())
                             .contains("aionctl logs camera -n 1")
                             .doesNotContain("Nothing is wrong"));
         }
@@ -144,7 +144,7 @@ class InstanceCausesTest {
 
     @Test
     void whatEndsAgainAndAgainIsACrashLoop() {
-        DesiredInstance wanted = wanted(Mode.ALWAYS, READY, "");
+        DesiredInstance wanted = wanted(StartMode.ALWAYS, READY, "");
         PlannerState memory = PlannerState.empty();
         List<InstanceStatus> statuses = List.of();
         for (int i = 1; i <= 3; i++) {
@@ -154,9 +154,9 @@ class InstanceCausesTest {
                     Map.of(),
                     new ObservedInstances(List.of(run), Map.of(), Map.of(), Map.of(), Map.of()),
                     memory,
-                    Limits.DEFAULT,
+                    InstanceLimits.DEFAULT,
                     NOW);
-            memory = outcome.memory();
+            memory = outcome.plannerState();
             statuses = outcome.statuses();
         }
         InstanceFacts facts = new InstanceFacts(statuses.getFirst(), Optional.of(READY), "", new Backlog.None(), false);
@@ -165,44 +165,44 @@ class InstanceCausesTest {
 
     @Test
     void whoAcknowledgedNothingIsToldSo() {
-        DesiredInstance wanted = wanted(Mode.ON_DEMAND, READY, "");
+        DesiredInstance wanted = wanted(StartMode.ON_DEMAND, READY, "");
         Run run = run(Optional.of(exit(OptionalInt.of(0), "")), false);
         // As the plan says it of one on demand that exited well and left its kanban.
         InstanceFacts facts = facts(wanted, new Backlog.Known(1, 0, 0), List.of(run));
-        Cause cause = ExitCauses.cause(facts.status(), "camera-001: exited 0", 1, false);
+        Cause cause = ExitCauses.diagnose(facts.status(), "camera-001: exited 0", 1, false);
         assertThat(cause.code()).isEqualTo(CauseCode.NOTHING_ACKNOWLEDGED);
     }
 
     @Test
     void whatCanNotBeStartedHere() {
         assertCause(
-                facts(Mode.ON_DEMAND, new Launchable.NoCommand("it has no command, and run does not exist"), EMPTY),
+                facts(StartMode.ON_DEMAND, new Launchable.NoCommand("it has no command, and run does not exist"), EMPTY),
                 CauseCode.NO_COMMAND,
                 "run does not exist");
         assertCause(
-                facts(Mode.ON_DEMAND, new Launchable.Invalid("secret key is not there"), EMPTY),
+                facts(StartMode.ON_DEMAND, new Launchable.Invalid("secret key is not there"), EMPTY),
                 CauseCode.DEFINITION_INVALID,
                 "secret key is not there");
         assertCause(
-                facts(Mode.ON_DEMAND, new Launchable.Elsewhere("its targetNode is edge-9"), EMPTY),
+                facts(StartMode.ON_DEMAND, new Launchable.Elsewhere("its targetNode is edge-9"), EMPTY),
                 CauseCode.OTHER_NODE,
                 "edge-9");
     }
 
     @Test
     void whatIsOnItsWayOut() {
-        assertCause(facts(Mode.ALWAYS, READY, EMPTY, run(Optional.empty(), true)), CauseCode.ENDING, "is stopping");
+        assertCause(facts(StartMode.ALWAYS, READY, EMPTY, run(Optional.empty(), true)), CauseCode.ENDING, "is stopping");
         InstancePlan.Outcome removed = InstancePlan.plan(
                 List.of(),
                 Map.of(),
                 new ObservedInstances(
                         List.of(run(Optional.empty(), false)),
-                        Map.of(ID.numbered(), new Backlog.Known(3, 1, 0)),
+                        Map.of(ID.withoutCopy(), new Backlog.Known(3, 1, 0)),
                         Map.of(),
                         Map.of(),
                         Map.of()),
                 PlannerState.empty(),
-                Limits.DEFAULT,
+                InstanceLimits.DEFAULT,
                 NOW);
         InstanceFacts facts =
                 new InstanceFacts(removed.statuses().getFirst(), Optional.empty(), "", new Backlog.None(), false);
@@ -216,46 +216,46 @@ class InstanceCausesTest {
     private static void assertCause(InstanceFacts facts, RabbitFacts rabbit, CauseCode code, String what) {
         List<Cause> causes = InstanceCauses.diagnose(facts, rabbit, NOW);
         assertThat(causes).extracting(Cause::code).containsExactly(code);
-        assertThat(causes.getFirst().what()).startsWith("camera-001: ").contains(what);
-        assertThat(causes.getFirst().todo()).isNotBlank();
+        assertThat(causes.getFirst().problem()).startsWith("camera-001: ").contains(what);
+        assertThat(causes.getFirst().advice()).isNotBlank();
     }
 
-    private static InstanceFacts facts(Mode mode, Launchable launch, Backlog backlog, Run... runs) {
+    private static InstanceFacts facts(StartMode mode, Launchable launch, Backlog backlog, Run... runs) {
         return facts(wanted(mode, launch, QUEUE), backlog, List.of(runs));
     }
 
-    private static InstanceFacts factsWithoutQueue(Mode mode, Launchable launch, Run... runs) {
+    private static InstanceFacts factsWithoutQueue(StartMode mode, Launchable launch, Run... runs) {
         return facts(wanted(mode, launch, ""), new Backlog.None(), List.of(runs));
     }
 
-    private static DesiredInstance wanted(Mode mode, Launchable launch, String queue) {
+    private static DesiredInstance wanted(StartMode mode, Launchable launch, String queue) {
         return new DesiredInstance(
-                ID.numbered(),
+                ID.withoutCopy(),
                 mode,
                 false,
                 1,
                 1,
-                mode == Mode.INTERVAL ? Optional.of(Duration.ofMinutes(1)) : Optional.empty(),
+                mode == StartMode.INTERVAL ? Optional.of(Duration.ofMinutes(1)) : Optional.empty(),
                 queue,
                 launch,
                 false);
     }
 
     private static InstanceFacts facts(DesiredInstance wanted, Backlog backlog, List<Run> runs) {
-        Map<InstanceNumber, Backlog> backlogs = Map.of(ID.numbered(), backlog);
+        Map<InstanceNumber, Backlog> backlogs = Map.of(ID.withoutCopy(), backlog);
         InstancePlan.Outcome outcome = InstancePlan.plan(
                 List.of(wanted),
                 Map.of(),
                 new ObservedInstances(runs, backlogs, Map.of(), Map.of(), Map.of()),
                 PlannerState.empty(),
-                Limits.DEFAULT,
+                InstanceLimits.DEFAULT,
                 NOW);
         return new InstanceFacts(
                 outcome.statuses().getFirst(),
                 Optional.of(wanted.launch()),
                 wanted.queue(),
                 backlog,
-                outcome.judging().contains(ID.numbered()));
+                outcome.evaluating().contains(ID.withoutCopy()));
     }
 
     private static Run ended(int code) {

@@ -63,7 +63,7 @@ final class Device {
     }
 
     final Random random;
-    final Limits limits;
+    final InstanceLimits limits;
     Instant now = Instant.parse("2026-01-01T00:00:00Z");
     final Map<InstanceNumber, DesiredInstance> wanted = new LinkedHashMap<>();
     final Map<String, Habit> habits = new HashMap<>();
@@ -79,7 +79,7 @@ final class Device {
     private int runs;
     private int cards;
 
-    Device(Random random, Limits limits) {
+    Device(Random random, InstanceLimits limits) {
         this.random = random;
         this.limits = limits;
     }
@@ -91,7 +91,7 @@ final class Device {
     long live(InstanceNumber key) {
         return processes.values().stream()
                 .filter(process ->
-                        process.run.alive() && process.run.id().numbered().equals(key))
+                        process.run.isAlive() && process.run.id().withoutCopy().equals(key))
                 .count();
     }
 
@@ -125,7 +125,7 @@ final class Device {
     ObservedInstances observe(Map<InstanceNumber, HeadInspection> examined) {
         Map<InstanceNumber, Backlog> backlogs = new HashMap<>();
         Set<InstanceNumber> keys = new HashSet<>(wanted.keySet());
-        processes.keySet().forEach(id -> keys.add(id.numbered()));
+        processes.keySet().forEach(id -> keys.add(id.withoutCopy()));
         for (InstanceNumber key : keys) {
             Deque<Card> queue = queues.getOrDefault(key, new ArrayDeque<>());
             backlogs.put(key, rabbit ? backlog(queue.size(), (int) live(key)) : new Backlog.Unknown());
@@ -139,15 +139,15 @@ final class Device {
             history.add(now + " " + action);
             switch (action) {
                 case Action.Start start -> start(start);
-                case Action.Change change -> change(change);
+                case Action.Update change -> change(change);
                 case Action.Stop stop -> stop(stop);
                 case Action.Forget forget -> {
                     Process gone = processes.remove(forget.id());
-                    if (gone == null || gone.run.alive()) {
+                    if (gone == null || gone.run.isAlive()) {
                         throw new AssertionError("a living run is forgotten: " + forget);
                     }
                 }
-                case Action.InspectHead examine -> examined.put(examine.key(), examine(examine));
+                case Action.InspectHead examine -> examined.put(examine.instance(), examine(examine));
             }
         }
         return examined;
@@ -155,10 +155,10 @@ final class Device {
 
     private void start(Action.Start start) {
         Process before = processes.get(start.id());
-        if (before != null && before.run.alive()) {
+        if (before != null && before.run.isAlive()) {
             throw new AssertionError("started while it runs: " + start);
         }
-        DesiredInstance definition = wanted.get(start.id().numbered());
+        DesiredInstance definition = wanted.get(start.id().withoutCopy());
         if (definition == null) {
             throw new AssertionError("started though not wanted: " + start);
         }
@@ -170,7 +170,7 @@ final class Device {
                         "r" + ++runs,
                         start.fingerprint(),
                         definition.queue(),
-                        start.waiting(),
+                        start.waitingCount(),
                         now,
                         kind(start, definition),
                         OptionalLong.of(runs),
@@ -182,16 +182,16 @@ final class Device {
 
     /** Some of those that are kept run as they do on Kubernetes. */
     private static Run.Kind kind(Action.Start start, DesiredInstance definition) {
-        boolean kept = definition.mode() == Mode.ALWAYS && start.id().copy() == 1;
+        boolean kept = definition.mode() == StartMode.ALWAYS && start.id().copy() == 1;
         return kept && start.id().service().hashCode() % 2 == 0 ? Run.Kind.KEPT_POD : Run.Kind.PROCESS;
     }
 
-    private void change(Action.Change change) {
+    private void change(Action.Update change) {
         Process process = processes.get(change.id());
         if (process == null
-                || !process.run.alive()
-                || process.run.stopping()
-                || !process.run.kind().changeable()
+                || !process.run.isAlive()
+                || process.run.isStopping()
+                || !process.run.kind().isUpdatable()
                 || process.run.fingerprint().equals(change.fingerprint())) {
             throw new AssertionError("changed what can't be or need not be: " + change);
         }
@@ -200,12 +200,12 @@ final class Device {
                 run.id(),
                 run.runId(),
                 change.fingerprint(),
-                Objects.requireNonNull(wanted.get(run.id().numbered())).queue(),
+                Objects.requireNonNull(wanted.get(run.id().withoutCopy())).queue(),
                 run.waitingAtStart(),
                 now,
                 run.kind(),
                 run.pid(),
-                run.coming(),
+                run.startingReason(),
                 run.note(),
                 false,
                 Optional.empty());
@@ -213,25 +213,25 @@ final class Device {
 
     private void stop(Action.Stop stop) {
         Process process = processes.get(stop.id());
-        if (process == null || !process.run.runId().equals(stop.runId()) || process.run.stopping()) {
+        if (process == null || !process.run.runId().equals(stop.runId()) || process.run.isStopping()) {
             throw new AssertionError("stopped what is not there or stopped already: " + stop);
         }
-        process.run = process.run.withState(process.run.coming(), true, Optional.empty());
+        process.run = process.run.withState(process.run.startingReason(), true, Optional.empty());
     }
 
     private HeadInspection examine(Action.InspectHead question) {
-        if (live(question.key()) > 0) {
-            return new HeadInspection.Unanswered(question.runId(), "someone reads it");
+        if (live(question.instance()) > 0) {
+            return new HeadInspection.Failed(question.runId(), "someone reads it");
         }
-        Deque<Card> queue = queues.getOrDefault(question.key(), new ArrayDeque<>());
+        Deque<Card> queue = queues.getOrDefault(question.instance(), new ArrayDeque<>());
         Card first = queue.peekFirst();
         if (first == null) {
             return new HeadInspection.Empty(question.runId());
         }
         Head head = new Head(first.id, first.deliveries++);
-        if (question.parkIf().filter(first.id::equals).isPresent() && head.deliveries() > question.moreThan()) {
+        if (question.suspectId().filter(first.id::equals).isPresent() && head.deliveryCount() > question.deliveryThreshold()) {
             parked.add(queue.removeFirst());
-            return new HeadInspection.Parked(question.runId(), head);
+            return new HeadInspection.DeadLettered(question.runId(), head);
         }
         return new HeadInspection.Found(question.runId(), head);
     }
@@ -239,15 +239,15 @@ final class Device {
     /** Time passes and the processes live through it. */
     void pass(Duration time) {
         now = now.plus(time);
-        processes.values().stream().filter(process -> process.run.alive()).forEach(this::live);
+        processes.values().stream().filter(process -> process.run.isAlive()).forEach(this::live);
     }
 
     private void live(Process process) {
-        InstanceNumber key = process.run.id().numbered();
+        InstanceNumber key = process.run.id().withoutCopy();
         Deque<Card> queue = process.run.queue().isEmpty()
                 ? new ArrayDeque<>()
                 : queues.computeIfAbsent(key, none -> new ArrayDeque<>());
-        if (process.run.stopping()) {
+        if (process.run.isStopping()) {
             if (random.nextInt(3) == 0) {
                 end(process, 143, true);
             }
@@ -274,7 +274,7 @@ final class Device {
             acknowledged.add(process.held.removeFirst());
         }
         DesiredInstance definition = wanted.get(key);
-        boolean kept = definition != null && definition.mode() == Mode.ALWAYS;
+        boolean kept = definition != null && definition.mode() == StartMode.ALWAYS;
         if (habit == Habit.SHORT || (!kept && queue.isEmpty() && process.quiet++ > 1)) {
             end(process, 0, false);
         }
@@ -287,13 +287,13 @@ final class Device {
     }
 
     private void end(Process process, int code, boolean asked) {
-        Deque<Card> queue = queues.computeIfAbsent(process.run.id().numbered(), none -> new ArrayDeque<>());
+        Deque<Card> queue = queues.computeIfAbsent(process.run.id().withoutCopy(), none -> new ArrayDeque<>());
         while (!process.held.isEmpty()) {
             queue.addFirst(process.held.removeLast());
         }
         process.run = process.run.withState(
-                process.run.coming(),
-                process.run.stopping(),
+                process.run.startingReason(),
+                process.run.isStopping(),
                 Optional.of(new Exit(OptionalInt.of(code), now, asked, "line one | line two")));
     }
 }

@@ -27,7 +27,7 @@ class InstancePlanPropertyTest {
     /** So many turns without an action, and with none planned: a device at rest. */
     private static final int STILL = 10;
 
-    private static final Limits LIMITS = Limits.DEFAULT;
+    private static final InstanceLimits LIMITS = InstanceLimits.DEFAULT;
     private static final List<String> NAMES = List.of("a", "b", "c", "d");
 
     @Test
@@ -55,7 +55,7 @@ class InstancePlanPropertyTest {
         Device device = new Device(new Random(1), LIMITS);
         for (int i = 0; i < 1_000; i++) {
             InstanceNumber key = new InstanceNumber("service-" + i, 1);
-            Mode mode = i % 2 == 0 ? Mode.ALWAYS : Mode.ON_DEMAND;
+            StartMode mode = i % 2 == 0 ? StartMode.ALWAYS : StartMode.ON_DEMAND;
             device.wanted.put(
                     key,
                     new DesiredInstance(
@@ -136,10 +136,10 @@ class InstancePlanPropertyTest {
             device.history.add(device.now + " " + name + " is removed");
             return;
         }
-        Mode mode = Mode.values()[random.nextInt(Mode.values().length)];
+        StartMode mode = StartMode.values()[random.nextInt(StartMode.values().length)];
         int copies = random.nextInt(4) == 0 ? 1 + random.nextInt(4) : 1;
-        boolean queue = mode == Mode.ON_DEMAND || random.nextInt(4) > 0;
-        boolean atStart = mode == Mode.STARTUP || !queue && mode != Mode.INTERVAL || random.nextBoolean();
+        boolean queue = mode == StartMode.ON_DEMAND || random.nextInt(4) > 0;
+        boolean atStart = mode == StartMode.STARTUP || !queue && mode != StartMode.INTERVAL || random.nextBoolean();
         Launchable launch = random.nextInt(8) == 0
                 ? new Launchable.NoCommand("it has no command")
                 : new Launchable.Ready("v" + random.nextInt(3) + (queue ? " with queue" : ""));
@@ -151,10 +151,10 @@ class InstancePlanPropertyTest {
                     new DesiredInstance(
                             key,
                             mode,
-                            atStart && mode != Mode.ON_DEMAND,
+                            atStart && mode != StartMode.ON_DEMAND,
                             1,
                             copies,
-                            mode == Mode.INTERVAL ? Optional.of(Duration.ofSeconds(20)) : Optional.empty(),
+                            mode == StartMode.INTERVAL ? Optional.of(Duration.ofSeconds(20)) : Optional.empty(),
                             queue ? "before." + key : "",
                             launch,
                             false));
@@ -168,33 +168,33 @@ class InstancePlanPropertyTest {
         NAMES.forEach(name -> device.habits.put(name, Habit.GOOD));
         // Each killer that waits is given up after so many runs with the longest pause before each; a run may hold one.
         long killers = 1 + device.mostKillersOfAQueue();
-        Duration rest = LIMITS.longestPause().plusSeconds(30).multipliedBy(LIMITS.attempts() * (killers + 1));
+        Duration rest = LIMITS.maxBackoff().plusSeconds(30).multipliedBy(LIMITS.maxAttempts() * (killers + 1));
         Instant end = device.now.plus(rest);
-        boolean neverStill = device.wanted.values().stream().anyMatch(wanted -> wanted.mode() == Mode.INTERVAL);
+        boolean neverStill = device.wanted.values().stream().anyMatch(wanted -> wanted.mode() == StartMode.INTERVAL);
         for (int still = 0; still < STILL && device.now.isBefore(end); ) {
             int actions = device.history.size();
             loop.turn(Duration.ofSeconds(10));
             boolean calm = neverStill
                     ? asWanted(device)
-                    : device.history.size() == actions && loop.last.wakeUp().isEmpty();
+                    : device.history.size() == actions && loop.last.wakeUpAt().isEmpty();
             still = calm ? still + 1 : 0;
         }
         for (DesiredInstance wanted : device.wanted.values()) {
             boolean runs = device.live(wanted.key()) > 0;
             boolean ready = wanted.launch() instanceof Launchable.Ready;
-            if (ready && wanted.mode() == Mode.ALWAYS && wanted.atStart()) {
+            if (ready && wanted.mode() == StartMode.ALWAYS && wanted.startsImmediately()) {
                 assertThat(runs).as("kept: %s", wanted).isTrue();
             }
-            if (ready && wanted.hasQueue() && wanted.mode() != Mode.INTERVAL) {
+            if (ready && wanted.hasQueue() && wanted.mode() != StartMode.INTERVAL) {
                 assertThat(device.queues.getOrDefault(wanted.key(), new java.util.ArrayDeque<>()))
                         .as("worked off: %s", wanted)
                         .isEmpty();
             }
         }
         device.runs().stream()
-                .filter(Run::alive)
-                .forEach(run -> assertThat(device.wanted).containsKey(run.id().numbered()));
-        if (device.wanted.values().stream().noneMatch(wanted -> wanted.mode() == Mode.INTERVAL)) {
+                .filter(Run::isAlive)
+                .forEach(run -> assertThat(device.wanted).containsKey(run.id().withoutCopy()));
+        if (device.wanted.values().stream().noneMatch(wanted -> wanted.mode() == StartMode.INTERVAL)) {
             int before = device.starts;
             for (int i = 0; i < 20; i++) {
                 loop.turn(Duration.ofSeconds(2));
@@ -207,15 +207,15 @@ class InstancePlanPropertyTest {
     private static boolean asWanted(Device device) {
         return device.wanted.values().stream()
                         .filter(wanted -> wanted.launch() instanceof Launchable.Ready)
-                        .allMatch(wanted -> wanted.mode() == Mode.INTERVAL
-                                || (wanted.mode() != Mode.ALWAYS || !wanted.atStart() || device.live(wanted.key()) > 0)
+                        .allMatch(wanted -> wanted.mode() == StartMode.INTERVAL
+                                || (wanted.mode() != StartMode.ALWAYS || !wanted.startsImmediately() || device.live(wanted.key()) > 0)
                                         && (!wanted.hasQueue()
                                                 || device.queues
                                                         .getOrDefault(wanted.key(), new java.util.ArrayDeque<>())
                                                         .isEmpty()))
                 && device.runs().stream()
-                        .filter(Run::alive)
-                        .allMatch(run -> device.wanted.containsKey(run.id().numbered()));
+                        .filter(Run::isAlive)
+                        .allMatch(run -> device.wanted.containsKey(run.id().withoutCopy()));
     }
 
     /** See, plan, carry out, and hold each plan against what must never happen. */
@@ -238,7 +238,7 @@ class InstancePlanPropertyTest {
         void turn(Duration time) {
             Instant until = device.now.plus(time);
             do {
-                Instant next = last.wakeUp().filter(at -> at.isBefore(until)).orElse(until);
+                Instant next = last.wakeUpAt().filter(at -> at.isBefore(until)).orElse(until);
                 device.pass(Duration.between(device.now, next.isAfter(device.now) ? next : device.now));
                 follow();
             } while (device.now.isBefore(until));
@@ -253,7 +253,7 @@ class InstancePlanPropertyTest {
                 assertThat(InstancePlan.plan(wanted, Map.of(), observed, memory, LIMITS, device.now)
                                 .actions())
                         .isEqualTo(last.actions());
-                memory = last.memory();
+                memory = last.plannerState();
                 check(observed, last);
                 examined = device.carryOut(last.actions());
                 limits();
@@ -272,20 +272,20 @@ class InstancePlanPropertyTest {
             }
             Set<InstanceNumber> told = new HashSet<>();
             for (InstanceStatus status : outcome.statuses()) {
-                told.add(status.id().numbered());
-                if (!status.state().text().equals("running")) {
+                told.add(status.id().withoutCopy());
+                if (!status.state().apiName().equals("running")) {
                     assertThat(status.state().reason(device.now))
                             .as("reason of %s", status)
                             .isNotBlank();
                 }
             }
             assertThat(told).containsAll(device.wanted.keySet());
-            outcome.wakeUp().ifPresent(at -> assertThat(at).isAfter(device.now));
+            outcome.wakeUpAt().ifPresent(at -> assertThat(at).isAfter(device.now));
         }
 
         /** Nothing is stopped that the change did not touch. */
         private void stoppedForAReason(ObservedInstances observed, Action.Stop stop) {
-            DesiredInstance wanted = device.wanted.get(stop.id().numbered());
+            DesiredInstance wanted = device.wanted.get(stop.id().withoutCopy());
             Run run = observed.runs().stream()
                     .filter(seen -> seen.id().equals(stop.id()))
                     .findFirst()
@@ -294,8 +294,8 @@ class InstancePlanPropertyTest {
                 return;
             }
             if (wanted == null) {
-                Backlog backlog = observed.backlogs().getOrDefault(stop.id().numbered(), new Backlog.Unknown());
-                assertThat(backlog.waiting()).as("drained: %s", stop).isZero();
+                Backlog backlog = observed.backlogs().getOrDefault(stop.id().withoutCopy(), new Backlog.Unknown());
+                assertThat(backlog.readyCount()).as("drained: %s", stop).isZero();
                 return;
             }
             boolean other = wanted.launch() instanceof Launchable.Ready(String fingerprint)
@@ -309,7 +309,7 @@ class InstancePlanPropertyTest {
         private void limits() {
             for (DesiredInstance wanted : device.wanted.values()) {
                 long running = device.runs().stream()
-                        .filter(run -> run.alive() && run.id().numbered().equals(wanted.key()))
+                        .filter(run -> run.isAlive() && run.id().withoutCopy().equals(wanted.key()))
                         .filter(run -> run.id().copy() <= wanted.maxCopies())
                         .count();
                 assertThat(running).as("copies of %s", wanted).isLessThanOrEqualTo(wanted.maxCopies());

@@ -16,7 +16,7 @@ class InstancePlanTest extends PlannedInstance {
 
     @Test
     void alwaysIsStartedByTheFirstKanbanAndThenKept() {
-        wanted = wanted(Mode.ALWAYS, false, 1);
+        wanted = wanted(StartMode.ALWAYS, false, 1);
         assertThat(plan().actions()).isEmpty();
         assertThat(reason()).contains("the first one starts it, and then it keeps running");
         backlog = backlog(1, 0);
@@ -32,14 +32,14 @@ class InstancePlanTest extends PlannedInstance {
     @Test
     void alwaysSaysHowOftenItFailedAndForgetsItWhenItIsStable() {
         wanted = new DesiredInstance(
-                KEY, Mode.ALWAYS, true, 1, 1, Optional.empty(), "", new Launchable.Ready("v1"), false);
+                KEY, StartMode.ALWAYS, true, 1, 1, Optional.empty(), "", new Launchable.Ready("v1"), false);
         for (int pause : new int[] {1, 2, 4}) {
             assertThat(plan().actions()).hasSize(1);
             live(ID, 0);
             plan();
             now = now.plusSeconds(3);
             end(0, 0, 1);
-            assertThat(outcome.statuses().getFirst().state().nextTry()).hasValue(now.plusSeconds(pause));
+            assertThat(outcome.statuses().getFirst().state().nextStart()).hasValue(now.plusSeconds(pause));
             if (pause < 4) {
                 now = now.plusSeconds(pause);
             }
@@ -58,7 +58,7 @@ class InstancePlanTest extends PlannedInstance {
 
     @Test
     void aCrashLoopWithAnEmptyQueuePausesLongerEachTimeAndAKanbanEndsThePause() {
-        wanted = wanted(Mode.ALWAYS, true, 1);
+        wanted = wanted(StartMode.ALWAYS, true, 1);
         for (int pause : new int[] {1, 2, 4, 8, 16}) {
             assertThat(plan().actions()).hasSize(1);
             live(ID, 0);
@@ -80,7 +80,7 @@ class InstancePlanTest extends PlannedInstance {
 
     @Test
     void aKanbanThatIsNotAcknowledgedWaitsForTheWholePause() {
-        wanted = wanted(Mode.ALWAYS, true, 1);
+        wanted = wanted(StartMode.ALWAYS, true, 1);
         for (int failure = 1; failure <= 4; failure++) {
             plan();
             live(ID, 0);
@@ -98,11 +98,11 @@ class InstancePlanTest extends PlannedInstance {
 
     @Test
     void alwaysBlamesAKanbanOnlyIfItWasGivenIt() {
-        wanted = wanted(Mode.ALWAYS, true, 1);
+        wanted = wanted(StartMode.ALWAYS, true, 1);
         for (int failure = 1; failure <= 8; failure++) {
             backlog = backlog(2, 0);
             Action.InspectHead question = (Action.InspectHead) runOnce(1);
-            assertThat(question.parkIf()).isEmpty();
+            assertThat(question.suspectId()).isEmpty();
             // Each look is one more delivery; nobody else was given it.
             ask(new Head("k1", failure - 1));
             now = now.plus(Duration.ofMinutes(5));
@@ -111,8 +111,8 @@ class InstancePlanTest extends PlannedInstance {
         for (int failure = 1; failure <= 5; failure++) {
             deliveries++;
             Action.InspectHead question = (Action.InspectHead) runOnce(1);
-            assertThat(question.parkIf()).isEqualTo(failure < 5 ? Optional.empty() : Optional.of("k1"));
-            assertThat(question.moreThan()).isLessThan(deliveries);
+            assertThat(question.suspectId()).isEqualTo(failure < 5 ? Optional.empty() : Optional.of("k1"));
+            assertThat(question.deliveryThreshold()).isLessThan(deliveries);
             ask(new Head("k1", deliveries));
             deliveries++;
             now = now.plus(Duration.ofMinutes(5));
@@ -121,10 +121,10 @@ class InstancePlanTest extends PlannedInstance {
 
     @Test
     void whereDeliveriesAreNotCountedOnlyRunsThatReadTheQueueBlameAKanban() {
-        wanted = wanted(Mode.ALWAYS, true, 1);
+        wanted = wanted(StartMode.ALWAYS, true, 1);
         backlog = backlog(2, 0);
         for (int failure = 1; failure <= 8; failure++) {
-            assertThat(((Action.InspectHead) runOnce(1)).parkIf()).isEmpty();
+            assertThat(((Action.InspectHead) runOnce(1)).suspectId()).isEmpty();
             ask(new Head("k1", -1));
             now = now.plus(Duration.ofMinutes(5));
         }
@@ -134,7 +134,7 @@ class InstancePlanTest extends PlannedInstance {
             backlog = backlog(1, 1);
             plan();
             end(2, 2, 1);
-            assertThat(((Action.InspectHead) outcome.actions().getFirst()).parkIf())
+            assertThat(((Action.InspectHead) outcome.actions().getFirst()).suspectId())
                     .isEqualTo(failure < 5 ? Optional.empty() : Optional.of("k1"));
             ask(new Head("k1", -1));
             now = now.plus(Duration.ofMinutes(5));
@@ -143,31 +143,31 @@ class InstancePlanTest extends PlannedInstance {
 
     @Test
     void aKeptPodGoesOverToAChangedDefinition() {
-        wanted = wanted(Mode.ALWAYS, true, 1);
+        wanted = wanted(StartMode.ALWAYS, true, 1);
         plan();
         live(ID, 0);
         runs.set(0, keptPod(runs.getFirst(), Optional.of("its image is being pulled")));
         plan();
         assertThat(state()).isEqualTo("starting");
         assertThat(reason()).isEqualTo("its image is being pulled");
-        assertThat(outcome.wakeUp()).as("its informer tells").isEmpty();
+        assertThat(outcome.wakeUpAt()).as("its informer tells").isEmpty();
         runs.set(0, keptPod(runs.getFirst(), Optional.empty()));
         plan();
         assertThat(state()).isEqualTo("running");
         wanted = new DesiredInstance(
-                KEY, Mode.ALWAYS, true, 1, 1, Optional.empty(), "before.alert.001", new Launchable.Ready("v2"), false);
+                KEY, StartMode.ALWAYS, true, 1, 1, Optional.empty(), "before.alert.001", new Launchable.Ready("v2"), false);
         assertThat(plan().actions())
-                .containsExactly(new Action.Change(ID, runs.getFirst().runId(), "v2"));
+                .containsExactly(new Action.Update(ID, runs.getFirst().runId(), "v2"));
     }
 
     @Test
     void aChangedDefinitionIsStartedAnewAndNothingElse() {
-        wanted = wanted(Mode.ALWAYS, true, 1);
+        wanted = wanted(StartMode.ALWAYS, true, 1);
         plan();
         live(ID, 0);
         plan();
         wanted = new DesiredInstance(
-                KEY, Mode.ALWAYS, true, 1, 1, Optional.empty(), "before.alert.001", new Launchable.Ready("v2"), false);
+                KEY, StartMode.ALWAYS, true, 1, 1, Optional.empty(), "before.alert.001", new Launchable.Ready("v2"), false);
         assertThat(plan().actions())
                 .containsExactly(new Action.Stop(ID, runs.getFirst().runId(), "its definition has changed"));
         runs.set(0, runs.getFirst().withState(Optional.empty(), true, Optional.empty()));
@@ -184,7 +184,7 @@ class InstancePlanTest extends PlannedInstance {
     void intervalSkipsAndCountsWhileItRuns() {
         wanted = new DesiredInstance(
                 KEY,
-                Mode.INTERVAL,
+                StartMode.INTERVAL,
                 false,
                 1,
                 1,
@@ -194,13 +194,13 @@ class InstancePlanTest extends PlannedInstance {
                 false);
         plan();
         assertThat(reason()).isEqualTo("next start, in 5 s");
-        assertThat(outcome.wakeUp()).hasValue(now.plusSeconds(5));
+        assertThat(outcome.wakeUpAt()).hasValue(now.plusSeconds(5));
         now = now.plusSeconds(5);
         assertThat(plan().actions()).hasSize(1);
         live(ID, 0);
         now = now.plusSeconds(11);
         assertThat(plan().actions()).isEmpty();
-        assertThat(outcome.statuses().getFirst().skipped()).isEqualTo(2);
+        assertThat(outcome.statuses().getFirst().skippedStarts()).isEqualTo(2);
         end(0, 0, 1);
         assertThat(reason())
                 .contains("next start; its last run exited 1; last lines: cannot open /dev/x")
@@ -281,7 +281,7 @@ class InstancePlanTest extends PlannedInstance {
     void oneWithoutCommandDoesNotHoldUpTheOthers() {
         DesiredInstance other = new DesiredInstance(
                 new InstanceNumber("other", 1),
-                Mode.ALWAYS,
+                StartMode.ALWAYS,
                 true,
                 1,
                 1,
@@ -291,7 +291,7 @@ class InstancePlanTest extends PlannedInstance {
                 false);
         wanted = new DesiredInstance(
                 KEY,
-                Mode.ALWAYS,
+                StartMode.ALWAYS,
                 true,
                 1,
                 1,
@@ -300,19 +300,19 @@ class InstancePlanTest extends PlannedInstance {
                 new Launchable.NoCommand("it has no command"),
                 false);
         outcome = plan(List.of(wanted, other));
-        assertThat(outcome.actions()).containsExactly(start(InstanceId.first("other", 1), OptionalInt.empty()));
+        assertThat(outcome.actions()).containsExactly(start(InstanceId.firstCopy("other", 1), OptionalInt.empty()));
         assertThat(state()).isEqualTo("no-command");
         assertThat(reason()).isEqualTo("it has no command");
     }
 
     @Test
     void removingTheCommandStopsTheInstance() {
-        wanted = wanted(Mode.STARTUP, true, 1);
+        wanted = wanted(StartMode.STARTUP, true, 1);
         plan();
         live(ID, 0);
         wanted = new DesiredInstance(
                 KEY,
-                Mode.STARTUP,
+                StartMode.STARTUP,
                 true,
                 1,
                 1,
@@ -325,7 +325,7 @@ class InstancePlanTest extends PlannedInstance {
 
     @Test
     void nothingIsStartedBeforeItsQueueIsThere() {
-        wanted = wanted(Mode.ALWAYS, true, 1);
+        wanted = wanted(StartMode.ALWAYS, true, 1);
         backlog = new Backlog.Missing();
         assertThat(plan().actions()).isEmpty();
         assertThat(reason()).isEqualTo("its queue before.alert.001 does not exist yet");
@@ -337,7 +337,7 @@ class InstancePlanTest extends PlannedInstance {
     @Test
     void aReadyMadeStartsAgainWithoutALookAtItsQueue() {
         wanted = new DesiredInstance(
-                KEY, Mode.ALWAYS, true, 1, 1, Optional.empty(), wanted.queue(), wanted.launch(), true);
+                KEY, StartMode.ALWAYS, true, 1, 1, Optional.empty(), wanted.queue(), wanted.launch(), true);
         failFirst(500, 600, 137);
         assertThat(outcome.actions()).isEmpty();
         now = now.plusSeconds(1);
@@ -346,7 +346,7 @@ class InstancePlanTest extends PlannedInstance {
 
     @Test
     void aKilledBrokerStartsNothingTwice() {
-        wanted = wanted(Mode.ALWAYS, true, 1);
+        wanted = wanted(StartMode.ALWAYS, true, 1);
         plan();
         live(ID, 0);
         memory = PlannerState.empty();

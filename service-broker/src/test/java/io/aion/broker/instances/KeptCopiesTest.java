@@ -16,7 +16,7 @@ class KeptCopiesTest extends PlannedInstance {
 
     private void keep(boolean atStart, int least, int most) {
         wanted = new DesiredInstance(
-                KEY, Mode.ALWAYS, atStart, least, most, Optional.empty(), wanted.queue(), wanted.launch(), false);
+                KEY, StartMode.ALWAYS, atStart, least, most, Optional.empty(), wanted.queue(), wanted.launch(), false);
     }
 
     @Test

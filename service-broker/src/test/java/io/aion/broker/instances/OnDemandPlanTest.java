@@ -45,7 +45,7 @@ class OnDemandPlanTest extends PlannedInstance {
         assertThat(reason())
                 .isEqualTo("exited 0 without acknowledging a kanban, next try in 1 s; last lines: cannot open"
                         + " /dev/x");
-        assertThat(outcome.wakeUp()).hasValue(now.plusSeconds(1));
+        assertThat(outcome.wakeUpAt()).hasValue(now.plusSeconds(1));
         now = now.plusSeconds(1);
         assertThat(plan().actions()).containsExactly(start(ID, OptionalInt.of(1)));
     }
@@ -55,7 +55,7 @@ class OnDemandPlanTest extends PlannedInstance {
         backlog = backlog(1, 0);
         for (int failure = 1; failure <= 12; failure++) {
             Action.InspectHead question = (Action.InspectHead) runOnce(126 + failure % 3);
-            assertThat(question.parkIf()).isEmpty();
+            assertThat(question.suspectId()).isEmpty();
             ask(new Head("k1", failure - 1)); // each look is one more delivery
             now = now.plus(Duration.ofMinutes(5));
         }
@@ -64,7 +64,7 @@ class OnDemandPlanTest extends PlannedInstance {
         for (int failure = 1; failure <= 5; failure++) {
             Action.InspectHead question = (Action.InspectHead) runOnce(failure == 5 ? 127 : 1);
             deliveries += failure == 5 ? 0 : 1;
-            assertThat(question.parkIf().isPresent() && question.moreThan() < deliveries)
+            assertThat(question.suspectId().isPresent() && question.deliveryThreshold() < deliveries)
                     .isFalse();
             ask(new Head("k1", deliveries++));
             now = now.plus(Duration.ofMinutes(5));
@@ -112,12 +112,12 @@ class OnDemandPlanTest extends PlannedInstance {
         // What the run held is not back yet: the queue looks shorter than it is.
         backlog = backlog(1, 1);
         assertThat(plan().actions()).isEmpty();
-        assertThat(outcome.judging()).containsExactly(KEY);
+        assertThat(outcome.evaluating()).containsExactly(KEY);
         backlog = backlog(2, 0);
         assertThat(plan().actions()).singleElement().isInstanceOf(Action.InspectHead.class);
         // A consumer that stays is somebody else's: it is not waited for longer than the limit.
         backlog = backlog(1, 1);
-        now = now.plus(Limits.DEFAULT.settle());
+        now = now.plus(InstanceLimits.DEFAULT.disconnectTimeout());
         assertThat(plan().actions()).containsExactly(start(ID, OptionalInt.of(1)));
     }
 
@@ -126,7 +126,7 @@ class OnDemandPlanTest extends PlannedInstance {
         for (int failure = 1; failure <= 5; failure++) {
             backlog = backlog(2, 0);
             Action.InspectHead question = (Action.InspectHead) runOnce(failure);
-            assertThat(question.parkIf()).isEqualTo(failure < 5 ? Optional.empty() : Optional.of("k1"));
+            assertThat(question.suspectId()).isEqualTo(failure < 5 ? Optional.empty() : Optional.of("k1"));
             if (failure < 5) {
                 ask(new Head("k1", failure));
                 now = now.plus(Duration.ofSeconds(1L << (failure - 1)));
@@ -137,12 +137,12 @@ class OnDemandPlanTest extends PlannedInstance {
             }
         }
         backlog = backlog(1, 0);
-        examined.put(KEY, new HeadInspection.Parked(runs.getFirst().runId(), new Head("k1", 5)));
+        examined.put(KEY, new HeadInspection.DeadLettered(runs.getFirst().runId(), new Head("k1", 5)));
         plan();
         assertThat(reason()).contains("5 times in 15 s, next try in 16 s");
         now = now.plusSeconds(16);
         Action.InspectHead question = (Action.InspectHead) runOnce(7);
-        assertThat(question.parkIf()).as("the next one has all its attempts").isEmpty();
+        assertThat(question.suspectId()).as("the next one has all its attempts").isEmpty();
     }
 
     @Test
@@ -154,7 +154,7 @@ class OnDemandPlanTest extends PlannedInstance {
 
     @Test
     void multipleStartsOneMoreForEachWaitingKanban() {
-        wanted = wanted(Mode.ON_DEMAND, false, 4);
+        wanted = wanted(StartMode.ON_DEMAND, false, 4);
         backlog = backlog(2, 0);
         assertThat(plan().actions()).hasSize(2);
         live(ID, 2);
@@ -168,7 +168,7 @@ class OnDemandPlanTest extends PlannedInstance {
 
     @Test
     void aCopyThatFailsIsNotStartedAgainAtOnceThoughTheOthersWork() {
-        wanted = wanted(Mode.ON_DEMAND, false, 2);
+        wanted = wanted(StartMode.ON_DEMAND, false, 2);
         backlog = backlog(9, 0);
         plan();
         live(ID, 9);

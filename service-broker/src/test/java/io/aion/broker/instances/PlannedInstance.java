@@ -18,11 +18,11 @@ import java.util.OptionalLong;
 abstract class PlannedInstance {
 
     static final InstanceNumber KEY = new InstanceNumber("alert", 1);
-    static final InstanceId ID = InstanceId.first("alert", 1);
+    static final InstanceId ID = InstanceId.firstCopy("alert", 1);
 
     Instant now = Instant.parse("2026-01-01T00:00:00Z");
     PlannerState memory = PlannerState.empty();
-    DesiredInstance wanted = wanted(Mode.ON_DEMAND, false, 1);
+    DesiredInstance wanted = wanted(StartMode.ON_DEMAND, false, 1);
     final List<Run> runs = new ArrayList<>();
     Backlog backlog = backlog(0, 0);
     final Map<InstanceNumber, HeadInspection> examined = new HashMap<>();
@@ -31,7 +31,7 @@ abstract class PlannedInstance {
     InstancePlan.Outcome outcome = plan();
     int made;
 
-    static DesiredInstance wanted(Mode mode, boolean atStart, int copies) {
+    static DesiredInstance wanted(StartMode mode, boolean atStart, int copies) {
         return new DesiredInstance(
                 KEY, mode, atStart, 1, copies, Optional.empty(), "before.alert.001", new Launchable.Ready("v1"), false);
     }
@@ -48,9 +48,9 @@ abstract class PlannedInstance {
     /** Starts, ends at once with nothing done; the question that follows. */
     Action runOnce(int code) {
         assertThat(plan().actions()).hasSize(1);
-        live(ID, backlog.waiting());
+        live(ID, backlog.readyCount());
         plan();
-        end(backlog.waiting(), backlog.waiting(), code);
+        end(backlog.readyCount(), backlog.readyCount(), code);
         assertThat(outcome.actions()).hasSize(1);
         return outcome.actions().getFirst();
     }
@@ -74,9 +74,9 @@ abstract class PlannedInstance {
                 Map.of(),
                 new ObservedInstances(runs, backlogs, examined, stuck, interventions),
                 memory,
-                Limits.DEFAULT,
+                InstanceLimits.DEFAULT,
                 now);
-        memory = outcome.memory();
+        memory = outcome.plannerState();
         interventions.clear();
         return outcome;
     }
@@ -103,7 +103,7 @@ abstract class PlannedInstance {
 
     Run ended(Run run, int code) {
         return run.withState(
-                run.coming(), false, Optional.of(new Exit(OptionalInt.of(code), now, false, "cannot open /dev/x")));
+                run.startingReason(), false, Optional.of(new Exit(OptionalInt.of(code), now, false, "cannot open /dev/x")));
     }
 
     static Run keptPod(Run run, Optional<String> coming) {
@@ -113,7 +113,7 @@ abstract class PlannedInstance {
                 run.fingerprint(),
                 run.queue(),
                 run.waitingAtStart(),
-                run.started(),
+                run.startedAt(),
                 Run.Kind.KEPT_POD,
                 OptionalLong.empty(),
                 coming,
@@ -129,12 +129,12 @@ abstract class PlannedInstance {
                 run.fingerprint(),
                 run.queue(),
                 run.queue().isEmpty() ? OptionalInt.empty() : waiting,
-                run.started(),
+                run.startedAt(),
                 run.kind(),
                 run.pid(),
-                run.coming(),
+                run.startingReason(),
                 run.note(),
-                run.stopping(),
+                run.isStopping(),
                 run.exit());
     }
 
@@ -143,11 +143,11 @@ abstract class PlannedInstance {
     }
 
     Optional<Instant> nextTry() {
-        return outcome.statuses().getFirst().state().nextTry();
+        return outcome.statuses().getFirst().state().nextStart();
     }
 
     String state() {
-        return outcome.statuses().getFirst().state().text();
+        return outcome.statuses().getFirst().state().apiName();
     }
 
     String reason() {

@@ -19,7 +19,7 @@ class RenamedInstanceTest {
     private static final InstanceNumber OLD = new InstanceNumber("old", 1);
     private static final InstanceNumber NEW = new InstanceNumber("new", 1);
     private static final Run RUN = new Run(
-            InstanceId.first("old", 1),
+            InstanceId.firstCopy("old", 1),
             "run1",
             "v1",
             "before.old.001",
@@ -29,7 +29,7 @@ class RenamedInstanceTest {
             false,
             Optional.empty());
     private static final DesiredInstance WANTED = new DesiredInstance(
-            NEW, Mode.ON_DEMAND, false, 1, 1, Optional.empty(), "before.new.001", new Launchable.Ready("v1"), false);
+            NEW, StartMode.ON_DEMAND, false, 1, 1, Optional.empty(), "before.new.001", new Launchable.Ready("v1"), false);
 
     @Test
     void endsAtOnceSoThatItsKanbanCanGoOn() {
@@ -51,6 +51,6 @@ class RenamedInstanceTest {
     private static InstancePlan.Outcome plan(Map<String, String> renamed, Backlog ofNew) {
         ObservedInstances observed = new ObservedInstances(
                 List.of(RUN), Map.of(OLD, backlog(3, 1), NEW, ofNew), Map.of(), Map.of(), Map.of());
-        return InstancePlan.plan(List.of(WANTED), renamed, observed, PlannerState.empty(), Limits.DEFAULT, NOW);
+        return InstancePlan.plan(List.of(WANTED), renamed, observed, PlannerState.empty(), InstanceLimits.DEFAULT, NOW);
     }
 }

@@ -68,7 +68,7 @@ class StartupPlanTest extends PlannedInstance {
 
     private static DesiredInstance startup(String fingerprint) {
         return new DesiredInstance(
-                KEY, Mode.STARTUP, true, 1, 1, Optional.empty(), "", new Launchable.Ready(fingerprint), false);
+                KEY, StartMode.STARTUP, true, 1, 1, Optional.empty(), "", new Launchable.Ready(fingerprint), false);
     }
 
     /** It has ended because AION asked it to. */

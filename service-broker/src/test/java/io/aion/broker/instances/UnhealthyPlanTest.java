@@ -24,7 +24,7 @@ class UnhealthyPlanTest extends PlannedInstance {
     @ParameterizedTest
     @ValueSource(ints = {8, 90, 600})
     void aCrashLoopShowsWhileItRunsHoweverLongEachRunTakes(int seconds) {
-        wanted = wanted(Mode.ALWAYS, true, 1);
+        wanted = wanted(StartMode.ALWAYS, true, 1);
         crash(4, seconds);
         runAgain();
         pass(seconds - 1);
@@ -40,7 +40,7 @@ class UnhealthyPlanTest extends PlannedInstance {
 
     @Test
     void itIsACrashLoopAlsoIfEachRunHandlesKanban() {
-        wanted = wanted(Mode.ALWAYS, true, 1);
+        wanted = wanted(StartMode.ALWAYS, true, 1);
         for (int run = 0; run < 3; run++) {
             backlog = backlog(9, 0);
             runAgain();
@@ -55,7 +55,7 @@ class UnhealthyPlanTest extends PlannedInstance {
 
     @Test
     void oneFailureAndFailuresHoursApartAreNoLoop() {
-        wanted = wanted(Mode.ALWAYS, true, 1);
+        wanted = wanted(StartMode.ALWAYS, true, 1);
         crash(3, 7_200);
         runAgain();
 
@@ -75,12 +75,12 @@ class UnhealthyPlanTest extends PlannedInstance {
 
     @Test
     void aChangedDefinitionEndsThePause() {
-        wanted = wanted(Mode.ALWAYS, true, 1);
+        wanted = wanted(StartMode.ALWAYS, true, 1);
         crash(8, 1);
         assertThat(plan().actions()).isEmpty();
 
         wanted = new DesiredInstance(
-                KEY, Mode.ALWAYS, true, 1, 1, Optional.empty(), wanted.queue(), new Launchable.Ready("v2"), false);
+                KEY, StartMode.ALWAYS, true, 1, 1, Optional.empty(), wanted.queue(), new Launchable.Ready("v2"), false);
         assertThat(plan().actions()).containsExactly(new Action.Start(ID, "v2", OptionalInt.of(0)));
         live(ID, 0);
         plan();
@@ -90,7 +90,7 @@ class UnhealthyPlanTest extends PlannedInstance {
     @ParameterizedTest
     @EnumSource(names = {"PROGRAM_CHANGED", "RESTART"})
     void thePauseEndsAndBeginsAgainWithTheShortest(Intervention what) {
-        wanted = wanted(Mode.ALWAYS, true, 1);
+        wanted = wanted(StartMode.ALWAYS, true, 1);
         crash(8, 1);
 
         interventions.put(KEY, what);
@@ -104,7 +104,7 @@ class UnhealthyPlanTest extends PlannedInstance {
     @EnumSource(names = {"PROGRAM_CHANGED", "RESTART"})
     void oneThatFailedAtStartupIsTriedAgainOnce(Intervention what) {
         wanted = new DesiredInstance(
-                KEY, Mode.STARTUP, true, 1, 1, Optional.empty(), "", new Launchable.Ready("v1"), false);
+                KEY, StartMode.STARTUP, true, 1, 1, Optional.empty(), "", new Launchable.Ready("v1"), false);
         crash(1, 1);
         assertThat(state()).isEqualTo("failed");
 
@@ -145,11 +145,11 @@ class UnhealthyPlanTest extends PlannedInstance {
 
         pass(121);
         assertThat(reason()).isEqualTo("has handled nothing for 3 min while 2 kanban wait; it holds kanban k1");
-        assertThat(outcome.statuses().getFirst().waiting())
+        assertThat(outcome.statuses().getFirst().waitingCount())
                 .as("also the one in hand")
                 .hasValue(2);
         assertThat(cause().code()).isEqualTo(CauseCode.STUCK);
-        assertThat(cause().todo()).contains("aionctl trace f1", "aionctl restart alert -n 1");
+        assertThat(cause().advice()).contains("aionctl trace f1", "aionctl restart alert -n 1");
         assertThat(outcome.actions()).isEmpty();
     }
 
@@ -185,10 +185,10 @@ class UnhealthyPlanTest extends PlannedInstance {
 
     @Test
     void aRuleReplacesItsProgramAndRunsWhileItsQueueHasAConsumer() {
-        wanted = wanted(Mode.ALWAYS, true, 1);
+        wanted = wanted(StartMode.ALWAYS, true, 1);
         runAgain();
         wanted = new DesiredInstance(
-                KEY, Mode.ALWAYS, true, 1, 1, Optional.empty(), wanted.queue(), new Launchable.Hosted(), false);
+                KEY, StartMode.ALWAYS, true, 1, 1, Optional.empty(), wanted.queue(), new Launchable.Hosted(), false);
         assertThat(plan().actions()).singleElement().isInstanceOf(Action.Stop.class);
 
         runs.clear();
@@ -197,25 +197,25 @@ class UnhealthyPlanTest extends PlannedInstance {
         assertThat(cause().code()).isEqualTo(CauseCode.RULE_NOT_RUN);
 
         backlog = backlog(3, 1);
-        assertThat(plan().statuses().getFirst().up()).isTrue();
+        assertThat(plan().statuses().getFirst().isUp()).isTrue();
         assertThat(state()).isEqualTo("running");
 
         stuck.put(KEY, new InstanceStall(now.minusSeconds(20), Duration.ofSeconds(10), 3, 1, "", "", "Redis fails"));
         plan();
         assertThat(cause("history").code()).isEqualTo(CauseCode.RULE_CANT_JUDGE);
-        assertThat(cause("history").what()).doesNotContain("history");
+        assertThat(cause("history").problem()).doesNotContain("history");
 
         String full = StuckQueue.CANNOT_JUDGE_PREFIX + StuckQueue.NEXT_QUEUE_FULL;
         stuck.put(KEY, new InstanceStall(now.minusSeconds(20), Duration.ofSeconds(10), 3, 1, "", "", full));
         plan();
-        assertThat(cause("history").what()).endsWith("it waits, because the queue of history is full");
-        assertThat(cause("history").todo()).endsWith("aionctl explain history");
+        assertThat(cause("history").problem()).endsWith("it waits, because the queue of history is full");
+        assertThat(cause("history").advice()).endsWith("aionctl explain history");
     }
 
     private static DesiredInstance job() {
         return new DesiredInstance(
                 KEY,
-                Mode.INTERVAL,
+                StartMode.INTERVAL,
                 false,
                 1,
                 1,
@@ -226,7 +226,7 @@ class UnhealthyPlanTest extends PlannedInstance {
     }
 
     private void hang() {
-        wanted = wanted(Mode.ALWAYS, true, 1);
+        wanted = wanted(StartMode.ALWAYS, true, 1);
         runAgain();
         backlog = new Backlog.Known(1, 1, 1);
         stuck.put(KEY, new InstanceStall(now.minusSeconds(600), Duration.ofSeconds(60), 2, 1, "k1", "f1", ""));
@@ -243,7 +243,7 @@ class UnhealthyPlanTest extends PlannedInstance {
     private void runAgain() {
         now = nextTry().orElse(now);
         assertThat(plan().actions()).singleElement().isInstanceOf(Action.Start.class);
-        live(ID, backlog.waiting());
+        live(ID, backlog.readyCount());
         plan();
     }
 

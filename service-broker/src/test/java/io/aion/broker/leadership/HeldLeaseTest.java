@@ -29,40 +29,40 @@ class HeldLeaseTest {
 
     @Test
     void actsFromARenewalUntilTheDeadlineAfterItWasAskedFor() {
-        HeldLease none = HeldLease.none(START);
-        assertThat(termAt(none, START)).isEqualTo(Leadership.NONE);
-        HeldLease held = none.renewed(moment(1), moment(4), DEADLINE);
+        HeldLease none = HeldLease.initial(START);
+        assertThat(termAt(none, START)).isEqualTo(Leadership.NO_TERM);
+        HeldLease held = none.afterRenewal(moment(1), moment(4), DEADLINE);
         assertThat(termAt(held, moment(4))).isEqualTo(1);
         assertThat(termAt(held, moment(10))).isEqualTo(1);
-        assertThat(termAt(held, moment(11))).isEqualTo(Leadership.NONE);
-        assertThat(termAt(held.lost(), moment(5))).isEqualTo(Leadership.NONE);
+        assertThat(termAt(held, moment(11))).isEqualTo(Leadership.NO_TERM);
+        assertThat(termAt(held.afterLoss(), moment(5))).isEqualTo(Leadership.NO_TERM);
     }
 
     @Test
     void anAnswerThatCameTooLateBeginsNothing() {
-        HeldLease late = HeldLease.none(START).renewed(moment(1), moment(12), DEADLINE);
-        assertThat(termAt(late, moment(12))).isEqualTo(Leadership.NONE);
+        HeldLease late = HeldLease.initial(START).afterRenewal(moment(1), moment(12), DEADLINE);
+        assertThat(termAt(late, moment(12))).isEqualTo(Leadership.NO_TERM);
     }
 
     @Test
     void aRenewalGoesOnWithTheTermOnlyIfThatHasNotEndedMeanwhile() {
-        HeldLease held = HeldLease.none(START).renewed(moment(0), moment(0), DEADLINE);
-        assertThat(termAt(held.renewed(moment(9), moment(9), DEADLINE), moment(18)))
+        HeldLease held = HeldLease.initial(START).afterRenewal(moment(0), moment(0), DEADLINE);
+        assertThat(termAt(held.afterRenewal(moment(9), moment(9), DEADLINE), moment(18)))
                 .isEqualTo(1);
-        assertThat(termAt(held.renewed(moment(9), moment(11), DEADLINE), moment(11)))
+        assertThat(termAt(held.afterRenewal(moment(9), moment(11), DEADLINE), moment(11)))
                 .isEqualTo(2);
-        assertThat(termAt(held.lost().renewed(moment(2), moment(2), DEADLINE), moment(2)))
+        assertThat(termAt(held.afterLoss().afterRenewal(moment(2), moment(2), DEADLINE), moment(2)))
                 .isEqualTo(2);
     }
 
     @Test
     void theClockThatHasGoneFurtherCounts() {
-        HeldLease held = HeldLease.none(START).renewed(moment(0), moment(0), DEADLINE);
+        HeldLease held = HeldLease.initial(START).afterRenewal(moment(0), moment(0), DEADLINE);
         // The machine slept: its steady clock stood still.
-        assertThat(termAt(held, moment(1, 60))).isEqualTo(Leadership.NONE);
+        assertThat(termAt(held, moment(1, 60))).isEqualTo(Leadership.NO_TERM);
         // The watch was set back: that lengthens no term.
         assertThat(termAt(held, moment(9, -3600))).isEqualTo(1);
-        assertThat(termAt(held, moment(10, -3600))).isEqualTo(Leadership.NONE);
+        assertThat(termAt(held, moment(10, -3600))).isEqualTo(Leadership.NO_TERM);
     }
 
     @Test

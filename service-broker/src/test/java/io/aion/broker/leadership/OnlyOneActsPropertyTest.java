@@ -140,7 +140,7 @@ class OnlyOneActsPropertyTest {
 
             Broker(String name) {
                 this.name = name;
-                this.tenure = HeldLease.none(moment());
+                this.tenure = HeldLease.initial(moment());
                 this.sighting = new ObservedLease("", moment());
             }
 
@@ -151,7 +151,7 @@ class OnlyOneActsPropertyTest {
             }
 
             private boolean acts() {
-                return now >= pausedUntil && tenure.termAt(moment(), deadline) != Leadership.NONE;
+                return now >= pausedUntil && tenure.termAt(moment(), deadline) != Leadership.NO_TERM;
             }
 
             /** After some time on the way, if it gets there, and if the broker is not paused then. */
@@ -184,7 +184,7 @@ class OnlyOneActsPropertyTest {
                 sighting = sighting.observe(seenVersion, moment());
                 boolean ours = seenHolder.equals(name);
                 if (!ours) {
-                    tenure = tenure.lost();
+                    tenure = tenure.afterLoss();
                 }
                 boolean free = seenHolder.isEmpty() || sighting.age(moment()).compareTo(DURATION) > 0;
                 if (!ours && !free) {
@@ -200,7 +200,7 @@ class OnlyOneActsPropertyTest {
                     }
                     way(() -> awake(() -> {
                         if (taken) {
-                            tenure = tenure.renewed(asked, moment(), deadline);
+                            tenure = tenure.afterRenewal(asked, moment(), deadline);
                         }
                         later(2_000, this::look);
                     }));

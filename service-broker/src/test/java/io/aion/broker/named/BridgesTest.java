@@ -34,22 +34,22 @@ class BridgesTest {
 
     @Test
     void eachQueueOfAListGetsItsBridge() {
-        assertThat(bridges("sap", 1).names()).isEqualTo(Map.of("RMQ_QUEUE_TO_SQL", "to.sap.001.x,to.sap.001.y"));
-        assertThat(bridges("sap", 1).bridges()).containsKey(new QueueId("sap", "to.sap.001.y"));
+        assertThat(bridges("sap", 1).envOverrides()).isEqualTo(Map.of("RMQ_QUEUE_TO_SQL", "to.sap.001.x,to.sap.001.y"));
+        assertThat(bridges("sap", 1).routes()).containsKey(new QueueId("sap", "to.sap.001.y"));
     }
 
     @Test
     void whatATracedInstanceWritesIsGivenTheNameOfABridgeInTheSameVirtualHost() {
-        assertThat(bridges("a", 2).names())
+        assertThat(bridges("a", 2).envOverrides())
                 .isEqualTo(Map.of("QUEUE_TO", "to.a.002.my%2Equeue", "QUEUE_TO_LOG", "to.a.002.log-2"));
-        assertThat(bridges("a", 2).bridges())
+        assertThat(bridges("a", 2).routes())
                 .containsEntry(new QueueId("v", "to.a.002.log-2"), new TracedRoute("a", 2, "log-2", "v"))
                 .hasSize(2);
-        assertThat(bridges("own", 1).names())
+        assertThat(bridges("own", 1).envOverrides())
                 .as("AION's own names are left")
                 .isEqualTo(Map.of("QUEUE_TO", "to.own.001.mid"));
-        assertThat(bridges("far", 1).names()).isEmpty();
-        assertThat(bridges("plain", 1).names()).isEmpty();
+        assertThat(bridges("far", 1).envOverrides()).isEmpty();
+        assertThat(bridges("plain", 1).envOverrides()).isEmpty();
     }
 
     @Test
@@ -62,7 +62,7 @@ class BridgesTest {
                     env: {RABBITMQ_URL: 'amqp://u:p@rabbitmq/v', QUEUE_TO: %s}
                 """.formatted(target));
         assertThat(topology.bridges()).isEmpty();
-        assertThat(topology.unmade())
+        assertThat(topology.skippedQueues())
                 .singleElement()
                 .satisfies(unmade -> assertThat(unmade.reason()).contains("more than 255 bytes"));
         assertThat(topology.queues()).containsKey(new QueueId("v", target));
@@ -85,7 +85,7 @@ class BridgesTest {
                     is.equals("read") ? 1 : 0,
                     Optional.empty(),
                     Optional.empty());
-            ObservedNamedTopology.Host host = new ObservedNamedTopology.Host(
+            ObservedNamedTopology.ObservedHost host = new ObservedNamedTopology.ObservedHost(
                     Optional.empty(),
                     false,
                     is.equals("exchange") ? Optional.of("direct") : Optional.empty(),
@@ -99,42 +99,42 @@ class BridgesTest {
                                                     false, "", Optional.empty(), 0, Optional.empty(), Optional.empty()))
                                     : Map.of(bridge.name(), seen),
                     Map.of());
-            NamedPlan plan = NamedPlan.plan(
+            NamedQueuePlan plan = NamedQueuePlan.plan(
                     topology,
                     new ObservedNamedTopology("admin", "admin", Set.of("v"), Map.of(), Map.of(), Map.of("v", host)),
                     Files.LIMITS,
                     Optional.empty());
-            assertThat(plan.refused()).as(is).containsKey(bridge);
-            assertThat(plan.standing()).as(is).isEmpty();
+            assertThat(plan.conflicts()).as(is).containsKey(bridge);
+            assertThat(plan.readyBridges()).as(is).isEmpty();
             assertThat(plan.actions())
                     .as(is)
-                    .noneMatch(action -> action instanceof NamedAction.MakeQueue(QueueId id) && id.equals(bridge));
+                    .noneMatch(action -> action instanceof NamedQueueAction.MakeQueue(QueueId id) && id.equals(bridge));
         }
     }
 
     @Test
     void equalCopiesHaveNumbersOfTheirOwnAndTheSameWhenTheyComeAgain() {
         DuplicateCounter equal = new DuplicateCounter(2);
-        assertThat(equal.ordinal("x")).isZero();
+        assertThat(equal.nextOrdinal("x")).isZero();
         equal.commit();
-        assertThat(equal.ordinal("x")).isEqualTo(1);
-        assertThat(equal.ordinal("x")).isEqualTo(2);
-        assertThat(equal.ordinal("y")).isZero();
+        assertThat(equal.nextOrdinal("x")).isEqualTo(1);
+        assertThat(equal.nextOrdinal("x")).isEqualTo(2);
+        assertThat(equal.nextOrdinal("y")).isZero();
         equal.rollback();
-        assertThat(equal.ordinal("x")).isEqualTo(1);
-        assertThat(equal.ordinal("x")).isEqualTo(2);
+        assertThat(equal.nextOrdinal("x")).isEqualTo(1);
+        assertThat(equal.nextOrdinal("x")).isEqualTo(2);
         equal.commit();
-        assertThat(equal.ordinal("x")).isEqualTo(3);
+        assertThat(equal.nextOrdinal("x")).isEqualTo(3);
         equal.commit();
-        equal.ordinal("y");
-        equal.ordinal("z");
+        equal.nextOrdinal("y");
+        equal.nextOrdinal("z");
         equal.commit();
-        assertThat(equal.ordinal("x")).as("remembers no more than it is told").isZero();
+        assertThat(equal.nextOrdinal("x")).as("remembers no more than it is told").isZero();
     }
 
     private static Bridges bridges(String name, int number) {
         Microservice service = FILE.microservice(name).orElseThrow();
         InstanceEnv given = NamedFiles.environment(service, number);
-        return Bridges.of(NamedFiles.OWN, service, number, ((InstanceEnv.Variables) given).all());
+        return Bridges.of(NamedFiles.OWN, service, number, ((InstanceEnv.Resolved) given).values());
     }
 }

@@ -67,6 +67,6 @@ final class NamedFiles {
         all.replaceAll((name, value) -> value.replace("$(MS_NUMBER)", Integer.toString(number)));
         return all.toString().contains("${secret:")
                 ? new InstanceEnv.Unknown("the secret x is not there")
-                : new InstanceEnv.Variables(all);
+                : new InstanceEnv.Resolved(all);
     }
 }

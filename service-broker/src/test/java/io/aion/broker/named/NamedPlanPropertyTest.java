@@ -31,7 +31,7 @@ class NamedPlanPropertyTest {
             NamedTopology desired = NamedFiles.random(random);
             Set<String> before = world.everything();
             Set<QueueId> somebodys = governed(world);
-            NamedPlan last = converge(world, desired);
+            NamedQueuePlan last = converge(world, desired);
             assertThat(world.everything()).containsAll(before);
             assertThere(world, desired, last);
             assertPolicy(world, somebodys);
@@ -47,11 +47,11 @@ class NamedPlanPropertyTest {
             Set<QueueId> somebodys = governed(world);
             for (int i = 0; i < 4; i++) {
                 NamedTopology between = NamedFiles.random(random);
-                List<NamedAction> actions = plan(world, between).actions();
+                List<NamedQueueAction> actions = plan(world, between).actions();
                 actions.subList(0, random.nextInt(actions.size() + 1)).forEach(world::carryOut);
             }
             NamedTopology desired = NamedFiles.random(random);
-            NamedPlan last = converge(world, desired);
+            NamedQueuePlan last = converge(world, desired);
             assertThat(world.everything()).containsAll(before);
             assertThere(world, desired, last);
             assertPolicy(world, somebodys);
@@ -66,9 +66,9 @@ class NamedPlanPropertyTest {
             converge(world, NamedFiles.random(random));
             Set<String> before = world.everything();
             NamedTopology nothing = NamedFiles.topology("microservices: {}");
-            NamedPlan last = converge(world, nothing);
+            NamedQueuePlan last = converge(world, nothing);
             assertThat(world.everything()).isEqualTo(before);
-            List<NamedQueueView> views = NamedQueueView.of(nothing, world.observe(nothing), last.refused());
+            List<NamedQueueView> views = NamedQueueView.of(nothing, world.observe(nothing), last.conflicts());
             for (QueueId made : world.made) {
                 if (!made.name().equals("dead") && !made.name().equals(NamedWorld.COPIES)) {
                     assertThat(views)
@@ -80,12 +80,12 @@ class NamedPlanPropertyTest {
         });
     }
 
-    private static NamedPlan plan(NamedWorld world, NamedTopology desired) {
-        return NamedPlan.plan(desired, world.observe(desired), Files.LIMITS, Optional.empty());
+    private static NamedQueuePlan plan(NamedWorld world, NamedTopology desired) {
+        return NamedQueuePlan.plan(desired, world.observe(desired), Files.LIMITS, Optional.empty());
     }
 
-    private static NamedPlan converge(NamedWorld world, NamedTopology desired) {
-        NamedPlan plan = plan(world, desired);
+    private static NamedQueuePlan converge(NamedWorld world, NamedTopology desired) {
+        NamedQueuePlan plan = plan(world, desired);
         assertPassesOn(world, plan);
         for (int round = 0; !plan.actions().isEmpty(); round++) {
             assertThat(round).as("still to do: %s", plan.actions()).isLessThan(ROUNDS);
@@ -107,58 +107,58 @@ class NamedPlanPropertyTest {
         return governed;
     }
 
-    private static void assertThere(NamedWorld world, NamedTopology desired, NamedPlan last) {
+    private static void assertThere(NamedWorld world, NamedTopology desired, NamedQueuePlan last) {
         for (QueueId id : desired.queues().keySet()) {
             boolean there = world.hosts.containsKey(id.virtualHost());
             boolean aions = id.virtualHost().equals("aion") && (!there || Ownership.isReserved(id.name()));
             if (!aions) {
                 assertThat(there).as("%s", id).isTrue();
                 assertThat(world.host(id.virtualHost()).queues)
-                        .as("%s; %s", id, last.refused())
+                        .as("%s; %s", id, last.conflicts())
                         .containsKey(id.name());
             }
         }
         for (UserAccess access : desired.access()) {
-            if (!desired.faults().containsKey(access.user()) && world.hosts.containsKey(access.virtualHost())) {
+            if (!desired.userErrors().containsKey(access.user()) && world.hosts.containsKey(access.virtualHost())) {
                 assertThat(world.users).containsKey(access.user());
                 assertThat(world.rights).containsKey(access);
             }
         }
-        Rights own = world.rights.get(new UserAccess("aion-aion", "aion"));
+        UserPermissions own = world.rights.get(new UserAccess("aion-aion", "aion"));
         if (own != null) {
-            assertThat(desired.ownReads()).allMatch(own::mayRead);
+            assertThat(desired.defaultUserInputs()).allMatch(own::mayRead);
             assertThat(own.mayRead("before.some.001")).isTrue();
             assertThat(own.mayRead("nobody-named-this")).isFalse();
         }
     }
 
     /** Whoever is given a bridge because it stands loses nothing. */
-    private static void assertPassesOn(NamedWorld world, NamedPlan plan) {
-        for (QueueId id : plan.standing()) {
+    private static void assertPassesOn(NamedWorld world, NamedQueuePlan plan) {
+        for (QueueId id : plan.readyBridges()) {
             TracedRoute traced = TracedRoute.parse(id.name()).orElseThrow();
             NamedWorld.Vhost host = world.host(id.virtualHost());
-            assertThat(host.inForce(id.name())).isEqualTo(NamedPolicies.BRIDGES);
+            assertThat(host.inForce(id.name())).isEqualTo(NamedPolicies.BRIDGE_POLICY);
             assertThat(host.tracedExchange).isEqualTo("topic");
             assertThat(host.queues).containsKeys(id.name(), traced.target());
             assertThat(host.traced).contains(new QueueBinding(traced.target(), TracedRoute.bindingKeyFor(traced.target())));
             String log = id.virtualHost().equals("aion") ? Names.LOG_STREAM : NamedWorld.COPIES;
             assertThat(host.traced).anyMatch(tie -> tie.queue().equals(log));
             if (!id.virtualHost().equals("aion")) {
-                assertThat(host.inForce(log)).as("never holds up a bridge").isEqualTo(NamedPolicies.copies(log));
+                assertThat(host.inForce(log)).as("never holds up a bridge").isEqualTo(NamedPolicies.logCopies(log));
             }
         }
     }
 
     /** Every bridge stands in the end, but those that are refused, or wait for the log. */
-    private static void assertStanding(NamedWorld world, NamedTopology desired, NamedPlan last) {
+    private static void assertStanding(NamedWorld world, NamedTopology desired, NamedQueuePlan last) {
         boolean log =
                 world.hosts.containsKey("aion") && world.host("aion").queues.containsKey(Names.LOG_STREAM);
         for (QueueId id : desired.bridges().keySet()) {
             boolean waits = id.virtualHost().equals("aion") && !log;
-            assertThat(last.standing().contains(id) || last.refused().containsKey(id) || waits)
+            assertThat(last.readyBridges().contains(id) || last.conflicts().containsKey(id) || waits)
                     .as("%s", id)
                     .isTrue();
-            assertThat(last.standing().contains(id) && last.refused().containsKey(id))
+            assertThat(last.readyBridges().contains(id) && last.conflicts().containsKey(id))
                     .isFalse();
         }
     }
@@ -168,7 +168,7 @@ class NamedPlanPropertyTest {
         world.hosts.forEach((name, host) -> {
             NamedWorld.Ranked policy = host.policies.get(Policy.NAMED);
             Set<String> covered =
-                    policy == null ? Set.of() : QueueNames.names(policy.policy().pattern());
+                    policy == null ? Set.of() : QueueNamePattern.parse(policy.policy().pattern());
             assertThat(covered).doesNotContain("dead").allMatch(queue -> host.queues.containsKey(queue));
             world.made.stream()
                     .filter(id -> id.virtualHost().equals(name)

@@ -2,7 +2,7 @@ package io.aion.broker.named;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.broker.named.ObservedNamedTopology.Host;
+import io.aion.broker.named.ObservedNamedTopology.ObservedHost;
 import io.aion.broker.topology.Files;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -42,7 +42,7 @@ class NamedTopologyTest {
         assertThat(edge.readers()).containsExactly("b");
         assertThat(topology.passwords()).containsExactly(Map.entry("us@er", "p/w"));
         assertThat(topology.access()).containsExactly(new UserAccess("us@er", "v"));
-        assertThat(topology.ownReads()).containsExactly("own-queue");
+        assertThat(topology.defaultUserInputs()).containsExactly("own-queue");
         assertThat(topology.toString()).doesNotContain("p/w");
     }
 
@@ -59,15 +59,15 @@ class NamedTopologyTest {
                   silent:
                     env: {RABBITMQ_URL: 'amqp://anna@rabbitmq/v', QUEUE_ORIGIN: q}
                 """);
-        assertThat(topology.unmade())
+        assertThat(topology.skippedQueues())
                 .extracting(unmade -> unmade.id().name())
                 .containsExactly("there", "secret-queue", "broken-queue");
-        assertThat(topology.unmade()).extracting(SkippedQueue::elsewhere).containsExactly(true, false, false);
-        assertThat(topology.unmade().getFirst().reason()).contains("my_cloud");
-        assertThat(topology.unmade().get(1).reason()).isEqualTo("the secret x is not there");
-        assertThat(topology.faults()).containsOnlyKeys("anna");
-        assertThat(NamedPlan.plan(topology, NOTHING, Files.LIMITS, Optional.empty())
-                        .refused())
+        assertThat(topology.skippedQueues()).extracting(SkippedQueue::elsewhere).containsExactly(true, false, false);
+        assertThat(topology.skippedQueues().getFirst().reason()).contains("my_cloud");
+        assertThat(topology.skippedQueues().get(1).reason()).isEqualTo("the secret x is not there");
+        assertThat(topology.userErrors()).containsOnlyKeys("anna");
+        assertThat(NamedQueuePlan.plan(topology, NOTHING, Files.LIMITS, Optional.empty())
+                        .conflicts())
                 .containsEntry(new QueueId("v", "q"), "the RABBITMQ_URL of silent has no password for 'anna'");
     }
 
@@ -78,11 +78,11 @@ class NamedTopologyTest {
     void aHostIsThisRabbitByAnyOfItsNames() {
         OwnRabbit local = new OwnRabbit("localhost", "aion", "u");
         assertThat(List.of("rabbitmq", "RabbitMQ", "localhost", "127.0.0.1", "127.3.2.1", "[::1]"))
-                .allMatch(local::matches);
-        assertThat(List.of("rabbitmq.example.com", "10.0.0.1", "cloud")).noneMatch(local::matches);
+                .allMatch(local::matchesHost);
+        assertThat(List.of("rabbitmq.example.com", "10.0.0.1", "cloud")).noneMatch(local::matchesHost);
         OwnRabbit far = new OwnRabbit("broker.lan", "aion", "u");
-        assertThat(List.of("rabbitmq", "BROKER.lan")).allMatch(far::matches);
-        assertThat(List.of("localhost", "127.0.0.1")).noneMatch(far::matches);
+        assertThat(List.of("rabbitmq", "BROKER.lan")).allMatch(far::matchesHost);
+        assertThat(List.of("localhost", "127.0.0.1")).noneMatch(far::matchesHost);
     }
 
     @Test
@@ -94,9 +94,9 @@ class NamedTopologyTest {
                   b:
                     env: {RABBITMQ_URL: 'amqp://anna:two@rabbitmq/v', QUEUE_TO: q}
                 """);
-        NamedPlan plan = NamedPlan.plan(topology, NOTHING, Files.LIMITS, Optional.empty());
-        assertThat(plan.actions()).noneMatch(action -> action instanceof NamedAction.MakeUser);
-        assertThat(plan.refused().get(new QueueId("v", "q")))
+        NamedQueuePlan plan = NamedQueuePlan.plan(topology, NOTHING, Files.LIMITS, Optional.empty());
+        assertThat(plan.actions()).noneMatch(action -> action instanceof NamedQueueAction.MakeUser);
+        assertThat(plan.conflicts().get(new QueueId("v", "q")))
                 .contains("different passwords")
                 .doesNotContain("one'");
     }
@@ -115,39 +115,39 @@ class NamedTopologyTest {
             byte[] digest = sha.digest(password.getBytes(StandardCharsets.UTF_8));
             byte[] hash = java.util.Arrays.copyOf(salt, salt.length + digest.length);
             System.arraycopy(digest, 0, hash, salt.length, digest.length);
-            Account account = new Account(Base64.getEncoder().encodeToString(hash), "rabbit_password_hashing_sha256");
-            NamedPlan plan = NamedPlan.plan(topology, there(account, Rights.USER), Files.LIMITS, Optional.empty());
-            assertThat(plan.refused().containsKey(new QueueId("v", "q"))).isEqualTo(password.equals("other"));
-            assertThat(plan.actions()).noneMatch(action -> action instanceof NamedAction.MakeUser);
+            StoredPassword account = new StoredPassword(Base64.getEncoder().encodeToString(hash), "rabbit_password_hashing_sha256");
+            NamedQueuePlan plan = NamedQueuePlan.plan(topology, there(account, UserPermissions.PROGRAM_USER), Files.LIMITS, Optional.empty());
+            assertThat(plan.conflicts().containsKey(new QueueId("v", "q"))).isEqualTo(password.equals("other"));
+            assertThat(plan.actions()).noneMatch(action -> action instanceof NamedQueueAction.MakeUser);
         }
-        NamedPlan plan = NamedPlan.plan(
-                topology, there(new Account("", ""), new Rights("", ".*", "^other$")), Files.LIMITS, Optional.empty());
-        assertThat(plan.refused().get(new QueueId("v", "q")))
+        NamedQueuePlan plan = NamedQueuePlan.plan(
+                topology, there(new StoredPassword("", ""), new UserPermissions("", ".*", "^other$")), Files.LIMITS, Optional.empty());
+        assertThat(plan.conflicts().get(new QueueId("v", "q")))
                 .contains("lacks the permission in the virtual host 'v' to read this queue");
         assertThat(plan.actions())
-                .noneMatch(action -> action instanceof NamedAction.Permit permit
+                .noneMatch(action -> action instanceof NamedQueueAction.SetPermissions permit
                         && permit.access().user().equals("anna"));
     }
 
-    private static ObservedNamedTopology there(Account account, Rights rights) {
+    private static ObservedNamedTopology there(StoredPassword account, UserPermissions rights) {
         return new ObservedNamedTopology(
                 "admin",
                 "admin",
                 Set.of("v"),
                 Map.of("anna", account),
-                Map.of(new UserAccess("anna", "v"), rights, new UserAccess("admin", "v"), Rights.MANAGER),
-                Map.of("v", Host.EMPTY));
+                Map.of(new UserAccess("anna", "v"), rights, new UserAccess("admin", "v"), UserPermissions.MANAGEMENT_USER),
+                Map.of("v", ObservedHost.EMPTY));
     }
 
     @Test
     void namesBecomeAnExpressionAndComeBack() {
         Set<String> names = new TreeSet<>(Set.of("a.b", "a|b", "a\\", "(x)", "ä", "plain", "^$", "%2E"));
-        assertThat(QueueNames.names(QueueNames.pattern(names))).isEqualTo(names);
-        assertThat(names).allMatch(name -> name.matches(QueueNames.pattern(names)));
-        assertThat("aXb").doesNotMatch(QueueNames.pattern(names));
-        assertThat(QueueNames.names(".*")).isEmpty();
-        assertThat(QueueNames.names("^(.*)$")).isEmpty();
-        assertThat(QueueNames.names("")).isEmpty();
+        assertThat(QueueNamePattern.parse(QueueNamePattern.of(names))).isEqualTo(names);
+        assertThat(names).allMatch(name -> name.matches(QueueNamePattern.of(names)));
+        assertThat("aXb").doesNotMatch(QueueNamePattern.of(names));
+        assertThat(QueueNamePattern.parse(".*")).isEmpty();
+        assertThat(QueueNamePattern.parse("^(.*)$")).isEmpty();
+        assertThat(QueueNamePattern.parse("")).isEmpty();
     }
 
     @Test
@@ -162,13 +162,13 @@ class NamedTopologyTest {
                     .append(i)
                     .append('\n');
         }
-        NamedPlan plan = NamedPlan.plan(NamedFiles.topology(yaml.toString()), NOTHING, Files.LIMITS, Optional.empty());
-        assertThat(plan.refused()).isNotEmpty();
-        assertThat(plan.refused().size()
+        NamedQueuePlan plan = NamedQueuePlan.plan(NamedFiles.topology(yaml.toString()), NOTHING, Files.LIMITS, Optional.empty());
+        assertThat(plan.conflicts()).isNotEmpty();
+        assertThat(plan.conflicts().size()
                         + plan.actions().stream()
-                                .filter(action -> action instanceof NamedAction.MakeQueue)
+                                .filter(action -> action instanceof NamedQueueAction.MakeQueue)
                                 .count())
                 .isEqualTo(201);
-        assertThat(plan.refused().values()).allMatch(why -> why.contains("too many queue names"));
+        assertThat(plan.conflicts().values()).allMatch(why -> why.contains("too many queue names"));
     }
 }

@@ -2,7 +2,7 @@ package io.aion.broker.named;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.broker.named.ObservedNamedTopology.Host;
+import io.aion.broker.named.ObservedNamedTopology.ObservedHost;
 import io.aion.broker.named.ObservedNamedTopology.QueueBinding;
 import io.aion.broker.named.ObservedNamedTopology.QueueInfo;
 import io.aion.broker.topology.NamedPolicies;
@@ -31,7 +31,7 @@ final class NamedWorld {
     static final String COPIES = TracedRoute.logCopyQueue("aion");
 
     private static final Set<String> AIONS =
-            Set.of(Policy.NAMED, NamedPolicies.PARKED, NamedPolicies.BRIDGES, NamedPolicies.copies(COPIES));
+            Set.of(Policy.NAMED, NamedPolicies.DEAD_LETTER_POLICY, NamedPolicies.BRIDGE_POLICY, NamedPolicies.logCopies(COPIES));
 
     /** A policy with its priority. */
     record Ranked(Policy policy, int priority) {}
@@ -61,7 +61,7 @@ final class NamedWorld {
 
     final Map<String, Vhost> hosts = new TreeMap<>();
     final Map<String, String> users = new TreeMap<>();
-    final Map<UserAccess, Rights> rights = new TreeMap<>();
+    final Map<UserAccess, UserPermissions> rights = new TreeMap<>();
     /** What AION has made. */
     final Set<QueueId> made = new TreeSet<>();
 
@@ -88,8 +88,8 @@ final class NamedWorld {
                         .forEach(user -> world.rights.put(
                                 new UserAccess(user, name),
                                 user.equals(SELF)
-                                        ? NamedFiles.pick(random, List.of(Rights.MANAGER, Rights.LEGACY_MANAGER))
-                                        : NamedFiles.pick(random, List.of(Rights.USER, new Rights("", "^$", "^q1$")))));
+                                        ? NamedFiles.pick(random, List.of(UserPermissions.MANAGEMENT_USER, UserPermissions.LEGACY_MANAGEMENT_USER))
+                                        : NamedFiles.pick(random, List.of(UserPermissions.PROGRAM_USER, new UserPermissions("", "^$", "^q1$")))));
             }
         }
         if (world.hosts.containsKey("aion") && random.nextInt(4) != 0) {
@@ -98,7 +98,7 @@ final class NamedWorld {
                     new UserAccess("aion-aion", "aion"),
                     NamedFiles.pick(
                             random,
-                            List.of(Rights.ofMicroservices(List.of()), Rights.ofMicroservices(List.of("q1", "old")))));
+                            List.of(UserPermissions.ofMicroservices(List.of()), UserPermissions.ofMicroservices(List.of("q1", "old")))));
         }
         return world;
     }
@@ -129,27 +129,27 @@ final class NamedWorld {
     }
 
     ObservedNamedTopology observe(NamedTopology desired) {
-        Map<String, Account> accounts = new HashMap<>();
-        users.keySet().forEach(user -> accounts.put(user, new Account("", "unknown")));
-        Map<String, Host> concerned = new HashMap<>();
+        Map<String, StoredPassword> accounts = new HashMap<>();
+        users.keySet().forEach(user -> accounts.put(user, new StoredPassword("", "unknown")));
+        Map<String, ObservedHost> concerned = new HashMap<>();
         hosts.forEach((name, host) -> {
             if (desired.virtualHosts().contains(name)
                     || host.policies.containsKey(Policy.NAMED)
-                    || host.policies.containsKey(NamedPolicies.BRIDGES)) {
+                    || host.policies.containsKey(NamedPolicies.BRIDGE_POLICY)) {
                 concerned.put(name, observe(host));
             }
         });
         return new ObservedNamedTopology(SELF, WORKER, hosts.keySet(), accounts, rights, concerned);
     }
 
-    private static Host observe(Vhost host) {
+    private static ObservedHost observe(Vhost host) {
         Map<String, QueueInfo> queues = new LinkedHashMap<>();
         host.queues.forEach((name, plain) -> queues.put(
                 name,
                 new QueueInfo(plain, host.inForce(name), Optional.of(0L), 0, Optional.empty(), Optional.empty())));
         Map<String, Policy> policies = new LinkedHashMap<>();
         host.policies.forEach((name, ranked) -> policies.put(name, ranked.policy()));
-        return new Host(
+        return new ObservedHost(
                 host.deadExchange.isEmpty() ? Optional.empty() : Optional.of(host.deadExchange),
                 host.deadBound,
                 host.tracedExchange.isEmpty() ? Optional.empty() : Optional.of(host.tracedExchange),
@@ -158,39 +158,39 @@ final class NamedWorld {
                 policies);
     }
 
-    void carryOut(NamedAction action) {
+    void carryOut(NamedQueueAction action) {
         switch (action) {
-            case NamedAction.MakeVirtualHost(String name) -> {
+            case NamedQueueAction.MakeVirtualHost(String name) -> {
                 assertThat(hosts).doesNotContainKey(name);
                 hosts.put(name, new Vhost());
-                rights.put(new UserAccess(SELF, name), new Rights(".*", ".*", ".*"));
+                rights.put(new UserAccess(SELF, name), new UserPermissions(".*", ".*", ".*"));
             }
-            case NamedAction.MakeUser(String user, String password) -> {
+            case NamedQueueAction.MakeUser(String user, String password) -> {
                 assertThat(users).as("no password is changed").doesNotContainKey(user);
                 assertThat(password).isNotEmpty();
                 users.put(user, password);
             }
-            case NamedAction.Permit(UserAccess access, Rights more) -> {
+            case NamedQueueAction.SetPermissions(UserAccess access, UserPermissions more) -> {
                 assertThat(users).containsKey(access.user());
                 assertThat(hosts).containsKey(access.virtualHost());
                 assertThat(rights.containsKey(access)
                                 && !access.user().equals("aion-aion")
-                                && !Rights.LEGACY_MANAGER.equals(rights.get(access)))
+                                && !UserPermissions.LEGACY_MANAGEMENT_USER.equals(rights.get(access)))
                         .as("rights of %s are there", access)
                         .isFalse();
                 rights.put(access, more);
             }
-            case NamedAction.PutPolicy(String name, Policy policy) -> {
+            case NamedQueueAction.PutPolicy(String name, Policy policy) -> {
                 assertThat(policy.name()).isIn(AIONS);
                 changes(name).policies.put(policy.name(), new Ranked(policy, Policy.PRIORITY));
             }
-            case NamedAction.MakeExchange(String name, String exchange, String type)
+            case NamedQueueAction.MakeExchange(String name, String exchange, String type)
             when exchange.equals(Names.DEAD) -> {
                 assertThat(type).isEqualTo("fanout");
                 assertThat(changes(name).deadExchange).isEmpty();
                 changes(name).deadExchange = "fanout";
             }
-            case NamedAction.MakeQueue(QueueId id) -> {
+            case NamedQueueAction.MakeQueue(QueueId id) -> {
                 Vhost host = changes(id.virtualHost());
                 assertThat(host.queues).doesNotContainKey(id.name());
                 assertThat(host.inForce(id.name()))
@@ -200,20 +200,20 @@ final class NamedWorld {
                 made.add(id);
                 assertPassesOn(id);
             }
-            case NamedAction.MakeExchange(String name, String exchange, String type) -> {
+            case NamedQueueAction.MakeExchange(String name, String exchange, String type) -> {
                 assertThat(exchange).isEqualTo("traced");
                 assertThat(type).isEqualTo("topic");
                 assertThat(changes(name).tracedExchange).isEmpty();
                 changes(name).tracedExchange = "topic";
             }
-            case NamedAction.Bind(String exchange, QueueId id, String key)
+            case NamedQueueAction.Bind(String exchange, QueueId id, String key)
             when exchange.equals("traced") -> {
                 Vhost host = changes(id.virtualHost());
                 assertThat(host.tracedExchange).isEqualTo("topic");
                 assertThat(host.queues).containsKey(id.name());
                 assertThat(host.traced.add(new QueueBinding(id.name(), key))).isTrue();
             }
-            case NamedAction.Bind(String exchange, QueueId id, String _) -> {
+            case NamedQueueAction.Bind(String exchange, QueueId id, String _) -> {
                 assertThat(exchange).isEqualTo(Names.DEAD);
                 assertThat(id.name()).isEqualTo(Names.DEAD);
                 Vhost host = changes(id.virtualHost());
@@ -227,12 +227,12 @@ final class NamedWorld {
 
     private static String policyOf(String queue) {
         if (queue.equals(Names.DEAD)) {
-            return NamedPolicies.PARKED;
+            return NamedPolicies.DEAD_LETTER_POLICY;
         }
         if (queue.equals(COPIES)) {
-            return NamedPolicies.copies(COPIES);
+            return NamedPolicies.logCopies(COPIES);
         }
-        return TracedRoute.parse(queue).isPresent() ? NamedPolicies.BRIDGES : Policy.NAMED;
+        return TracedRoute.parse(queue).isPresent() ? NamedPolicies.BRIDGE_POLICY : Policy.NAMED;
     }
 
     /** A bridge comes last: what is sent to it has a way at once. */
@@ -262,7 +262,7 @@ final class NamedWorld {
         users.forEach((user, password) -> all.add("user " + user + " " + password));
         rights.forEach((access, may) -> {
             if (!access.user().equals("aion-aion")) {
-                all.add("rights " + access + (may.equals(Rights.LEGACY_MANAGER) ? Rights.MANAGER : may));
+                all.add("rights " + access + (may.equals(UserPermissions.LEGACY_MANAGEMENT_USER) ? UserPermissions.MANAGEMENT_USER : may));
             }
         });
         hosts.forEach((name, host) -> {

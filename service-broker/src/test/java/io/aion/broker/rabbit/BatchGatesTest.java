@@ -169,7 +169,7 @@ microservices:
     void aBacklogThatIsSetAsideBecomesSingleDeadLetters() throws Exception {
         leaveBacklog(2);
         try (QueueTakeover takeover = new QueueTakeover(scene.owner().mover(), STORE, Clock.systemUTC())) {
-            assertThat(takeover.moveTo(new KanbanMover.ToQueue(Names.DEAD)).count())
+            assertThat(takeover.moveTo(new KanbanMover.QueueDestination(Names.DEAD)).count())
                     .isEqualTo(128);
         }
         scene.read(Names.DEAD).getsInOrder(128);
@@ -186,7 +186,7 @@ microservices:
     private SpillScene.Reader readAsProgram() throws IOException {
         soon(
                 "the program may start",
-                () -> scene.owner().batches().marked().equals(Optional.of(Set.of()))
+                () -> scene.owner().batchGates().queuesWithBatches().equals(Optional.of(Set.of()))
                         && scene.owner()
                                 .queue(STORE)
                                 .filter(queue -> !queue.draining() && queue.messages() > 0)

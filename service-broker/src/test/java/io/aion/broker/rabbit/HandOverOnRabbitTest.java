@@ -136,7 +136,7 @@ class HandOverOnRabbitTest {
             channel.basicConsume("before.new.001", true, (tag, delivery) -> moved.add(delivery), tag -> {});
             soon(() -> moved.size() >= 3);
             assertThat(moved).map(Delivery::getBody).containsExactly(body(1), body(2), body(3));
-            assertThat(moved.getFirst().getProperties().getHeaders().get(KanbanMover.DELIVERED_IN))
+            assertThat(moved.getFirst().getProperties().getHeaders().get(KanbanMover.DELIVERED_IN_HEADER))
                     .hasToString("before.old.001");
         }
     }
@@ -172,12 +172,12 @@ class HandOverOnRabbitTest {
         channel.waitForConfirmsOrDie(20_000);
         try (UnhurriedMover unhurried = new UnhurriedMover(host)) {
             KanbanMover mover = unhurried.get();
-            assertThat(mover.move("from", new KanbanMover.ToQueue("nowhere"), false))
+            assertThat(mover.move("from", new KanbanMover.QueueDestination("nowhere"), false))
                     .isEqualTo(new KanbanMover.MoveResult(0, "from was not moved: nowhere leads to no queue"));
-            assertThat(mover.move("gone", new KanbanMover.ToQueue("to"), false))
+            assertThat(mover.move("gone", new KanbanMover.QueueDestination("to"), false))
                     .isEqualTo(new KanbanMover.MoveResult(0, "gone no longer exists"));
             soon(() -> host.countMessages("from") == 3);
-            KanbanMover.MoveResult moved = mover.move("from", new KanbanMover.ToQueue("to"), false);
+            KanbanMover.MoveResult moved = mover.move("from", new KanbanMover.QueueDestination("to"), false);
             assertThat(moved).isEqualTo(new KanbanMover.MoveResult(3, ""));
         }
         assertThat(drain("to", 3)).containsExactly(0, 1, 2);
@@ -201,7 +201,7 @@ class HandOverOnRabbitTest {
         try (UnhurriedMover unhurried = new UnhurriedMover(host)) {
             for (String target : List.of("nowhere", "to")) {
                 soon(() -> channel.messageCount("from") == held);
-                KanbanMover.MoveResult moved = unhurried.get().move("from", new KanbanMover.ToQueue(target), false);
+                KanbanMover.MoveResult moved = unhurried.get().move("from", new KanbanMover.QueueDestination(target), false);
                 assertThat(moved.count()).isEqualTo(target.equals("to") ? held : 0);
             }
         }

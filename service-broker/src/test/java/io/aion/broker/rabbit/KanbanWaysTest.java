@@ -150,7 +150,7 @@ class KanbanWaysTest extends OwnedTopology {
             Drain drain = new Drain(owner, mover.get(), Clock.systemUTC());
             assertThat(drain.hasLeftovers("ot.her")).isFalse();
             assertThat(drain.hasLeftovers("device.ot%2Eher")).isTrue();
-            assertThat(drain.toDead("device.ot%2Eher"))
+            assertThat(drain.drainToDeadLetters("device.ot%2Eher"))
                     .containsExactly(new Drain.Drained("device.ot%2Eher", "dead", 1, ""));
         }
         assertThat(take("dead")).isEqualTo("a");
@@ -195,7 +195,7 @@ class KanbanWaysTest extends OwnedTopology {
         assertThat(take("before.report.001")).isEqualTo("b");
 
         Semaphore changes = new Semaphore(0);
-        owner.onChange(changes::release);
+        owner.setChangeListener(changes::release);
         owner.setRunning(Set.of());
         // Told after the bindings are there: what came before them has to be looked for. Earlier ones may be told
         // first.

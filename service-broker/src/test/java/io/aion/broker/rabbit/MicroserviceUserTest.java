@@ -35,7 +35,7 @@ class MicroserviceUserTest {
                 // What a full disk and a power cut leave.
                 for (String left : List.of("", "\0\0\0\0")) {
                     Files.writeString(file, left);
-                    String url = user.ensure();
+                    String url = user.createOrUpdate();
                     ConnectionFactory factory = new ConnectionFactory();
                     factory.setUri(url);
                     try (Connection connection = factory.newConnection()) {
@@ -44,7 +44,7 @@ class MicroserviceUserTest {
                     assertThat(Files.readString(file)).hasSizeGreaterThan(40);
                     assertThat(Files.getPosixFilePermissions(file))
                             .isEqualTo(PosixFilePermissions.fromString("rw-------"));
-                    assertThat(user.ensure()).isEqualTo(url);
+                    assertThat(user.createOrUpdate()).isEqualTo(url);
                 }
             } finally {
                 api.delete("/users/" + MicroserviceUser.name(host.name()));

@@ -59,7 +59,7 @@ class MovedEdgeTest extends OwnedTopology {
             await().atMost(SOON).until(() -> owner.status().inPlace());
             sendUntil(() -> sent == 50);
             assertThat(file.apply(DIRECT).faults().toString()).contains("moves an edge");
-            sendUntil(() -> new HoldPlan(observe()).holds(Set.of("a")));
+            sendUntil(() -> new HoldPlan(observe()).isHoldingAll(Set.of("a")));
             owner.close();
         }
         owner = Owners.open(host, home);
@@ -69,7 +69,7 @@ class MovedEdgeTest extends OwnedTopology {
             assertThat(others.current(Duration.ZERO)).isEqualTo(file.current());
             startReceivers();
             sendUntil(() -> asked.get() >= 2);
-            assertThat(new HoldPlan(observe()).holds(Set.of("a"))).isTrue();
+            assertThat(new HoldPlan(observe()).isHoldingAll(Set.of("a"))).isTrue();
             // The release can be refused too.
             byte[] longer = bytes(
                     FILE.formatted("{name: b}, {name: step}", "") + "  step: {nextService: {default: [{name: c}]}}\n");
@@ -163,17 +163,17 @@ class MovedEdgeTest extends OwnedTopology {
     void anOutageEndsTheHoldAndEachKanbanArrivesOrIsDead() throws Exception {
         adopted = true;
         QueueEmptier emptier = new QueueEmptier(owner, owner.mover(), _ -> {}, Clock.systemUTC());
-        owner.bypassed().setEmptier(emptier::bypass);
+        owner.bypassedBacklogs().setBacklogMover(emptier::bypass);
         try (DesiredFile file = follow()) {
             file.apply(CHAIN);
             await().atMost(SOON).until(() -> owner.status().inPlace());
             sendUntil(() -> sent == 50);
             file.apply(DIRECT);
-            sendUntil(() -> new HoldPlan(observe()).holds(Set.of("a")));
+            sendUntil(() -> new HoldPlan(observe()).isHoldingAll(Set.of("a")));
 
-            owner.bypassed().setStuck(List.of(new StuckQueue("b", 1, 10_000, 10_000, 50, 0, "", "", "no database")));
+            owner.bypassedBacklogs().setStuckQueues(List.of(new StuckQueue("b", 1, 10_000, 10_000, 50, 0, "", "", "no database")));
 
-            sendUntil(() -> emptier.state("b").filter(its -> !its.running()).isPresent());
+            sendUntil(() -> emptier.progress("b").filter(its -> !its.running()).isPresent());
             assertThat(names("queues")).doesNotContain(Names.HOLD_QUEUE);
             assertThat(file.preview(CHAIN).faults().toString()).contains("around b", "moves to the dead-letter queue");
         }

@@ -55,7 +55,7 @@ final class NamedHosts implements AutoCloseable {
     NamedQueuesReconciler owner(LongSupplier leading) {
         return NamedQueuesReconciler.open(
                 new BrokerAddress(own.amqp()),
-                new NamedSettings(
+                new NamedQueueSettings(
                         URI.create(own.management()),
                         Files.LIMITS,
                         Duration.ofMillis(300),
@@ -69,7 +69,7 @@ final class NamedHosts implements AutoCloseable {
     private static InstanceEnv environment(Microservice service, int number) {
         Map<String, String> all = new LinkedHashMap<>(service.env());
         all.replaceAll((name, value) -> value.replace("$(AMQ)", "amq."));
-        return new InstanceEnv.Variables(all);
+        return new InstanceEnv.Resolved(all);
     }
 
     static ServicesFile file(String yaml) {

@@ -32,7 +32,7 @@ class RabbitAwayTest {
             await().until(() -> owner.status().inPlace());
 
             broker.stopApp();
-            await().until(() -> !owner.reachable());
+            await().until(() -> !owner.isReachable());
             await().untilAsserted(() -> {
                 assertThat(owner.status().trouble()).contains("does not answer").doesNotContain(host.name() + ":");
                 assertThat(owner.status().alarm()).isEqualTo("RabbitMQ takes no kanban: it does not answer");

@@ -2,7 +2,7 @@ package io.aion.broker.rabbit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.broker.rabbit.ServerSettings.Facts;
+import io.aion.broker.rabbit.ServerSettings.ActualSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,14 +17,14 @@ class ServerSettingsTest {
 
     @Test
     void whatIsSetAsShippedIsNotNamed() {
-        assertThat(ServerSettings.differences(new Facts("4.3.6", PLUGINS, 1_000_000_000, 400_000_000)))
+        assertThat(ServerSettings.differences(new ActualSettings("4.3.6", PLUGINS, 1_000_000_000, 400_000_000)))
                 .isEmpty();
-        assertThat(ServerSettings.differences(new Facts("3.10.8", PLUGINS, 1L << 30, 400L << 20)))
+        assertThat(ServerSettings.differences(new ActualSettings("3.10.8", PLUGINS, 1L << 30, 400L << 20)))
                 .isEmpty();
-        assertThat(ServerSettings.differences(new Facts("4.3.6", Set.of(), 0, 0)))
+        assertThat(ServerSettings.differences(new ActualSettings("4.3.6", Set.of(), 0, 0)))
                 .as("in its first seconds")
                 .isEmpty();
-        assertThat(ServerSettings.differences(new Facts("unknown", PLUGINS, 0, 0)))
+        assertThat(ServerSettings.differences(new ActualSettings("unknown", PLUGINS, 0, 0)))
                 .as("what is not told is no difference")
                 .isEmpty();
     }
@@ -32,7 +32,7 @@ class ServerSettingsTest {
     @Test
     void eachDifferenceIsNamedWithWhatToSet() {
         List<String> differences = ServerSettings.differences(
-                new Facts("3.9.1", Set.of("rabbitmq_management"), 50_000_000, 15_000_000_000L));
+                new ActualSettings("3.9.1", Set.of("rabbitmq_management"), 50_000_000, 15_000_000_000L));
         assertThat(differences)
                 .hasSize(4)
                 .anyMatch(text -> text.contains("3.9.1 is older than 3.10"))
@@ -54,7 +54,7 @@ class ServerSettingsTest {
                         "raft.wal_max_size_bytes = 16777216",
                         "disk_free_limit.absolute = 1GB",
                         "vm_memory_high_watermark.absolute = 400MB");
-        assertThat(ServerSettings.UNCHECKABLE)
+        assertThat(ServerSettings.UNCHECKABLE_SETTINGS)
                 .anyMatch(text -> text.contains("604800000"))
                 .anyMatch(text -> text.contains("16777216"));
         assertThat(Files.readString(SHIPPED.resolve("enabled_plugins")).strip())

@@ -95,7 +95,7 @@ class SilentQueueTest {
 
     private int delete(Queue queue) throws IOException, InterruptedException {
         return executor.execute(List.of(new TopologyAction.DeleteQueue(queue, false)), () -> true)
-                .done();
+                .changeCount();
     }
 
     /** On a busy machine a queue may answer too late, and then nothing is moved. */
@@ -104,6 +104,6 @@ class SilentQueueTest {
     }
 
     private MoveResult move() throws IOException, InterruptedException {
-        return mover.move(OLD.name(), new KanbanMover.ToQueue(NEW.name()), false);
+        return mover.move(OLD.name(), new KanbanMover.QueueDestination(NEW.name()), false);
     }
 }

@@ -56,12 +56,12 @@ class SourceHoldTest {
     @Test
     void aFileWaitsForASpillWithoutALimit() throws Exception {
         HoldPlan plan = queue(Names.spillQueue(Names.beforeQueue("program", 1)), 100);
-        MovedEdges moved = new MovedEdges(Set.of(), Set.of(), Set.of(), new BypassedBacklogs(notices).backlogs(plan));
+        MovedEdges moved = new MovedEdges(Set.of(), Set.of(), Set.of(), new BypassedBacklogs(notices).blockingBacklogs(plan));
 
         while (minute.incrementAndGet() < 60) {
             assertThat(hold.drain(plan, moved, FILE)).isFalse();
         }
-        assertThat(hold.pending().toString()).contains("the end of a spill");
+        assertThat(hold.describePending().toString()).contains("the end of a spill");
     }
 
     @ParameterizedTest(name = "a {0} that handles {1} a minute until {2} are left: {3} min")
@@ -84,9 +84,9 @@ class SourceHoldTest {
     void aNewStepWaitsWhileItsSenderIsRefused(String refused, int fullFor, int minutes) throws Exception {
         MovedEdges step = new MovedEdges(Set.of(), Set.of(), Set.of("source"), Map.of());
 
-        hold.trackRefused(Set.of(refused));
+        hold.trackRejectedSenders(Set.of(refused));
         while (minute.get() < 60 && !hold.drain(backlog("program", 100), step, FILE)) {
-            hold.trackRefused(minute.incrementAndGet() < fullFor ? Set.of(refused) : Set.of());
+            hold.trackRejectedSenders(minute.incrementAndGet() < fullFor ? Set.of(refused) : Set.of());
         }
 
         assertThat(minute).hasValue(minutes);

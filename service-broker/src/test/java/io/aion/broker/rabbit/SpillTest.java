@@ -84,12 +84,12 @@ class SpillTest {
             scene.sendUntil(600);
             soon(
                     "its queue is full",
-                    () -> !scene.owner().spills().report().full().isEmpty());
+                    () -> !scene.owner().spills().report().fullQueues().isEmpty());
             soon("it has stood still long enough", () -> scene.noted().sendersWait());
             assertThat(scene.hasSpill()).isFalse();
             assertThat(scene.sent()).isLessThan(600);
 
-            scene.owner().spills().setStuck(List.of(new StuckQueue("store", 1, 0, 0, 0, 0, "", "", "no database")));
+            scene.owner().spills().setStuckQueues(List.of(new StuckQueue("store", 1, 0, 0, 0, 0, "", "", "no database")));
             scene.sendAll(600);
         }
     }
@@ -141,7 +141,7 @@ class SpillTest {
             Microservice to = Files.always("other", 1, Map.of());
             soon(
                     "drain has no more to do",
-                    () -> drain.toService("store", to).stream()
+                    () -> drain.drainToService("store", to).stream()
                             .allMatch(one -> one.trouble().isEmpty()));
 
             other.getsInOrder(800);
@@ -158,7 +158,7 @@ class SpillTest {
             soon("the disk buffer is full", () -> scene.hoursLeft().equals(List.of(0.0)));
             scene.sendUntil(1_500);
 
-            soon("AION knows it", () -> scene.owner().spills().report().full().contains(new FullQueue(STORE, true)));
+            soon("AION knows it", () -> scene.owner().spills().report().fullQueues().contains(new FullQueue(STORE, true)));
             assertThat(scene.sent()).isLessThan(1_500);
             SpillScene.Reader store = scene.read(STORE);
             soon("all have arrived", () -> store.count() == 1_500);

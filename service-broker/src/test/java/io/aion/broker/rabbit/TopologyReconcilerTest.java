@@ -80,7 +80,7 @@ class TopologyReconcilerTest extends OwnedTopology {
 
     private void awaitIdle() throws InterruptedException {
         CountDownLatch looks = new CountDownLatch(18);
-        owner.onPass(_ -> {
+        owner.setPassListener(_ -> {
             looks.countDown();
             if (looks.getCount() > 0) {
                 owner.wake();
@@ -91,14 +91,14 @@ class TopologyReconcilerTest extends OwnedTopology {
 
     @Test
     void withoutAFileNothingIsTakenAway() throws Exception {
-        owner.desireCommon();
+        owner.setBaselineDesired();
         await().until(() -> owner.status().inPlace());
         assertThat(names("queues")).containsExactlyInAnyOrder("kanban.log", "dead", "unrouted");
         apply(WATCH);
         ObservedTopology before = observe();
         owner.close();
         owner = Owners.open(host, home);
-        owner.desireCommon();
+        owner.setBaselineDesired();
         await().until(() -> owner.status().inPlace());
         assertThat(observe().bindings()).isEqualTo(before.bindings());
         assertThat(owner.status().draining()).isEmpty();

@@ -267,7 +267,7 @@ class TracedQueuesTest {
     private Bridges bridges(ServicesFile file, String service) {
         var microservice = file.microservice(service).orElseThrow();
         return Bridges.of(
-                NamedQueuesReconciler.own(new BrokerAddress(own.amqp())), microservice, 1, microservice.env());
+                NamedQueuesReconciler.ownRabbitAt(new BrokerAddress(own.amqp())), microservice, 1, microservice.env());
     }
 
     private static List<GetResponse> take(Channel channel, String queue, int count) {

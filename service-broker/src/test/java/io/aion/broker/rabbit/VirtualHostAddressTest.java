@@ -11,15 +11,15 @@ class VirtualHostAddressTest {
 
     @Test
     void microservicesConnectAsTheBrokerDoes() {
-        assertThat(address(SECURE).forUser("aion-prj", "p/w", ""))
+        assertThat(address(SECURE).urlForUser("aion-prj", "p/w", ""))
                 .isEqualTo("amqps://aion-prj:p%2Fw@rabbitmq:5671/prj?cacertfile=/etc/aion-tls/ca.crt");
-        assertThat(address("amqp://aion:own@rabbitmq/a%2Fb").forUser("u", "p", ""))
+        assertThat(address("amqp://aion:own@rabbitmq/a%2Fb").urlForUser("u", "p", ""))
                 .isEqualTo("amqp://u:p@rabbitmq/a%2Fb");
     }
 
     @Test
     void orWithoutTlsWhereTheyKnowNoCertificates() {
-        assertThat(address(SECURE).forUser("aion-prj", "pw", "rabbitmq:5672"))
+        assertThat(address(SECURE).urlForUser("aion-prj", "pw", "rabbitmq:5672"))
                 .isEqualTo("amqp://aion-prj:pw@rabbitmq:5672/prj");
     }
 

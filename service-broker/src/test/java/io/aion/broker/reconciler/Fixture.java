@@ -2,7 +2,7 @@ package io.aion.broker.reconciler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.broker.instances.Limits;
+import io.aion.broker.instances.InstanceLimits;
 import io.aion.broker.runtime.InstanceRuntime;
 import io.aion.broker.runtime.LaunchSettings;
 import io.aion.broker.runtime.LocalRuntime;
@@ -38,16 +38,16 @@ final class Fixture implements AutoCloseable {
 
     private volatile Optional<ServicesFile> file = Optional.empty();
 
-    Fixture(Path home, QueueWatch queues, Duration resync) throws IOException {
+    Fixture(Path home, InstanceQueues queues, Duration resync) throws IOException {
         this(home, queues, resync, PAUSE);
     }
 
-    Fixture(Path home, QueueWatch queues, Duration resync, Duration firstPause) throws IOException {
+    Fixture(Path home, InstanceQueues queues, Duration resync, Duration firstPause) throws IOException {
         this(home, queues, resync, firstPause, Clock.systemUTC());
     }
 
-    Fixture(Path home, QueueWatch queues, Duration resync, Duration firstPause, Clock clock) throws IOException {
-        Limits limits = new Limits(
+    Fixture(Path home, InstanceQueues queues, Duration resync, Duration firstPause, Clock clock) throws IOException {
+        InstanceLimits limits = new InstanceLimits(
                 firstPause,
                 firstPause.multipliedBy(4),
                 Duration.ofSeconds(60),

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** A RabbitMQ that does not answer. */
-final class NoQueues implements QueueWatch {
+final class NoQueues implements InstanceQueues {
     @Override
     public Map<String, Backlog> backlogs(Collection<String> queues) {
         Map<String, Backlog> backlogs = new HashMap<>();
@@ -20,14 +20,14 @@ final class NoQueues implements QueueWatch {
 
     @Override
     public HeadInspection inspectHead(Action.InspectHead question) {
-        return new HeadInspection.Unanswered(question.runId(), "no RabbitMQ");
+        return new HeadInspection.Failed(question.runId(), "no RabbitMQ");
     }
 
     @Override
-    public void listen(Set<String> services, Consumer<String> hinted) {}
+    public void subscribeToHints(Set<String> services, Consumer<String> hinted) {}
 
     @Override
-    public void release(String service) {}
+    public void releaseHint(String service) {}
 
     @Override
     public void close() {}

@@ -97,7 +97,7 @@ class OnDemandTest {
     void whatHasRunForAWhileNeedsNoHintUntilItEnds(TestVirtualHost host) throws Exception {
         try (OnDemandWorld world = new OnDemandWorld(home, host, Duration.ofMillis(200))) {
             AtomicReference<Set<Instance>> awake = new AtomicReference<>(Set.of());
-            world.fixture.reconciler.onLongRunning(awake::set);
+            world.fixture.reconciler.setLongRunningListener(awake::set);
             world.fixture.apply(FILE);
             world.send("k1");
             world.awaitState("running");

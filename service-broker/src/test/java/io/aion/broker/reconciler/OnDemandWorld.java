@@ -60,7 +60,7 @@ final class OnDemandWorld implements AutoCloseable {
             channel.queueBind("activate.alert", "before.alert", "" + number);
         }
         Runnable[] wake = {() -> {}};
-        RabbitQueues queues = new RabbitQueues(
+        RabbitInstanceQueues queues = new RabbitInstanceQueues(
                 new BrokerAddress(host.amqp()), Clock.systemUTC(), queue -> false, queue -> -1, () -> wake[0].run());
         fixture = new Fixture(home, queues, resync, firstPause);
         wake[0] = fixture.reconciler::wake;

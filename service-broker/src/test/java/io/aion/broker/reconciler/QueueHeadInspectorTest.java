@@ -54,7 +54,7 @@ class QueueHeadInspectorTest {
             channel.waitForConfirmsOrDie(LIMIT.toMillis());
             dieWithManyInHand(host, prefetch, 0);
             await().atMost(LIMIT).until(() -> host.countMessages(QUEUE) == all.size());
-            try (RabbitQueues queues = new RabbitQueues(
+            try (RabbitInstanceQueues queues = new RabbitInstanceQueues(
                     new BrokerAddress(host.amqp()), Clock.systemUTC(), _ -> false, _ -> -1, connected::countDown)) {
                 assertThat(connected.await(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
                 HeadInspection answer = queues.inspectHead(new Action.InspectHead(

@@ -25,7 +25,7 @@ class RepairTest {
                     "microservices: {one: {always: yes, withoutKanban: yes, command: [sh, %s]}}".formatted(script));
             await().until(() -> broker.only("one").state().equals("backing-off"));
             AtomicInteger looks = new AtomicInteger();
-            broker.reconciler.onPass(took -> looks.incrementAndGet());
+            broker.reconciler.setPassListener(took -> looks.incrementAndGet());
             broker.reconciler.wake();
             await().until(() -> looks.get() >= 2);
 

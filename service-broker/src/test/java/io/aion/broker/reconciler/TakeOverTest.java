@@ -71,7 +71,7 @@ class TakeOverTest {
             await().untilAsserted(
                             () -> assertThat(next.only("ticker").restarts()).isEqualTo(1));
         }
-        await().untilAsserted(() -> assertThat(next.runtime.observe()).noneMatch(run -> run.alive()));
+        await().untilAsserted(() -> assertThat(next.runtime.observe()).noneMatch(run -> run.isAlive()));
     }
 
     @Test

@@ -23,7 +23,7 @@ class TermsTest {
     void aLookWithoutMemoryIsNotTheLast() throws Exception {
         try (Fixture broker = new Fixture(home, new NoQueues(), Duration.ofMillis(200))) {
             AtomicInteger looks = new AtomicInteger();
-            broker.reconciler.onPass(took -> {
+            broker.reconciler.setPassListener(took -> {
                 if (looks.incrementAndGet() == 1) {
                     throw new OutOfMemoryError("as a test");
                 }
@@ -43,7 +43,7 @@ class TermsTest {
             broker.reconciler.wake();
             await().until(() -> broker.reconciler.instances().isEmpty());
             AtomicInteger looks = new AtomicInteger();
-            broker.reconciler.onPass(took -> looks.incrementAndGet());
+            broker.reconciler.setPassListener(took -> looks.incrementAndGet());
             broker.apply(TWO);
             await().until(() -> looks.get() >= 3);
             assertThat(home.resolve("run/two-001")).doesNotExist();

@@ -29,7 +29,7 @@ class CyclePriorityTest {
     private static String warning(String keys, boolean allowed) {
         byte[] file = ("microservices: {press: {" + keys + "}}").getBytes(StandardCharsets.UTF_8);
         var press = ServicesParser.parse(file, "").file().orElseThrow().microservice("press");
-        return CyclePriority.warning(press.orElseThrow(), _ -> allowed)
+        return CyclePriority.findWarning(press.orElseThrow(), _ -> allowed)
                 .map(Fault::toString)
                 .orElse("");
     }

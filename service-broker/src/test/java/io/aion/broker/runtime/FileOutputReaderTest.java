@@ -37,7 +37,7 @@ class FileOutputReaderTest {
         StringBuilder all = new StringBuilder();
         for (Optional<OutputReader.OutputChunk> next = reader.next(); next.isPresent(); next = reader.next()) {
             all.append(next.get().text());
-            reached = next.get().reached();
+            reached = next.get().endPosition();
         }
         return all.toString();
     }
@@ -109,12 +109,12 @@ class FileOutputReaderTest {
         print("one\n");
         assertThat(read()).isEqualTo("one\n");
         OutputOffsets places = new OutputOffsets(folder);
-        places.cut(4);
+        places.beginTruncation(4);
         print("two\n");
         assertThat(read()).as("nobody knows yet").isEmpty();
         log().recover();
         assertThat(read()).isEqualTo("two\n");
-        places.cut(8);
+        places.beginTruncation(8);
         Files.writeString(folder.resolve("output.log"), "");
         log().recover();
         print("three\n");

@@ -27,7 +27,7 @@ class LocalRuntimeTest extends RealProcesses {
         start("echo number $MS_NUMBER in $(pwd); test -z \"$AION_TEST_RABBITMQ\"; exit 7", Map.of("MS_NUMBER", "1"));
         Exit exit = awaitEnd();
         assertThat(exit.code()).hasValue(7);
-        assertThat(exit.asked()).isFalse();
+        assertThat(exit.stopRequested()).isFalse();
         assertThat(exit.lastLines())
                 .isEqualTo("number 1 in " + home.toRealPath().resolve("work"));
         assertThat(home.resolve("run/sensor-001/exit")).hasContent("7");
@@ -113,13 +113,13 @@ class LocalRuntimeTest extends RealProcesses {
         start("trap 'echo bye; exit 0' TERM; sleep 1000 & (trap '' HUP; sleep 1001) & wait", Map.of());
         awaitPid();
         Run run = only();
-        await().until(() -> ProcessTable.members(run.runId()).size() >= 4);
+        await().until(() -> ProcessTable.processesOfRun(run.runId()).size() >= 4);
         runtime.stop(ID, run.runId());
         Exit exit = awaitEnd();
-        assertThat(exit.asked()).isTrue();
+        assertThat(exit.stopRequested()).isTrue();
         assertThat(exit.code()).hasValue(0);
         assertThat(exit.lastLines()).isEqualTo("bye");
-        await().until(() -> ProcessTable.members(run.runId()).isEmpty());
+        await().until(() -> ProcessTable.processesOfRun(run.runId()).isEmpty());
     }
 
     @Test
@@ -131,7 +131,7 @@ class LocalRuntimeTest extends RealProcesses {
         await().until(() -> log().contains("deaf"));
         runtime.stop(ID, only().runId());
         Exit exit = awaitEnd();
-        assertThat(exit.asked()).isTrue();
+        assertThat(exit.stopRequested()).isTrue();
         assertThat(exit.code()).hasValue(137);
     }
 
@@ -140,7 +140,7 @@ class LocalRuntimeTest extends RealProcesses {
         start("exec sleep 1000", Map.of());
         awaitPid();
         runtime.stop(ID, "0123");
-        assertThat(only().stopping()).isFalse();
+        assertThat(only().isStopping()).isFalse();
         assertThatThrownBy(() -> start("true", Map.of()))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("runs already");
@@ -152,24 +152,24 @@ class LocalRuntimeTest extends RealProcesses {
         Run run = only();
         Exit exit = awaitEnd();
         assertThat(exit.code()).hasValue(137);
-        await().until(() -> ProcessTable.members(run.runId()).isEmpty());
+        await().until(() -> ProcessTable.processesOfRun(run.runId()).isEmpty());
     }
 
     @Test
     void whatACrashedOneLeftBehindIsEndedAlsoWithoutItsEnvironment() {
         start("env -i sleep 1000 & while grep -q AION /proc/$!/environ; do :; done; echo $!; exit 1", Map.of());
         long left = Long.parseLong(awaitEnd().lastLines());
-        assertThat(ProcessTable.entry(left).filter(entry -> !entry.gone())).isEmpty();
+        assertThat(ProcessTable.find(left).filter(entry -> !entry.isDead())).isEmpty();
     }
 
     @Test
     void aKilledWrapperDoesNotMakeASecondOne() {
         start("exec sleep 1000", Map.of());
         long pid = awaitPid();
-        long wrapper = ProcessTable.entry(pid).orElseThrow().parent();
+        long wrapper = ProcessTable.find(pid).orElseThrow().parentPid();
         ProcessHandle.of(wrapper).orElseThrow().destroyForcibly();
-        await().until(() -> ProcessTable.entry(wrapper).isEmpty());
-        assertThat(only().alive()).isTrue();
+        await().until(() -> ProcessTable.find(wrapper).isEmpty());
+        assertThat(only().isAlive()).isTrue();
         ProcessHandle.of(pid).orElseThrow().destroy();
         assertThat(awaitEnd().code()).isEmpty();
     }
@@ -178,14 +178,14 @@ class LocalRuntimeTest extends RealProcesses {
     void worksWithoutSetsid() throws IOException {
         runtime.close();
         runtime =
-                LocalRuntime.open(LocalRuntimeSettings.in(home, Optional.empty()), Clock.systemUTC(), Optional.empty());
+                LocalRuntime.open(LocalRuntimeSettings.defaults(home, Optional.empty()), Clock.systemUTC(), Optional.empty());
         start("sleep 1000 & wait", Map.of());
         awaitPid();
         Run run = only();
-        await().until(() -> ProcessTable.members(run.runId()).size() >= 3);
+        await().until(() -> ProcessTable.processesOfRun(run.runId()).size() >= 3);
         runtime.stop(ID, run.runId());
         awaitEnd();
-        await().until(() -> ProcessTable.members(run.runId()).isEmpty());
+        await().until(() -> ProcessTable.processesOfRun(run.runId()).isEmpty());
     }
 
     @Test
@@ -210,7 +210,7 @@ class LocalRuntimeTest extends RealProcesses {
                 Map.of("DB_PASSWORD", "tiger-42", "URL", "amqp://user:lion-43@host/v"));
         await().until(() -> !log().isEmpty());
         assertThat(log()).isEqualTo("the key is *** at amqp://***@host/v\n");
-        InstanceLog.Follower follower = runtime.log(ID).orElseThrow().follow(0);
+        InstanceLog.LogFollower follower = runtime.log(ID).orElseThrow().follow(0);
         Files.createFile(home.resolve("work/go"));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         await().until(() -> follower.copyTo(out));
@@ -247,7 +247,7 @@ class LocalRuntimeTest extends RealProcesses {
     void whatTwoRunsPrintWithoutALineEndStandsOnTwoLines() {
         start("printf one", Map.of());
         awaitEnd();
-        InstanceLog.Follower follower = runtime.log(ID).orElseThrow().follow(0);
+        InstanceLog.LogFollower follower = runtime.log(ID).orElseThrow().follow(0);
         start("printf two", Map.of());
         assertThat(awaitEnd().lastLines()).isEqualTo("two");
         assertThat(log()).isEqualTo("one\ntwo\n");
@@ -260,7 +260,7 @@ class LocalRuntimeTest extends RealProcesses {
     void whoFollowsSeesNoSecretOfALaterRun() {
         start("echo one", Map.of());
         awaitEnd();
-        InstanceLog.Follower follower = runtime.log(ID).orElseThrow().follow(0);
+        InstanceLog.LogFollower follower = runtime.log(ID).orElseThrow().follow(0);
         start("echo the key is $DB_PASSWORD", Map.of("DB_PASSWORD", "tiger-42"));
         awaitEnd();
         ByteArrayOutputStream out = new ByteArrayOutputStream();

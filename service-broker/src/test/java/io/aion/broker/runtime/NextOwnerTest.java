@@ -39,7 +39,7 @@ class NextOwnerTest extends RealProcesses {
         assertThat(after.pid()).hasValue(pid);
         assertThat(after.fingerprint()).isEqualTo(before.fingerprint());
         runtime.stop(ID, after.runId());
-        assertThat(awaitEnd().asked()).isTrue();
+        assertThat(awaitEnd().stopRequested()).isTrue();
         await().until(() -> ProcessHandle.of(pid).isEmpty());
     }
 
@@ -51,7 +51,7 @@ class NextOwnerTest extends RealProcesses {
             runtime.close();
             clock.set(by);
             runtime = open(Duration.ofSeconds(5));
-            assertThat(Duration.between(only().started(), clock.instant()))
+            assertThat(Duration.between(only().startedAt(), clock.instant()))
                     .isBetween(Duration.ZERO, Duration.ofMinutes(2));
         }
     }
@@ -74,7 +74,7 @@ class NextOwnerTest extends RealProcesses {
     void theNextOwnerKnowsWhatEndedWithAllOfAion() throws Exception {
         start("exit 3", Map.of());
         awaitEnd();
-        InstanceId second = InstanceId.first("sensor", 2);
+        InstanceId second = InstanceId.firstCopy("sensor", 2);
         runtime.start(second, launch(Map.of("AION_HOME", home.toString()), "sleep", "1000"), OptionalInt.empty());
         await().until(() -> Files.exists(home.resolve("run/sensor-002/pid")));
         runtime.close();
@@ -85,11 +85,11 @@ class NextOwnerTest extends RealProcesses {
                 .start();
         assertThat(ending.waitFor()).isZero();
         runtime = open(Duration.ofSeconds(5));
-        assertThat(runtime.observe()).hasSize(2).allMatch(run -> run.stopping() && !run.alive());
+        assertThat(runtime.observe()).hasSize(2).allMatch(run -> run.isStopping() && !run.isAlive());
         assertThat(runtime.observe())
                 .extracting(
                         run -> run.id().number(),
-                        run -> run.exit().orElseThrow().asked())
+                        run -> run.exit().orElseThrow().stopRequested())
                 .containsExactlyInAnyOrder(tuple(1, false), tuple(2, true));
     }
 
@@ -103,7 +103,7 @@ class NextOwnerTest extends RealProcesses {
         Files.createFile(home.resolve("run/sensor-001/stopping"));
         runtime = open(Duration.ofMillis(300));
         Exit exit = awaitEnd();
-        assertThat(exit.asked()).isTrue();
+        assertThat(exit.stopRequested()).isTrue();
         assertThat(exit.code()).hasValue(137);
     }
 
@@ -116,7 +116,7 @@ class NextOwnerTest extends RealProcesses {
         runtime.close();
         Files.delete(pidFile);
         runtime = open(Duration.ofSeconds(5));
-        assertThat(only().alive()).isTrue();
+        assertThat(only().isAlive()).isTrue();
         assertThat(only().pid()).isEmpty();
         Files.writeString(pidFile, written);
         assertThat(awaitPid()).isEqualTo(pid);
@@ -127,16 +127,16 @@ class NextOwnerTest extends RealProcesses {
         start("sleep 1000 & exec sleep 1001", Map.of());
         long pid = awaitPid();
         String runId = only().runId();
-        long wrapper = ProcessTable.entry(pid).orElseThrow().parent();
-        await().until(() -> ProcessTable.members(runId).size() == 3);
+        long wrapper = ProcessTable.find(pid).orElseThrow().parentPid();
+        await().until(() -> ProcessTable.processesOfRun(runId).size() == 3);
         ProcessHandle.of(wrapper).orElseThrow().destroyForcibly();
-        await().until(() -> ProcessTable.members(runId).size() == 2);
+        await().until(() -> ProcessTable.processesOfRun(runId).size() == 2);
         runtime.close();
         // Its watcher goes with this process, not with the owner: the helper is still there for a moment.
         ProcessHandle.of(pid).orElseThrow().destroyForcibly();
         runtime = open(Duration.ofSeconds(5));
         assertThat(awaitEnd().code()).isEmpty();
-        await().until(() -> ProcessTable.members(runId).isEmpty());
+        await().until(() -> ProcessTable.processesOfRun(runId).isEmpty());
     }
 
     @Test
@@ -145,16 +145,16 @@ class NextOwnerTest extends RealProcesses {
         awaitPid();
         Path pidFile = home.resolve("run/sensor-001/pid");
         String own = ProcessHandle.current().pid() + " "
-                + ProcessTable.entry(ProcessHandle.current().pid())
+                + ProcessTable.find(ProcessHandle.current().pid())
                         .orElseThrow()
-                        .start() + "\n";
+                        .startTicks() + "\n";
         runtime.stop(ID, only().runId());
         awaitEnd();
         runtime.close();
         Files.writeString(pidFile, own);
         Files.deleteIfExists(home.resolve("run/sensor-001/exit"));
         runtime = open(Duration.ofSeconds(5));
-        assertThat(only().alive()).isFalse();
+        assertThat(only().isAlive()).isFalse();
     }
 
     @Test
@@ -171,14 +171,14 @@ class NextOwnerTest extends RealProcesses {
     @Test
     void whatOldRunsLeftGoesWithTheirMicroservice() throws IOException {
         ResolvedLaunch wanted = ResolvedLaunch.notReady(new Launchable.NotYet("a test"), "");
-        for (InstanceId id : List.of(ID, new InstanceId("sensor", 1, 2), InstanceId.first("sensor", 11))) {
+        for (InstanceId id : List.of(ID, new InstanceId("sensor", 1, 2), InstanceId.firstCopy("sensor", 11))) {
             runtime.start(id, launch(Map.of("API_TOKEN", "hidden-value"), "true"), OptionalInt.empty());
         }
-        await().until(() -> runtime.observe().stream().noneMatch(Run::alive));
+        await().until(() -> runtime.observe().stream().noneMatch(Run::isAlive));
         runtime.close();
         Files.writeString(home.resolve("run/boot"), "another life");
         runtime = open(Duration.ofSeconds(5));
-        runtime.setDesired(Map.of(ID.numbered(), wanted));
+        runtime.setDesired(Map.of(ID.withoutCopy(), wanted));
         assertThat(home.resolve("run/sensor-001/secrets")).exists();
         assertThat(home.resolve("run/sensor-001.2")).exists();
         assertThat(home.resolve("run/sensor-011")).doesNotExist();

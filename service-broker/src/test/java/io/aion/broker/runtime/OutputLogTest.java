@@ -89,7 +89,7 @@ class OutputLogTest {
     @Test
     void aFollowerGoesOnAfterARotation() throws IOException {
         print("old\n");
-        InstanceLog.Follower follower = log().follow(0);
+        InstanceLog.LogFollower follower = log().follow(0);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         assertThat(follower.copyTo(out)).isFalse();
         print("new\nhalf a li");
@@ -105,7 +105,7 @@ class OutputLogTest {
 
     @Test
     void aLineLongerThanTheBufferIsHandedOnAllTheSame() throws IOException {
-        InstanceLog.Follower follower = log().follow(0);
+        InstanceLog.LogFollower follower = log().follow(0);
         String line = "x".repeat(100_000);
         print(line + "\n");
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -159,7 +159,7 @@ class OutputLogTest {
     @Test
     void aLineWithoutAnEndIsFollowedOnceNothingIsAddedToIt() throws IOException {
         print("old\nhalf");
-        InstanceLog.Follower follower = log().follow(2);
+        InstanceLog.LogFollower follower = log().follow(2);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         follower.copyTo(out);
         assertThat(out).hasToString("old\n");
@@ -174,7 +174,7 @@ class OutputLogTest {
     @Test
     void theBeginningOfASecretIsNotFollowed() throws IOException {
         OutputLog log = new OutputLog(folder, List.of("tiger-42"));
-        InstanceLog.Follower follower = log.follow(0);
+        InstanceLog.LogFollower follower = log.follow(0);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         for (String part : new String[] {"the key: tig", "er-4", "2 of amqp://me:li", "on@host\n"}) {
             print(part);
@@ -186,7 +186,7 @@ class OutputLogTest {
 
     @Test
     void charactersOfSeveralBytesAreFollowedWhole() throws IOException {
-        InstanceLog.Follower follower = log().follow(0);
+        InstanceLog.LogFollower follower = log().follow(0);
         String line = "x" + "ä".repeat(60_000) + "\n";
         print(line);
         ByteArrayOutputStream out = new ByteArrayOutputStream();

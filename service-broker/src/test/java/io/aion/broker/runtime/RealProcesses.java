@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Real processes; each test ends what it started, and says so if something is left. */
 abstract class RealProcesses {
 
-    static final InstanceId ID = InstanceId.first("sensor", 1);
+    static final InstanceId ID = InstanceId.firstCopy("sensor", 1);
 
     @TempDir
     Path home;
@@ -42,7 +42,7 @@ abstract class RealProcesses {
         List<String> ids = runtime.observe().stream().map(Run::runId).toList();
         runtime.stopAll();
         runtime.close();
-        ids.forEach(id -> assertThat(ProcessTable.members(id)).isEmpty());
+        ids.forEach(id -> assertThat(ProcessTable.processesOfRun(id)).isEmpty());
     }
 
     LocalRuntime open(Duration stopLimit) throws IOException {
@@ -56,7 +56,7 @@ abstract class RealProcesses {
     void start(String script, Map<String, String> environment) {
         runtime.start(ID, launch(environment, "sh", "-c", script), OptionalInt.of(3));
         assertThat(only().waitingAtStart()).hasValue(3);
-        assertThat(only().started()).isBefore(Instant.now().plusSeconds(1));
+        assertThat(only().startedAt()).isBefore(Instant.now().plusSeconds(1));
     }
 
     /** One whose secrets are those that the names of its variables tell. */
@@ -66,7 +66,7 @@ abstract class RealProcesses {
                 home.resolve("work"),
                 environment,
                 "",
-                InstanceSecrets.values(environment, List.of()),
+                InstanceSecrets.findAll(environment, List.of()),
                 List.of());
     }
 
@@ -81,7 +81,7 @@ abstract class RealProcesses {
     }
 
     Exit awaitEnd() {
-        await().until(() -> !only().alive());
+        await().until(() -> !only().isAlive());
         return only().exit().orElseThrow();
     }
 

@@ -90,7 +90,7 @@ class AsyncApiTest {
                         TrailHeaders.TRACEPARENT,
                         TrailHeaders.UNKNOWN_FIELDS,
                         TrailHeaders.TIMER,
-                        KanbanMover.DELIVERED_IN,
+                        KanbanMover.DELIVERED_IN_HEADER,
                         "aion-resent",
                         DeadHeaders.REASON,
                         DeadHeaders.QUEUE,

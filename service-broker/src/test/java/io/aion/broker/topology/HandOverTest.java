@@ -42,7 +42,7 @@ class HandOverTest {
         round(desired);
         later(2);
         // The old instance has not let go yet: what comes goes on to come to it, behind what waits.
-        assertThat(round(desired).unfinished()).isTrue();
+        assertThat(round(desired).isUnfinished()).isTrue();
         assertThat(world.reach("after.a", "default.1")).contains("before.b.001").doesNotContain("before.new.001");
         assertThat(world.exchanges).as("who sends to it directly must wait").doesNotContainKey("before.new");
         assertThat(world.messages).containsEntry("before.b.001", 3);
@@ -113,7 +113,7 @@ class HandOverTest {
         world.consumers.put("before.b.001", 1);
         round(desired);
         later(2);
-        assertThat(round(desired).unfinished()).isTrue();
+        assertThat(round(desired).isUnfinished()).isTrue();
         assertThat(world.queues)
                 .containsEntry("before.b.001", new Queue("before.b.001", QueueKind.ORDERED))
                 .containsEntry("before.b.001.next", new Queue("before.b.001.next", QueueKind.SHARED));
@@ -160,7 +160,7 @@ class HandOverTest {
         world.consumers.put("before.b.001", 1);
         round(TopologyCompiler.compile(MULTIPLE, Files.LIMITS));
         Topology fast = TopologyCompiler.compile(FAST, Files.LIMITS);
-        assertThat(round(fast).refused()).isEmpty();
+        assertThat(round(fast).problems()).isEmpty();
         world.consumers.put("before.b.001", 0);
         end(fast);
         assertThat(world.queues)
@@ -267,8 +267,8 @@ class HandOverTest {
         for (int i = 0; i < 100; i++) {
             Plan plan = round(desired);
             if (plan.actions().isEmpty()
-                    && !plan.unfinished()
-                    && plan.draining().isEmpty()) {
+                    && !plan.isUnfinished()
+                    && plan.drainingQueues().isEmpty()) {
                 return;
             }
             later(2);

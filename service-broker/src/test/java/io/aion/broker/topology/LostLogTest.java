@@ -24,17 +24,17 @@ class LostLogTest {
         world.declared.put("kanban.log", world.now);
         world.messages.put("kanban.log", -1);
         world.now = world.now.plusSeconds(15);
-        assertThat(plan().refused()).isEmpty();
+        assertThat(plan().problems()).isEmpty();
 
         world.now = world.now.plusSeconds(1);
-        assertThat(plan().refused())
+        assertThat(plan().problems())
                 .singleElement()
                 .asString()
                 .contains("kanban.log", "delete", "docs/internals/topology.md");
         assertThat(plan().actions()).isEmpty();
 
         world.messages.put("kanban.log", 0);
-        assertThat(plan().refused()).isEmpty();
+        assertThat(plan().problems()).isEmpty();
     }
 
     private Plan plan() {

@@ -42,8 +42,8 @@ class NewQueuesTest {
         round(WITH);
         Plan waits = round(WITH);
         assertThat(waits.newQueues()).contains("before.c.001");
-        assertThat(waits.unfinished()).isTrue();
-        assertThat(waits.next()).contains(world.now.plusSeconds(2));
+        assertThat(waits.isUnfinished()).isTrue();
+        assertThat(waits.replanAt()).contains(world.now.plusSeconds(2));
         world.publish("after.a", "default.1");
         world.kill();
         assertThat(world.messages).containsEntry("before.b.001", 1).containsEntry("before.c.001", 0);
@@ -53,7 +53,7 @@ class NewQueuesTest {
         world.publish("after.a", "default.1");
         world.kill();
         assertThat(world.messages).containsEntry("before.b.001", 1).containsEntry("before.c.001", 1);
-        assertThat(round(WITH).unfinished()).isFalse();
+        assertThat(round(WITH).isUnfinished()).isFalse();
     }
 
     @Test
@@ -122,7 +122,7 @@ class NewQueuesTest {
         fresh.declared.replaceAll((name, at) -> fresh.now);
         Plan plan = TopologyPlan.plan(desired, fresh.observe(), fresh.now, WITH);
         assertThat(plan.actions()).isEmpty();
-        assertThat(plan.unfinished()).isFalse();
+        assertThat(plan.isUnfinished()).isFalse();
     }
 
     private Plan round(PlanDelays pauses) {

@@ -19,7 +19,7 @@ class SpillBudgetTest {
         "others have filled the disk, 1100, 100000, 6000, 0"
     })
     void inMegabytes(String name, long free, long size, long taken, long left) {
-        assertThat(new SpillBudget(free * MB, 1_000 * MB, size * MB).remaining(taken * MB, 16_000 * MB))
+        assertThat(new SpillBudget(free * MB, 1_000 * MB, size * MB).remainingBytes(taken * MB, 16_000 * MB))
                 .as(name)
                 .isEqualTo(left * MB);
     }

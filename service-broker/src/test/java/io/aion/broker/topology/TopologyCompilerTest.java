@@ -188,13 +188,13 @@ class TopologyCompilerTest {
         assertThat(queues).containsExactlyInAnyOrder("device.ot%2Eher", "device.7");
         assertThat(named.queues().get("device.7"))
                 .matches(Ownership::owns)
-                .matches(queue -> queue.kind().quorum());
+                .matches(queue -> queue.kind().isQuorum());
         assertThat(Ownership.isReserved("device.7")).isTrue();
         assertThat("device.7")
                 .containsPattern(Objects.requireNonNull(named.policies().get("aion.device"))
                         .pattern());
-        assertThat(Ownership.numberOf("*.*.device.7")).as("of all numbers").isZero();
-        assertThat(Ownership.numberOf("device.7")).isEqualTo(7);
+        assertThat(Ownership.instanceNumberInKey("*.*.device.7")).as("of all numbers").isZero();
+        assertThat(Ownership.instanceNumberInKey("device.7")).isEqualTo(7);
     }
 
     @Test

@@ -113,7 +113,7 @@ class TopologyPlanPropertyTest {
                     .filter(queue -> !desired.queues().containsKey(queue.getKey()))
                     .allMatch(queue -> queue.getValue() == 0 && world.consumers.getOrDefault(queue.getKey(), 0) == 0);
             // A queue that was made a moment ago is bound by the clock alone.
-            boolean waits = plan.next().isPresent() || waits(world, desired) || changesType(world, plan);
+            boolean waits = plan.replanAt().isPresent() || waits(world, desired) || changesType(world, plan);
             if (plan.actions().isEmpty() && idle && round > 20 && !waits) {
                 return plan;
             }
@@ -133,7 +133,7 @@ class TopologyPlanPropertyTest {
     /** The old queue goes only when it has been empty for a while. */
     private static boolean changesType(World world, Plan plan) {
         Set<String> held = heldByOthers(world);
-        return plan.pending().stream().anyMatch(reason -> held.stream().noneMatch(reason::contains));
+        return plan.pendingChanges().stream().anyMatch(reason -> held.stream().noneMatch(reason::contains));
     }
 
     private static void assertAddsBeforeRemoves(List<TopologyAction> actions) {
@@ -169,8 +169,8 @@ class TopologyPlanPropertyTest {
                         && Ownership.owns(Objects.requireNonNull(world.queues.get(queue.name()))))
                 .as("queues of the right type")
                 .allMatch(queue -> queue.equals(world.queues.get(queue.name())));
-        assertThat(last.pending()).allMatch(reason -> held.stream().anyMatch(reason::contains));
-        if (last.refused().isEmpty() && last.pending().isEmpty()) {
+        assertThat(last.pendingChanges()).allMatch(reason -> held.stream().anyMatch(reason::contains));
+        if (last.problems().isEmpty() && last.pendingChanges().isEmpty()) {
             assertThat(world.bindings).containsAll(desired.bindings());
         }
         assertThat(world.queues.values().stream()
@@ -200,7 +200,7 @@ class TopologyPlanPropertyTest {
     private static boolean heldService(Set<String> held, String exchange) {
         String service = Ownership.publisherOf(exchange).orElse("");
         return held.stream()
-                .flatMap(name -> Ownership.unitOf(name).stream())
+                .flatMap(name -> Ownership.instanceRefOf(name).stream())
                 .anyMatch(unit -> unit.service().equals(service));
     }
 

@@ -57,8 +57,8 @@ final class ImageCauses {
     static Optional<Cause> diagnose(String name, String image, String reason, String message, List<Event> events) {
         return ofReason(name, image, reason, message, events)
                 .map(cause -> image.contains("/aion-ready-made:")
-                        ? new Cause(cause.code(), cause.what(), READY_MADE_HINT + cause.todo())
-                        : new Cause(cause.code(), cause.what(), cause.todo() + FROM_FOLDER_HINT));
+                        ? new Cause(cause.code(), cause.problem(), READY_MADE_HINT + cause.advice())
+                        : new Cause(cause.code(), cause.problem(), cause.advice() + FROM_FOLDER_HINT));
     }
 
     private static Optional<Cause> ofReason(

@@ -41,10 +41,10 @@ final class Nodes {
                     NODE_OFFLINE ->
                 new Cause(
                         cause.code(),
-                        cause.what()
+                        cause.problem()
                                 + "; can't read nodes: AION lacks the permission to list them, and they would tell"
                                 + " more",
-                        cause.todo() + " To let AION read nodes: WITH=nodes (docs/reference/explain.md).");
+                        cause.advice() + " To let AION read nodes: WITH=nodes (docs/reference/explain.md).");
             default -> cause;
         };
     }

@@ -87,7 +87,7 @@ public final class PodExplainer implements CauseSource {
             causes = List.of(failed(id, e));
         }
         return causes.stream()
-                .map(cause -> new Cause(cause.code(), masker.apply(id, cause.what()), cause.todo()))
+                .map(cause -> new Cause(cause.code(), masker.apply(id, cause.problem()), cause.advice()))
                 .toList();
     }
 

@@ -27,7 +27,7 @@ final class Fingerprint {
                 .editSpec()
                 .withHostAliases()
                 .editFirstContainer()
-                .removeMatchingFromEnv(variable -> variable.getName().equals(Variables.SCALE))
+                .removeMatchingFromEnv(variable -> variable.getName().equals(Variables.SCALE_VARIABLE))
                 .endContainer()
                 .endSpec()
                 .build();

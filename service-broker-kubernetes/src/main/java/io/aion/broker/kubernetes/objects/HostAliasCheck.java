@@ -23,11 +23,11 @@ public final class HostAliasCheck {
      * @param hosts the current host names by IP address
      */
     public static ObservedRun check(ObservedRun observed, Map<String, List<String>> hosts) {
-        return observed.run().alive()
+        return observed.run().isAlive()
                         && aliases(observed.object()).stream()
                                 .anyMatch(alias -> alias.getHostnames().stream()
                                         .anyMatch(name -> hasMoved(name, alias.getIp(), hosts)))
-                ? new ObservedRun(observed.run().outdated(), observed.object())
+                ? new ObservedRun(observed.run().asOutdated(), observed.object())
                 : observed;
     }
 

@@ -54,7 +54,7 @@ public final class Labels {
 
     /** Returns the labels of one copy of an instance. */
     public static Map<String, String> of(InstanceId id) {
-        Map<String, String> labels = of(id.numbered());
+        Map<String, String> labels = of(id.withoutCopy());
         labels.put(COPY, Integer.toString(id.copy()));
         return labels;
     }

@@ -62,7 +62,7 @@ public final class Observation {
         Run run = RunMasker.mask(unmasked, secrets.apply(unmasked.id()));
         return run.exit()
                 .map(exit -> "it " + exit.describe() + exit.lastLinesClause())
-                .or(run::coming)
+                .or(run::startingReason)
                 .orElse("it kept ending");
     }
 
@@ -99,10 +99,10 @@ public final class Observation {
     private void add(ObservedRun observed) {
         runs.merge(observed.run().id(), observed, (before, after) -> {
             Comparator<ObservedRun> preference = Comparator.<ObservedRun, Boolean>comparing(
-                            each -> each.run().alive())
+                            each -> each.run().isAlive())
                     .thenComparing(each -> each.run().kind() == Run.Kind.KEPT_POD)
                     .thenComparing(Observation::runNumber, Jobs::compare)
-                    .thenComparing(each -> each.run().started())
+                    .thenComparing(each -> each.run().startedAt())
                     .thenComparing(each -> each.run().runId());
             return preference.compare(before, after) >= 0 ? before : after;
         });

@@ -83,7 +83,7 @@ public record Overlay(List<Run> runs, List<PendingRequest> settled) {
             // Such a request stays pending. For any other stop, a missing object means that it has been deleted.
             return request.launch().map(launch -> stopping(placeholder(request)));
         }
-        return observed.run().stopping() ? Optional.empty() : Optional.of(stopping(observed.run()));
+        return observed.run().isStopping() ? Optional.empty() : Optional.of(stopping(observed.run()));
     }
 
     private static Optional<Run> start(PendingRequest request, @Nullable ObservedRun observed) {
@@ -93,7 +93,7 @@ public record Overlay(List<Run> runs, List<PendingRequest> settled) {
             return Optional.of(placeholder(request));
         }
         // The Deployment is up to date but its container has exited. Kubernetes restarts it after its own backoff.
-        return !observed.run().alive() && observed.run().runId().equals(request.runId())
+        return !observed.run().isAlive() && observed.run().runId().equals(request.runId())
                 ? Optional.of(withStatus(
                         observed.run(),
                         request,
@@ -123,7 +123,7 @@ public record Overlay(List<Run> runs, List<PendingRequest> settled) {
                 launch.fingerprint(),
                 launch.queue(),
                 request.waiting(),
-                request.at().at(),
+                request.at().wallTime(),
                 launch.isDeployment(request.id()) ? Run.Kind.KEPT_POD : Run.Kind.POD,
                 OptionalLong.empty(),
                 Optional.of(request.trouble().isEmpty() ? "AION is asking Kubernetes for it" : request.trouble()),
@@ -140,7 +140,7 @@ public record Overlay(List<Run> runs, List<PendingRequest> settled) {
                 request.launch().map(PodLaunch::fingerprint).orElse(run.fingerprint()),
                 run.queue(),
                 run.waitingAtStart(),
-                run.started(),
+                run.startedAt(),
                 run.kind(),
                 run.pid(),
                 Optional.of(request.trouble().isEmpty() ? status : request.trouble()),
@@ -151,6 +151,6 @@ public record Overlay(List<Run> runs, List<PendingRequest> settled) {
 
     /** Marks a run as stopping. It counts as alive until its object is gone, even if its container has exited. */
     private static Run stopping(Run run) {
-        return run.withState(run.coming(), true, Optional.empty());
+        return run.withState(run.startingReason(), true, Optional.empty());
     }
 }

@@ -77,7 +77,7 @@ public final class PodCompiler {
         // Node.js programs may need a preload script, which lets aion-core's client connect to RabbitMQ 4.1 and newer.
         boolean preloads = NodePreload.isNeeded(service);
         PodEnvironment environment = PodEnvironment.of(
-                service, number, preloads ? NodePreload.load(variables, PodStorage.PRELOAD_FOLDER) : variables);
+                service, number, preloads ? NodePreload.withPreloadOption(variables, PodStorage.PRELOAD_FOLDER) : variables);
         PodTemplateSpec template = new PodTemplateSpecBuilder()
                 .withNewMetadata()
                 .withLabels(Labels.of(new InstanceNumber(service.name(), number)))
@@ -95,7 +95,7 @@ public final class PodCompiler {
                 InstanceServices.build(service, number, settings.namespace()),
                 environment.secretData(),
                 variables.secrets(),
-                Variables.queue(service, number),
+                Variables.inputQueue(service, number),
                 Fingerprint.of(key, alwaysOn, template, environment.secretData()));
     }
 

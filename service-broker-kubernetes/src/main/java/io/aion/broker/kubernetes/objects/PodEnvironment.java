@@ -37,11 +37,11 @@ record PodEnvironment(List<EnvVar> variables, Map<String, String> secretData) {
             variables.add(podField("AION_NODE_IP", "status.hostIP"));
         }
         // Sorted, so that the same definition always yields the same pod.
-        new TreeMap<>(source.all()).forEach((name, value) -> {
-            if (source.hidden().contains(name)) {
+        new TreeMap<>(source.values()).forEach((name, value) -> {
+            if (source.confidentialNames().contains(name)) {
                 // The RabbitMQ URL that AION provides uses the shared key. Any other value gets the key INSTANCE.NAME.
                 String key = service.env().containsKey(name)
-                                || !value.equals(source.all().get(URL))
+                                || !value.equals(source.values().get(URL))
                         ? ObjectNames.instance(service.name(), number) + "." + name
                         : URL_KEY;
                 data.put(key, value);

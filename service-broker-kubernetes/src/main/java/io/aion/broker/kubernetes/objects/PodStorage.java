@@ -121,7 +121,7 @@ record PodStorage(PodSettings settings, Microservice service) {
         }
         if (NodePreload.isNeeded(service)) {
             var annotation = new ObjectFieldSelector("v1", "metadata.annotations['" + PRELOAD_ANNOTATION + "']");
-            var script = new DownwardAPIVolumeFile(annotation, null, NodePreload.FILE, null);
+            var script = new DownwardAPIVolumeFile(annotation, null, NodePreload.SCRIPT_FILE_NAME, null);
             volumes.add(new VolumeBuilder()
                     .withName(PRELOAD)
                     .withNewDownwardAPI()

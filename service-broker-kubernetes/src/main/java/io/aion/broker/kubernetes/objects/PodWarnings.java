@@ -123,7 +123,7 @@ public final class PodWarnings {
      * RabbitMQ needs real-time scheduling.
      */
     private void checkPriority() {
-        if (CyclePriority.requested(service).isPresent() && !service.privileged()) {
+        if (CyclePriority.requestedPriority(service).isPresent() && !service.privileged()) {
             add("can't start, because a pod may not run 'chrt'", "remove it, or set 'privileged: yes' and run as root");
         }
         if (CyclePriority.isNeeded(service)) {

@@ -15,14 +15,14 @@ public final class RunMasker {
      * reason why it has not started yet.
      */
     public static Run mask(Run run, List<String> secrets) {
-        if (run.exit().isEmpty() && run.coming().isEmpty()) {
+        if (run.exit().isEmpty() && run.startingReason().isEmpty()) {
             return run;
         }
         return run.withState(
-                run.coming().map(text -> Variables.mask(text, secrets)),
-                run.stopping(),
+                run.startingReason().map(text -> Variables.mask(text, secrets)),
+                run.isStopping(),
                 run.exit()
                         .map(exit -> new Exit(
-                                exit.code(), exit.ended(), exit.asked(), Variables.mask(exit.lastLines(), secrets))));
+                                exit.code(), exit.endedAt(), exit.stopRequested(), Variables.mask(exit.lastLines(), secrets))));
     }
 }

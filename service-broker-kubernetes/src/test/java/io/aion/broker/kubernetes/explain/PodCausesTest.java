@@ -68,19 +68,19 @@ class PodCausesTest {
     @CsvSource(delimiter = '!', quoteCharacter = '`', nullValues = "-", textBlock = TABLE)
     void isRecognised(String recorded, String code, String what) throws IOException {
         List<Cause> causes = PodCauses.diagnose(Recorded.facts(recorded));
-        assertThat(causes).extracting(cause -> cause.code().text()).isEqualTo(code == null ? List.of() : List.of(code));
+        assertThat(causes).extracting(cause -> cause.code().apiName()).isEqualTo(code == null ? List.of() : List.of(code));
         for (Cause cause : causes) {
-            assertThat(cause.what()).startsWith("camera-001: ").contains(what);
-            assertThat(cause.todo()).isNotBlank().doesNotContain("null");
+            assertThat(cause.problem()).startsWith("camera-001: ").contains(what);
+            assertThat(cause.advice()).isNotBlank().doesNotContain("null");
         }
     }
 
     @Test
     void aMissingImageOfTheReadyMadesNamesTheScriptThatBuildsIt() throws IOException {
         PodFacts facts = Recorded.facts("image-missing");
-        assertThat(PodCauses.diagnose(facts).getFirst().todo()).doesNotContain("READY_MADE");
+        assertThat(PodCauses.diagnose(facts).getFirst().advice()).doesNotContain("READY_MADE");
         facts.pods().getFirst().getSpec().getContainers().getFirst().setImage("latonaio/aion-ready-made:latest");
-        assertThat(PodCauses.diagnose(facts).getFirst().todo()).contains("`make images` builds it");
+        assertThat(PodCauses.diagnose(facts).getFirst().advice()).contains("`make images` builds it");
     }
 
     /** Kubernetes forgets events after an hour. */
@@ -95,10 +95,10 @@ class PodCausesTest {
     /** Whoever may not read nodes is told so where nodes would tell more, and only there. */
     @Test
     void whatMayNotBeReadIsSaidWhereItMatters() throws IOException {
-        assertThat(withoutNodes("no-node-target").what()).contains("it must run on edge-9", "can't read nodes");
-        assertThat(withoutNodes("no-node-target").todo()).contains("WITH=nodes");
-        assertThat(withoutNodes("image-missing").what()).doesNotContain("nodes");
-        assertThat(withoutNodes("claim-missing").what()).doesNotContain("nodes");
+        assertThat(withoutNodes("no-node-target").problem()).contains("it must run on edge-9", "can't read nodes");
+        assertThat(withoutNodes("no-node-target").advice()).contains("WITH=nodes");
+        assertThat(withoutNodes("image-missing").problem()).doesNotContain("nodes");
+        assertThat(withoutNodes("claim-missing").problem()).doesNotContain("nodes");
     }
 
     private static Cause withoutNodes(String recorded) throws IOException {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** What is said where Kubernetes does not answer, or not us. The rest is asked of a real cluster by the system test. */
 class PodExplainerTest {
 
-    private static final InstanceId CAMERA = InstanceId.first("camera", 1);
+    private static final InstanceId CAMERA = InstanceId.firstCopy("camera", 1);
 
     @Test
     void saysThatTheServerDoesNotAnswer() throws IOException {
@@ -38,7 +38,7 @@ class PodExplainerTest {
             for (int i = 0; i < 2; i++) {
                 List<Cause> causes = explainer.causes(CAMERA, "");
                 assertThat(causes).extracting(Cause::code).containsExactly(CauseCode.KUBERNETES_UNREACHABLE);
-                assertThat(causes.getFirst().what()).contains("127.0.0.1:" + nobody);
+                assertThat(causes.getFirst().problem()).contains("127.0.0.1:" + nobody);
             }
         }
     }
@@ -100,7 +100,7 @@ class PodExplainerTest {
         try (KubernetesClient client = at(server.getAddress().getPort())) {
             List<Cause> causes = explainer(client).causes(CAMERA, "");
             assertThat(causes).extracting(Cause::code).containsExactly(CauseCode.NO_RIGHT);
-            assertThat(causes.getFirst().what()).contains("User \"***\" cannot list resource \"pods\"");
+            assertThat(causes.getFirst().problem()).contains("User \"***\" cannot list resource \"pods\"");
             assertThat(asked).hasPositiveValue();
         } finally {
             server.stop(0);

@@ -35,7 +35,7 @@ final class Recorded {
         Recorded recorded = new Recorded(
                 yaml(text("shared").replace("$service", all.path("service").asString())));
         return new PodFacts(
-                InstanceId.first("camera", 1),
+                InstanceId.firstCopy("camera", 1),
                 all.optional("deployment").map(patch -> recorded.one("deployment", patch, Deployment.class)),
                 all.optional("job").map(patch -> recorded.one("job", patch, Job.class)),
                 recorded.list("pod", all.path("pods"), Pod.class),

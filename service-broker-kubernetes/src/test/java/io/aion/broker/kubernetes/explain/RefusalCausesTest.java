@@ -36,7 +36,7 @@ class RefusalCausesTest {
     @CsvSource(delimiter = '!', quoteCharacter = '`', textBlock = TABLE)
     void isRecognised(String code, String what, String told) {
         Cause cause = RefusalCauses.diagnose("camera-001", told);
-        assertThat(cause.code().text()).isEqualTo(code);
-        assertThat(cause.what()).startsWith("camera-001: ").contains(what).doesNotContain("Error creating");
+        assertThat(cause.code().apiName()).isEqualTo(code);
+        assertThat(cause.problem()).startsWith("camera-001: ").contains(what).doesNotContain("Error creating");
     }
 }

@@ -25,8 +25,8 @@ class StartErrorsTest {
                 "standard_init_linux.go:228: exec user process caused: no such file or directory")) {
             assertThat(StartErrors.execError("camera-001", message)).get().satisfies(cause -> {
                 assertThat(cause.code()).isEqualTo(CauseCode.COMMAND_NOT_FOUND);
-                assertThat(cause.what()).contains("interpreter");
-                assertThat(cause.todo()).contains("Windows line ends");
+                assertThat(cause.problem()).contains("interpreter");
+                assertThat(cause.advice()).contains("Windows line ends");
             });
         }
     }
@@ -41,6 +41,6 @@ class StartErrorsTest {
     private static String format(String message) {
         Optional<Cause> cause = StartErrors.execError("camera-001", message);
         assertThat(cause).get().extracting(Cause::code).isEqualTo(CauseCode.COMMAND_NOT_EXECUTABLE);
-        return cause.orElseThrow().what();
+        return cause.orElseThrow().problem();
     }
 }

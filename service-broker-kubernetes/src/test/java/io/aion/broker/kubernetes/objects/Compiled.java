@@ -82,11 +82,11 @@ final class Compiled {
     }
 
     static Deployment deployment(PodLaunch launch) {
-        return Workloads.deployment(launch, InstanceId.first(launch.service(), launch.number()), SETTINGS);
+        return Workloads.deployment(launch, InstanceId.firstCopy(launch.service(), launch.number()), SETTINGS);
     }
 
     static Job job(PodLaunch launch, int run) {
         return Workloads.job(
-                launch, InstanceId.first(launch.service(), launch.number()), run, OptionalInt.of(3), "prj");
+                launch, InstanceId.firstCopy(launch.service(), launch.number()), run, OptionalInt.of(3), "prj");
     }
 }

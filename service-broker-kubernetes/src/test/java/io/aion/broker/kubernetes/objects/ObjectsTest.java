@@ -73,7 +73,7 @@ class ObjectsTest {
         assertThat(Labels.instance(Compiled.job(Compiled.launch("scale: 1"), 1)
                         .getMetadata()
                         .getLabels()))
-                .contains(InstanceId.first("camera", 1));
+                .contains(InstanceId.firstCopy("camera", 1));
         assertThat(Labels.instance(Map.of("aion.io/service", "camera", "aion.io/number", "1")))
                 .as("not made by AION")
                 .isEmpty();

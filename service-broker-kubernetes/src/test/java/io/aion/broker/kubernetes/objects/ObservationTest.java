@@ -29,9 +29,9 @@ class ObservationTest {
     void aDeploymentIsARunFromTheFirst() {
         Run run = kept();
         assertThat(run.id()).isEqualTo(CAMERA);
-        assertThat(run.alive()).isTrue();
-        assertThat(run.up()).isFalse();
-        assertThat(run.coming()).contains("its pod is being created");
+        assertThat(run.isAlive()).isTrue();
+        assertThat(run.isUp()).isFalse();
+        assertThat(run.startingReason()).contains("its pod is being created");
         assertThat(run.kind()).isEqualTo(Run.Kind.KEPT_POD);
         assertThat(run.queue()).isEqualTo("before.camera.001");
         assertThat(run.fingerprint()).isEqualTo(Compiled.launch("always: yes").fingerprint());
@@ -40,10 +40,10 @@ class ObservationTest {
     @Test
     void itIsUpWhenItsContainerIs() {
         Run run = kept(Told.running(0));
-        assertThat(run.up()).isTrue();
-        assertThat(run.started()).isEqualTo(Instant.parse("2026-01-01T10:00:05Z"));
-        assertThat(kept(Told.waiting("ContainerCreating", "")).coming()).contains("its container is being created");
-        assertThat(kept(Told.waiting("ErrImagePull", "no such image")).coming())
+        assertThat(run.isUp()).isTrue();
+        assertThat(run.startedAt()).isEqualTo(Instant.parse("2026-01-01T10:00:05Z"));
+        assertThat(kept(Told.waiting("ContainerCreating", "")).startingReason()).contains("its container is being created");
+        assertThat(kept(Told.waiting("ErrImagePull", "no such image")).startingReason())
                 .contains("its container is waiting: ErrImagePull, no such image");
     }
 
@@ -51,13 +51,13 @@ class ObservationTest {
     void eachLifeOfAKeptContainerIsARun() {
         Run first = kept(Told.running(0));
         Run crashed = kept(Told.crashLoop(0, 3, "one\ntwo\nthree\nfour\n"));
-        assertThat(crashed.alive()).isFalse();
+        assertThat(crashed.isAlive()).isFalse();
         assertThat(crashed.runId()).isEqualTo(first.runId());
-        assertThat(crashed.started()).as("of that life").isEqualTo(first.started());
+        assertThat(crashed.startedAt()).as("of that life").isEqualTo(first.startedAt());
         Exit exit = crashed.exit().orElseThrow();
         assertThat(exit.code()).isEqualTo(OptionalInt.of(3));
         assertThat(exit.lastLines()).isEqualTo("two | three | four");
-        assertThat(exit.ended()).isEqualTo(Instant.parse("2026-01-01T10:00:09Z"));
+        assertThat(exit.endedAt()).isEqualTo(Instant.parse("2026-01-01T10:00:09Z"));
         assertThat(kept(Told.running(1)).runId()).isNotEqualTo(first.runId());
     }
 
@@ -84,7 +84,7 @@ class ObservationTest {
                 .withDeletionTimestamp("2026-01-01T10:10:00Z")
                 .endMetadata()
                 .build();
-        assertThat(only(List.of(KEPT), List.of(), List.of(going)).coming()).contains("its pod is being created");
+        assertThat(only(List.of(KEPT), List.of(), List.of(going)).startingReason()).contains("its pod is being created");
         Pod next = Told.pod("new", "ReplicaSet", "rs", "2026-01-01T10:09:00Z", Told.running(0));
         assertThat(only(List.of(KEPT), List.of(), List.of(next, going)).runId()).isEqualTo("new/0");
     }
@@ -100,8 +100,8 @@ class ObservationTest {
                 List.of(going),
                 List.of(),
                 List.of(Told.pod("p", "ReplicaSet", "rs", MADE, Told.terminated(0, 143, ""))));
-        assertThat(run.stopping()).isTrue();
-        assertThat(run.alive()).isTrue();
+        assertThat(run.isStopping()).isTrue();
+        assertThat(run.isAlive()).isTrue();
     }
 
     @Test
@@ -115,7 +115,7 @@ class ObservationTest {
                 .endCondition()
                 .endStatus()
                 .build();
-        assertThat(only(List.of(refused), List.of(), List.of()).coming())
+        assertThat(only(List.of(refused), List.of(), List.of()).startingReason())
                 .contains("Kubernetes creates no pod for it: exceeded quota");
         Pod unscheduled = new PodBuilder(Told.pod("p", "ReplicaSet", "rs", MADE))
                 .editStatus()
@@ -126,7 +126,7 @@ class ObservationTest {
                 .endCondition()
                 .endStatus()
                 .build();
-        assertThat(only(List.of(KEPT), List.of(), List.of(unscheduled)).coming())
+        assertThat(only(List.of(KEPT), List.of(), List.of(unscheduled)).startingReason())
                 .contains("no node accepts it: 0/2 nodes are available");
     }
 
@@ -135,11 +135,11 @@ class ObservationTest {
         Job job = Told.job("j1", 1, "scale: 1");
         Run run = only(List.of(), List.of(job), List.of(Told.pod("p", "Job", "j1", MADE, Told.running(0))));
         assertThat(run.runId()).isEqualTo("j1");
-        assertThat(run.up()).isTrue();
+        assertThat(run.isUp()).isTrue();
         assertThat(run.waitingAtStart()).isEqualTo(OptionalInt.of(3));
         assertThat(run.kind()).isEqualTo(Run.Kind.POD);
         Run ended = only(List.of(), List.of(job), List.of(Told.pod("p", "Job", "j1", MADE, Told.terminated(0, 0, ""))));
-        assertThat(ended.exit().orElseThrow().success())
+        assertThat(ended.exit().orElseThrow().isSuccess())
                 .as("before Kubernetes counts it")
                 .isTrue();
     }
@@ -147,7 +147,7 @@ class ObservationTest {
     @Test
     void aJobWithoutItsPodHasEndedWhenKubernetesSaysSo() {
         Job job = Told.job("j1", 1, "scale: 1");
-        assertThat(only(List.of(), List.of(job), List.of()).alive()).isTrue();
+        assertThat(only(List.of(), List.of(job), List.of()).isAlive()).isTrue();
         Exit exit = only(List.of(), List.of(Told.ended(job, "Failed")), List.of())
                 .exit()
                 .orElseThrow();
@@ -170,7 +170,7 @@ class ObservationTest {
 
     @Test
     void theNextRunHasTheNextNumberAndOldOnesGo() {
-        InstanceNumber key = CAMERA.numbered();
+        InstanceNumber key = CAMERA.withoutCopy();
         assertThat(Jobs.nextRun(List.of(), key)).isEqualTo(1);
         Job one = Told.ended(Told.job("j1", 1, "scale: 1"), "Complete");
         Job two = Told.ended(Told.job("j2", 2, "scale: 1"), "Complete");
@@ -201,8 +201,8 @@ class ObservationTest {
                 .endMetadata()
                 .build();
         List<Job> all = List.of(after, before);
-        assertThat(Jobs.nextRun(all, CAMERA.numbered())).isEqualTo(9);
-        assertThat(Jobs.surplus(all, CAMERA.numbered(), 1)).containsExactly(before);
+        assertThat(Jobs.nextRun(all, CAMERA.withoutCopy())).isEqualTo(9);
+        assertThat(Jobs.surplus(all, CAMERA.withoutCopy(), 1)).containsExactly(before);
         assertThat(only(List.of(), all, List.of()).runId()).isEqualTo("j8");
         assertThat(Jobs.compare(ObjectNames.MAX_RUN, 1)).as("begins again").isNegative();
     }

@@ -26,11 +26,11 @@ class OverlayTest {
     void aStartIsARunBeforeItIsSeen() {
         PendingRequest order = start("scale: 1", "");
         Run run = only(overlay(List.of(), order));
-        assertThat(run.alive()).isTrue();
-        assertThat(run.up()).isFalse();
+        assertThat(run.isAlive()).isTrue();
+        assertThat(run.isUp()).isFalse();
         assertThat(run.waitingAtStart()).isEqualTo(OptionalInt.of(2));
         assertThat(only(overlay(List.of(), order.failed("Kubernetes can't be reached")))
-                        .coming())
+                        .startingReason())
                 .contains("Kubernetes can't be reached");
     }
 
@@ -43,7 +43,7 @@ class OverlayTest {
         assertThat(only(overlay).runId()).isEqualTo("j1");
         List<ObservedRun> before =
                 Observation.of(List.of(), List.of(Told.ended(Told.job("j0", 0, "scale: 1"), "Complete")), List.of());
-        assertThat(only(overlay(before, taken)).alive())
+        assertThat(only(overlay(before, taken)).isAlive())
                 .as("an ended run does not stand for the new one")
                 .isTrue();
     }
@@ -67,8 +67,8 @@ class OverlayTest {
         ObservedRun crashed = seen("always: yes", Told.crashLoop(0, 1, "no camera"));
         PendingRequest again = start("always: yes", crashed.run().runId()).taken("d", NOW);
         Overlay overlay = overlay(List.of(crashed), again);
-        assertThat(only(overlay).alive()).isTrue();
-        assertThat(only(overlay).coming().orElseThrow()).contains("is restarting it", "exited 1", "no camera");
+        assertThat(only(overlay).isAlive()).isTrue();
+        assertThat(only(overlay).startingReason().orElseThrow()).contains("is restarting it", "exited 1", "no camera");
         assertThat(overlay.settled()).isEmpty();
         assertThat(Overlay.of(List.of(crashed), List.of(again), later(200), WITHIN)
                         .settled())
@@ -76,9 +76,9 @@ class OverlayTest {
                 .isEmpty();
         Overlay next = overlay(List.of(seen("always: yes", Told.running(1))), again);
         assertThat(next.settled()).containsExactly(again);
-        assertThat(only(next).up()).isTrue();
+        assertThat(only(next).isUp()).isTrue();
         Overlay anew = overlay(List.of(seen("always: yes", Told.crashLoop(1, 1, "no camera"))), again);
-        assertThat(only(anew).alive()).as("its next life has ended").isFalse();
+        assertThat(only(anew).isAlive()).as("its next life has ended").isFalse();
     }
 
     @Test
@@ -106,7 +106,7 @@ class OverlayTest {
     void anEndIsSeenWhenItGoes() {
         ObservedRun seen = seen("always: yes", Told.running(0));
         PendingRequest stop = PendingRequest.stop(CAMERA, 1, "p/0", "d", NOW);
-        assertThat(only(overlay(List.of(seen), stop)).stopping()).isTrue();
+        assertThat(only(overlay(List.of(seen), stop)).isStopping()).isTrue();
         Deployment going = new DeploymentBuilder(Told.deployment("d", "always: yes"))
                 .editMetadata()
                 .withDeletionTimestamp(MADE)
@@ -128,10 +128,10 @@ class OverlayTest {
     @Test
     void whatIsEndedBeforeItIsSeenLivesUntilItIs() {
         PendingRequest stop = start("scale: 1", "").taken("j1", NOW).toStop(2, NOW);
-        assertThat(only(overlay(List.of(), stop)).stopping()).isTrue();
+        assertThat(only(overlay(List.of(), stop)).isStopping()).isTrue();
         List<ObservedRun> seen = Observation.of(List.of(), List.of(Told.job("j1", 1, "scale: 1")), List.of());
         assertThat(only(overlay(seen, stop)).runId()).isEqualTo("j1");
-        assertThat(only(overlay(seen, stop)).stopping()).isTrue();
+        assertThat(only(overlay(seen, stop)).isStopping()).isTrue();
         assertThat(Overlay.of(List.of(), List.of(stop), later(31), WITHIN).settled())
                 .containsExactly(stop);
     }
@@ -141,8 +141,8 @@ class OverlayTest {
         List<ObservedRun> seen =
                 Observation.of(List.of(), List.of(Told.ended(Told.job("j1", 1, "scale: 1"), "Complete")), List.of());
         Run run = only(overlay(seen, PendingRequest.stop(CAMERA, 1, "j1", "j1", NOW)));
-        assertThat(run.alive()).isTrue();
-        assertThat(run.stopping()).isTrue();
+        assertThat(run.isAlive()).isTrue();
+        assertThat(run.isStopping()).isTrue();
     }
 
     @Test
@@ -161,7 +161,7 @@ class OverlayTest {
         assertThat(KubernetesServicePlan.plan(List.of(), List.of(wanted), Set.of())
                         .delete())
                 .containsExactly(wanted);
-        assertThat(KubernetesServicePlan.plan(List.of(), List.of(wanted), Set.of(CAMERA.numbered()))
+        assertThat(KubernetesServicePlan.plan(List.of(), List.of(wanted), Set.of(CAMERA.withoutCopy()))
                         .isEmpty())
                 .as("its number still drains")
                 .isTrue();
@@ -169,7 +169,7 @@ class OverlayTest {
 
     /** The wall clock has been set back by an hour meanwhile. */
     private static ClockReading later(int seconds) {
-        return new ClockReading(Duration.ofSeconds(seconds).toNanos(), NOW.at().minusSeconds(3600 - seconds));
+        return new ClockReading(Duration.ofSeconds(seconds).toNanos(), NOW.wallTime().minusSeconds(3600 - seconds));
     }
 
     private static PendingRequest start(String keys, String ended) {

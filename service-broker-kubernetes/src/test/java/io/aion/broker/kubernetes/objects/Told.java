@@ -15,7 +15,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 /** Objects as Kubernetes tells of them, from the same compiler that makes them. */
 final class Told {
 
-    static final InstanceId CAMERA = InstanceId.first("camera", 1);
+    static final InstanceId CAMERA = InstanceId.firstCopy("camera", 1);
     static final String MADE = "2026-01-01T10:00:00Z";
 
     private Told() {}

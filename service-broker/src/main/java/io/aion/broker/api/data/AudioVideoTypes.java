@@ -12,9 +12,9 @@ final class AudioVideoTypes {
     private AudioVideoTypes() {}
 
     /** Returns the media type of a video or audio file, or an empty string for other files. */
-    static String typeOf(String name) {
+    static String mediaTypeOf(String fileName) {
         // Spring returns types such as audio/x-wav, which not all browsers play. Use audio/wav instead.
-        String type = MediaTypeFactory.getMediaType(name.toLowerCase(Locale.ROOT))
+        String type = MediaTypeFactory.getMediaType(fileName.toLowerCase(Locale.ROOT))
                 .map(Object::toString)
                 .orElse("")
                 .replaceFirst("^audio/x-(wav|flac|aac)$", "audio/$1");

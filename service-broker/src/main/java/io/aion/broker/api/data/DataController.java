@@ -37,12 +37,12 @@ public final class DataController {
     /**
      * Creates the controller.
      *
-     * @param pods whether microservices run as pods, which may be on other nodes
+     * @param runsAsPods whether microservices run as pods, which may be on other nodes
      */
-    public DataController(AionHome home, ApiToken token, boolean pods, Clock clock) {
+    public DataController(AionHome home, ApiToken token, boolean runsAsPods, Clock clock) {
         this.folder = new DataFolder(
                 home.data(),
-                pods ? "the file is gone, or it is on another node than the service broker" : "the file is gone");
+                runsAsPods ? "the file is gone, or it is on another node than the service broker" : "the file is gone");
         this.links = new DataLinks(token, clock);
     }
 
@@ -67,31 +67,31 @@ public final class DataController {
             long size = file.size();
             ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
             fill(file, buffer);
-            String name = String.valueOf(Path.of(path).getFileName());
-            String imageType = ImageTypes.typeOf(buffer);
-            String type = imageType.isEmpty() ? AudioVideoTypes.typeOf(name) : imageType;
+            String fileName = String.valueOf(Path.of(path).getFileName());
+            String imageType = ImageTypes.mediaTypeOf(buffer);
+            String mediaType = imageType.isEmpty() ? AudioVideoTypes.mediaTypeOf(fileName) : imageType;
             long length = size;
-            Optional<HttpRange> range = range(request);
+            Optional<HttpRange> range = singleRange(request);
             if (range.isPresent()) {
-                long first = range.get().getRangeStart(size);
-                if (first >= size) {
+                long firstByte = range.get().getRangeStart(size);
+                if (firstByte >= size) {
                     response.setStatus(HttpServletResponse.SC_REQUESTED_RANGE_NOT_SATISFIABLE);
                     response.setHeader("Content-Range", "bytes */" + size);
                     return;
                 }
-                long last = range.get().getRangeEnd(size);
-                length = last - first + 1;
+                long lastByte = range.get().getRangeEnd(size);
+                length = lastByte - firstByte + 1;
                 response.setStatus(HttpServletResponse.SC_PARTIAL_CONTENT);
-                response.setHeader("Content-Range", "bytes " + first + "-" + last + "/" + size);
-                fill(file.position(first), buffer.clear());
+                response.setHeader("Content-Range", "bytes " + firstByte + "-" + lastByte + "/" + size);
+                fill(file.position(firstByte), buffer.clear());
             }
             response.setHeader("Accept-Ranges", "bytes");
-            response.setContentType(type.isEmpty() ? "application/octet-stream" : type);
+            response.setContentType(mediaType.isEmpty() ? "application/octet-stream" : mediaType);
             response.setContentLengthLong(length);
             response.setHeader(
                     "Content-Disposition",
-                    (type.isEmpty() ? ContentDisposition.attachment() : ContentDisposition.inline())
-                            .filename(name, StandardCharsets.UTF_8)
+                    (mediaType.isEmpty() ? ContentDisposition.attachment() : ContentDisposition.inline())
+                            .filename(fileName, StandardCharsets.UTF_8)
                             .build()
                             .toString());
             response.setHeader("X-Content-Type-Options", "nosniff");
@@ -108,7 +108,7 @@ public final class DataController {
      * 9110 section 14.2 allows. A request with {@code If-Range} also gets the whole file, because these files have no
      * ETag or date to compare.
      */
-    private static Optional<HttpRange> range(HttpServletRequest request) {
+    private static Optional<HttpRange> singleRange(HttpServletRequest request) {
         try {
             List<HttpRange> ranges = HttpRange.parseRanges(request.getHeader("Range"));
             return ranges.size() == 1 && request.getHeader("If-Range") == null
@@ -135,9 +135,9 @@ public final class DataController {
     }
 
     /** Copies at most the announced content length, because the file may still be growing. */
-    private static void copy(SeekableByteChannel file, ByteBuffer buffer, long size, OutputStream out)
+    private static void copy(SeekableByteChannel file, ByteBuffer buffer, long contentLength, OutputStream out)
             throws IOException {
-        long remaining = size;
+        long remaining = contentLength;
         while (remaining > 0 && buffer.hasRemaining()) {
             int length = (int) Math.min(remaining, buffer.remaining());
             out.write(buffer.array(), 0, length);

@@ -55,9 +55,9 @@ final class DataFolder {
         List<DirectoryStream<Path>> streams = new ArrayList<>();
         try {
             // The root itself may be a link, for example to a larger disk.
-            DirectoryStream<Path> top = Files.newDirectoryStream(root);
-            streams.add(top);
-            if (!(top instanceof SecureDirectoryStream<Path> folder)) {
+            DirectoryStream<Path> rootStream = Files.newDirectoryStream(root);
+            streams.add(rootStream);
+            if (!(rootStream instanceof SecureDirectoryStream<Path> folder)) {
                 throw new DataFileNotFoundException("this system can't open files without following links");
             }
             for (Path name : relative.getParent() == null ? List.<Path>of() : relative.getParent()) {
@@ -94,9 +94,9 @@ final class DataFolder {
     /** Returns the path relative to the root, or throws if it is outside the root or too deep. */
     private Path relativize(String path) throws IOException {
         try {
-            Path full = root.resolve(path).normalize();
-            if (full.startsWith(root) && !full.equals(root) && full.getNameCount() - root.getNameCount() <= MAX_DEPTH) {
-                return root.relativize(full);
+            Path resolved = root.resolve(path).normalize();
+            if (resolved.startsWith(root) && !resolved.equals(root) && resolved.getNameCount() - root.getNameCount() <= MAX_DEPTH) {
+                return root.relativize(resolved);
             }
         } catch (InvalidPathException e) {
             // Treated like a path outside the folder.

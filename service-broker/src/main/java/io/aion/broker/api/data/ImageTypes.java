@@ -20,19 +20,19 @@ final class ImageTypes {
 
     private ImageTypes() {}
 
-    private record Signature(String type, Pattern begin) {
-        Signature(String type, String begin) {
-            this(type, Pattern.compile(begin, Pattern.DOTALL));
+    private record Signature(String mediaType, Pattern prefix) {
+        Signature(String mediaType, String prefix) {
+            this(mediaType, Pattern.compile(prefix, Pattern.DOTALL));
         }
     }
 
     /** Returns the media type of an image, or an empty string for other content. */
-    static String typeOf(ByteBuffer bytes) {
+    static String mediaTypeOf(ByteBuffer bytes) {
         // ISO 8859-1 maps each byte to the character with the same value, so the patterns can match bytes.
-        String begin = new String(bytes.array(), 0, Math.min(MAGIC_BYTES, bytes.limit()), StandardCharsets.ISO_8859_1);
+        String prefix = new String(bytes.array(), 0, Math.min(MAGIC_BYTES, bytes.limit()), StandardCharsets.ISO_8859_1);
         return SIGNATURES.stream()
-                .filter(kind -> kind.begin().matcher(begin).lookingAt())
-                .map(Signature::type)
+                .filter(signature -> signature.prefix().matcher(prefix).lookingAt())
+                .map(Signature::mediaType)
                 .findFirst()
                 .orElse("");
     }

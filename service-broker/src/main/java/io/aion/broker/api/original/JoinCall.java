@@ -19,7 +19,7 @@ final class JoinCall implements StreamObserver<ByteString>, OriginalWorkers.Conn
     private final OriginalWorkers workers;
     private final ServerCallStreamObserver<ByteString> responses;
     private boolean joined;
-    private ByteString lastSent = ByteString.EMPTY;
+    private ByteString lastSentMessage = ByteString.EMPTY;
     private boolean ended;
 
     JoinCall(OriginalWorkers workers, ServerCallStreamObserver<ByteString> responses) {
@@ -31,21 +31,21 @@ final class JoinCall implements StreamObserver<ByteString>, OriginalWorkers.Conn
 
     @Override
     public void onNext(ByteString message) {
-        Map<String, Object> meta;
+        Map<String, Object> nodeMeta;
         try {
-            meta = OriginalMessages.NODE_META.parse(message);
+            nodeMeta = OriginalMessages.NODE_META.parse(message);
         } catch (InvalidProtocolBufferException e) {
-            leave("this is not a NodeMeta: " + e.getMessage());
+            leaveAndEnd("this is not a NodeMeta: " + e.getMessage());
             return;
         }
         if (!joined) {
             joined = true;
-            workers.join((String) meta.getOrDefault("name", ""), (String) meta.getOrDefault("address", ""), this);
+            workers.join((String) nodeMeta.getOrDefault("name", ""), (String) nodeMeta.getOrDefault("address", ""), this);
         }
-        Map<String, Boolean> started = new TreeMap<>();
-        ((Map<?, ?>) meta.getOrDefault("started", Map.of()))
-                .forEach((name, running) -> started.put((String) name, (Boolean) running));
-        workers.recordStarted(this, started);
+        Map<String, Boolean> runningByService = new TreeMap<>();
+        ((Map<?, ?>) nodeMeta.getOrDefault("started", Map.of()))
+                .forEach((name, running) -> runningByService.put((String) name, (Boolean) running));
+        workers.recordStarted(this, runningByService);
     }
 
     @Override
@@ -55,10 +55,10 @@ final class JoinCall implements StreamObserver<ByteString>, OriginalWorkers.Conn
 
     @Override
     public void onCompleted() {
-        leave("the worker has ended the call");
+        leaveAndEnd("the worker has ended the call");
     }
 
-    private void leave(String reason) {
+    private void leaveAndEnd(String reason) {
         workers.leave(this);
         end(reason);
     }
@@ -69,9 +69,9 @@ final class JoinCall implements StreamObserver<ByteString>, OriginalWorkers.Conn
      */
     @Override
     public synchronized void send(ServicesFile part) {
-        ByteString message = OriginalMessages.APPLY.format(Map.of("setting", OriginalSetting.of(part)));
-        if (!ended && !message.equals(lastSent)) {
-            lastSent = message;
+        ByteString message = OriginalMessages.APPLY.serialize(Map.of("setting", OriginalSetting.fromServicesFile(part)));
+        if (!ended && !message.equals(lastSentMessage)) {
+            lastSentMessage = message;
             responses.onNext(message);
         }
     }

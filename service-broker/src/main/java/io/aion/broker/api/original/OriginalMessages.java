@@ -16,7 +16,7 @@ import io.aion.broker.api.original.WireType.Wrapped;
  */
 final class OriginalMessages {
 
-    private static final Message NEXT =
+    private static final Message NEXT_SERVICE =
             new Message(new Member(1, "name", TEXT), new Member(2, "pattern", TEXT), new Member(3, "device", TEXT));
 
     private static final Message PORT = new Message(
@@ -25,11 +25,11 @@ final class OriginalMessages {
             new Member(3, "port", NUMBER),
             new Member(4, "nodePort", NUMBER));
 
-    private static final Message AMOUNTS = new Message(new Member(1, "memory", TEXT), new Member(2, "cpu", TEXT));
+    private static final Message RESOURCE_AMOUNTS = new Message(new Member(1, "memory", TEXT), new Member(2, "cpu", TEXT));
 
     private static final Message MICROSERVICE = new Message(
             new Member(1, "command", new Repeated(TEXT)),
-            new Member(2, "nextService", new TextMap(new Wrapped(new Repeated(NEXT)))),
+            new Member(2, "nextService", new TextMap(new Wrapped(new Repeated(NEXT_SERVICE)))),
             new Member(3, "scale", NUMBER),
             new Member(4, "env", new TextMap(TEXT)),
             new Member(5, "position", TEXT),
@@ -49,7 +49,7 @@ final class OriginalMessages {
             new Member(
                     19,
                     "resources",
-                    new Message(new Member(1, "requests", AMOUNTS), new Member(2, "limits", AMOUNTS))));
+                    new Message(new Member(1, "requests", RESOURCE_AMOUNTS), new Member(2, "limits", RESOURCE_AMOUNTS))));
 
     /** A device. Field 4, the SSH password, is deliberately not read. */
     private static final Message DEVICE = new Message(
@@ -65,12 +65,12 @@ final class OriginalMessages {
             new Member(2, "devices", new TextMap(DEVICE)),
             new Member(1, "microservices", new TextMap(MICROSERVICE)));
 
-    static final int OK = 1;
-    static final int FAILED = 2;
+    static final int CODE_OK = 1;
+    static final int CODE_FAILED = 2;
     static final Message RESPONSE = new Message(new Member(1, "message", TEXT), new Member(2, "code", NUMBER));
 
     /** The response of {@code Status}. */
-    static final Message SERVICES =
+    static final Message STATUS_RESPONSE =
             new Message(new Member(1, "response", RESPONSE), new Member(2, "status", new TextMap(TEXT)));
 
     /** A worker's status. The worker sends it first without {@code started}, and then whenever it changes. */

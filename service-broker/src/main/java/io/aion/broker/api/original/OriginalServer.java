@@ -53,11 +53,11 @@ public final class OriginalServer implements AutoCloseable {
      * The keep-alive interval, and also the keep-alive timeout. aion-core workers never ping, so the server detects a
      * dead worker after twice this time.
      */
-    private static final Duration KEEP_ALIVE = Duration.ofSeconds(15);
+    private static final Duration KEEP_ALIVE_TIME = Duration.ofSeconds(15);
     /** The maximum number of concurrent calls per connection. aion-core clients make only one. */
-    private static final int MAX_CALLS = 4;
+    private static final int MAX_CONCURRENT_CALLS = 4;
 
-    private static final String STANDING_BY = "this service broker stands by; call the one that acts";
+    private static final String STANDBY_MESSAGE = "this service broker stands by; call the one that acts";
 
     /** Loggers that would print a stack trace for each client that disconnects or uses another protocol. */
     private static final List<java.util.logging.Logger> NOISY_LOGGERS = Stream.of(
@@ -65,7 +65,7 @@ public final class OriginalServer implements AutoCloseable {
             .map(name -> java.util.logging.Logger.getLogger("io.grpc.netty.shaded.io.grpc.netty." + name))
             .toList();
 
-    private static final MethodDescriptor.Marshaller<ByteString> BYTES = new MethodDescriptor.Marshaller<>() {
+    private static final MethodDescriptor.Marshaller<ByteString> RAW_MARSHALLER = new MethodDescriptor.Marshaller<>() {
         @Override
         public InputStream stream(ByteString message) {
             return message.newInput();
@@ -84,7 +84,7 @@ public final class OriginalServer implements AutoCloseable {
     private final OriginalWorkers workers;
     private final BooleanSupplier isLeader;
     private final Server server;
-    private final ScheduledExecutorService delivery = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService deliveryExecutor = Executors.newSingleThreadScheduledExecutor(
             Thread.ofVirtual().name("original-parts").factory());
 
     /**
@@ -97,7 +97,7 @@ public final class OriginalServer implements AutoCloseable {
     public OriginalServer(
             InetSocketAddress address,
             DesiredFile file,
-            ProgramApplier apply,
+            ProgramApplier programApply,
             OriginalWorkers workers,
             Supplier<List<InstanceFacts>> instances,
             BooleanSupplier isLeader) {
@@ -107,12 +107,12 @@ public final class OriginalServer implements AutoCloseable {
         String endpoint = address.getHostString() + ":" + address.getPort();
         try {
             server = NettyServerBuilder.forAddress(address)
-                    .addService(project(new ProjectCalls(file, apply, workers, instances)))
-                    .addService(cluster())
+                    .addService(projectService(new ProjectCalls(file, programApply, workers, instances)))
+                    .addService(clusterService())
                     .executor(task -> Thread.ofVirtual().name("original-call").start(task))
-                    .maxConcurrentCallsPerConnection(MAX_CALLS)
-                    .keepAliveTime(KEEP_ALIVE.toSeconds(), TimeUnit.SECONDS)
-                    .keepAliveTimeout(KEEP_ALIVE.toSeconds(), TimeUnit.SECONDS)
+                    .maxConcurrentCallsPerConnection(MAX_CONCURRENT_CALLS)
+                    .keepAliveTime(KEEP_ALIVE_TIME.toSeconds(), TimeUnit.SECONDS)
+                    .keepAliveTimeout(KEEP_ALIVE_TIME.toSeconds(), TimeUnit.SECONDS)
                     .build()
                     .start();
         } catch (IOException e) {
@@ -124,8 +124,8 @@ public final class OriginalServer implements AutoCloseable {
         LOG.warn(
                 "the original's aionctl and workers need no token on {}: whoever reaches it can run any program here",
                 endpoint);
-        long interval = DELIVERY_INTERVAL.toMillis();
-        delivery.scheduleWithFixedDelay(this::deliver, interval, interval, TimeUnit.MILLISECONDS);
+        long intervalMillis = DELIVERY_INTERVAL.toMillis();
+        deliveryExecutor.scheduleWithFixedDelay(this::deliverConfigurations, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
     }
 
     /** Returns the port that the server is bound to. */
@@ -133,47 +133,47 @@ public final class OriginalServer implements AutoCloseable {
         return server.getPort();
     }
 
-    private void deliver() {
+    private void deliverConfigurations() {
         if (isLeader.getAsBoolean()) {
             workers.deliverParts();
         } else {
-            workers.disconnectAll(STANDING_BY);
+            workers.disconnectAll(STANDBY_MESSAGE);
         }
     }
 
-    private ServerServiceDefinition project(ProjectCalls calls) {
+    private ServerServiceDefinition projectService(ProjectCalls calls) {
         String service = "projectpb.Project";
         return ServerServiceDefinition.builder(service)
                 .addMethod(
-                        method(MethodType.UNARY, service, "Apply"),
-                        unary(OriginalMessages.SETTING, calls::apply, OriginalMessages.RESPONSE))
+                        methodDescriptor(MethodType.UNARY, service, "Apply"),
+                        unaryHandler(OriginalMessages.SETTING, calls::apply, OriginalMessages.RESPONSE))
                 .addMethod(
-                        method(MethodType.UNARY, service, "Delete"),
-                        unary(OriginalMessages.SETTING, calls::delete, OriginalMessages.RESPONSE))
+                        methodDescriptor(MethodType.UNARY, service, "Delete"),
+                        unaryHandler(OriginalMessages.SETTING, calls::delete, OriginalMessages.RESPONSE))
                 .addMethod(
-                        method(MethodType.UNARY, service, "Status"),
-                        unary(new Message(), _ -> calls.status(), OriginalMessages.SERVICES))
+                        methodDescriptor(MethodType.UNARY, service, "Status"),
+                        unaryHandler(new Message(), _ -> calls.status(), OriginalMessages.STATUS_RESPONSE))
                 .build();
     }
 
-    private ServerServiceDefinition cluster() {
+    private ServerServiceDefinition clusterService() {
         String service = "clusterpb.Cluster";
         return ServerServiceDefinition.builder(service)
                 .addMethod(
-                        method(MethodType.BIDI_STREAMING, service, "JoinMasterAion"),
+                        methodDescriptor(MethodType.BIDI_STREAMING, service, "JoinMasterAion"),
                         leaderOnly(ServerCalls.asyncBidiStreamingCall(
-                                answers -> new JoinCall(workers, (ServerCallStreamObserver<ByteString>) answers))))
+                                responses -> new JoinCall(workers, (ServerCallStreamObserver<ByteString>) responses))))
                 .build();
     }
 
-    private ServerCallHandler<ByteString, ByteString> unary(
-            Message request, UnaryOperator<Map<String, Object>> call, Message response) {
-        return leaderOnly(ServerCalls.asyncUnaryCall((message, answer) -> {
+    private ServerCallHandler<ByteString, ByteString> unaryHandler(
+            Message requestType, UnaryOperator<Map<String, Object>> call, Message responseType) {
+        return leaderOnly(ServerCalls.asyncUnaryCall((message, responses) -> {
             try {
-                answer.onNext(response.format(call.apply(request.parse(message))));
-                answer.onCompleted();
+                responses.onNext(responseType.serialize(call.apply(requestType.parse(message))));
+                responses.onCompleted();
             } catch (InvalidProtocolBufferException e) {
-                answer.onError(
+                responses.onError(
                         Status.INVALID_ARGUMENT.withDescription(e.getMessage()).asException());
             }
         }));
@@ -184,13 +184,13 @@ public final class OriginalServer implements AutoCloseable {
             if (isLeader.getAsBoolean()) {
                 return handler.startCall(call, headers);
             }
-            call.close(Status.UNAVAILABLE.withDescription(STANDING_BY), new Metadata());
+            call.close(Status.UNAVAILABLE.withDescription(STANDBY_MESSAGE), new Metadata());
             return new ServerCall.Listener<>() {};
         };
     }
 
-    private static MethodDescriptor<ByteString, ByteString> method(MethodType type, String service, String name) {
-        return MethodDescriptor.newBuilder(BYTES, BYTES)
+    private static MethodDescriptor<ByteString, ByteString> methodDescriptor(MethodType type, String service, String name) {
+        return MethodDescriptor.newBuilder(RAW_MARSHALLER, RAW_MARSHALLER)
                 .setType(type)
                 .setFullMethodName(service + "/" + name)
                 .build();
@@ -198,7 +198,7 @@ public final class OriginalServer implements AutoCloseable {
 
     @Override
     public void close() {
-        delivery.close();
+        deliveryExecutor.close();
         server.shutdownNow();
     }
 }

@@ -35,18 +35,18 @@ final class OriginalSetting {
     }
 
     /** Converts a worker's part of services.yml to the setting that an aion-core worker expects. */
-    static Map<String, Object> of(ServicesFile part) {
+    static Map<String, Object> fromServicesFile(ServicesFile part) {
         return Map.of(
                 "deviceName", part.deviceName(),
                 "debug", part.debug() ? "true" : "",
                 "devices", mapValues(part.devices(), device -> Map.of("addr", device.addr())),
-                "microservices", mapValues(part.microservices(), service -> microservice(service, part.deviceName())));
+                "microservices", mapValues(part.microservices(), service -> toMicroserviceMessage(service, part.deviceName())));
     }
 
-    private static Map<String, Object> microservice(Microservice service, String worker) {
+    private static Map<String, Object> toMicroserviceMessage(Microservice service, String workerName) {
         return Map.ofEntries(
                 entry("command", service.command()),
-                entry("nextService", mapValues(service.nextService(), OriginalSetting::next)),
+                entry("nextService", mapValues(service.nextService(), OriginalSetting::toNextMessages)),
                 entry("scale", service.scale()),
                 entry("env", service.env()),
                 entry("position", service.position().folder()),
@@ -55,7 +55,7 @@ final class OriginalSetting {
                 entry("startup", service.startup()),
                 entry(
                         "ports",
-                        service.ports().stream().map(OriginalSetting::port).toList()),
+                        service.ports().stream().map(OriginalSetting::toPortMessage).toList()),
                 entry("directoryPath", service.directoryPath()),
                 entry("serviceAccount", service.serviceAccount()),
                 entry("network", service.network() == Microservice.Network.NODE_PORT ? "NodePort" : "ClusterIP"),
@@ -68,7 +68,7 @@ final class OriginalSetting {
                 entry("privileged", service.privileged()),
                 entry("withoutKanban", service.withoutKanban()),
                 // Without targetNode, the worker's pods could be scheduled on any node.
-                entry("targetNode", worker),
+                entry("targetNode", workerName),
                 entry(
                         "resources",
                         Map.of(
@@ -82,8 +82,8 @@ final class OriginalSetting {
      * Converts the targets. The pattern {@code "0"} means the first instance, and {@code "n"} the instance with the
      * sender's number.
      */
-    private static List<Map<String, String>> next(List<Microservice.Next> all) {
-        return all.stream()
+    private static List<Map<String, String>> toNextMessages(List<Microservice.Next> targets) {
+        return targets.stream()
                 .map(next -> Map.of(
                         "name", next.name(),
                         "pattern", next.pattern() == Microservice.Pattern.FIRST ? "0" : "n",
@@ -91,13 +91,13 @@ final class OriginalSetting {
                 .toList();
     }
 
-    private static Map<String, Object> port(Microservice.Port port) {
+    private static Map<String, Object> toPortMessage(Microservice.Port port) {
         return Map.of(
                 "name", port.name(), "protocol", port.protocol(), "port", port.port(), "nodePort", port.nodePort());
     }
 
     private static <T> Map<String, Object> mapValues(Map<String, T> map, Function<T, Object> convert) {
         return map.entrySet().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, one -> convert.apply(one.getValue())));
+                .collect(Collectors.toMap(Map.Entry::getKey, mapping -> convert.apply(mapping.getValue())));
     }
 }

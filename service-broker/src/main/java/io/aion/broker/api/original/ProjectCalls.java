@@ -30,14 +30,14 @@ import tools.jackson.databind.json.JsonMapper;
 final class ProjectCalls {
 
     private final DesiredFile file;
-    private final ProgramApplier apply;
+    private final ProgramApplier programApply;
     private final OriginalWorkers workers;
     private final Supplier<List<InstanceFacts>> instances;
 
     ProjectCalls(
-            DesiredFile file, ProgramApplier apply, OriginalWorkers workers, Supplier<List<InstanceFacts>> instances) {
+            DesiredFile file, ProgramApplier programApply, OriginalWorkers workers, Supplier<List<InstanceFacts>> instances) {
         this.file = file;
-        this.apply = apply;
+        this.programApply = programApply;
         this.workers = workers;
         this.instances = instances;
     }
@@ -45,19 +45,19 @@ final class ProjectCalls {
     /** Replaces the whole services.yml with the setting. */
     Map<String, Object> apply(Map<String, Object> setting) {
         // Reject an empty setting: aion-core's aionctl sends one for any YAML or JSON file that is not a services.yml.
-        if (names(setting).isEmpty()) {
-            return failed(List.of("error: the file has no microservices; is it a services.yml?"
+        if (microserviceNames(setting).isEmpty()) {
+            return failureResponse(List.of("error: the file has no microservices; is it a services.yml?"
                     + " To run nothing, apply 'microservices: {}' with the aionctl of this AION"));
         }
-        return replace(OriginalSetting.toYaml(setting), _ -> true);
+        return replaceFile(OriginalSetting.toYaml(setting), _ -> true);
     }
 
     /** Removes the microservices that the setting names. As in aion-core, unknown names are ignored. */
     Map<String, Object> delete(Map<String, Object> setting) {
-        byte[] before = file.validText();
-        return ServicesEdits.removeMicroservices(before, names(setting))
-                .map(text -> replace(text, current -> ProgramPins.equalIgnoringPins(current, before)))
-                .orElseGet(() -> response("Success", OriginalMessages.OK));
+        byte[] originalText = file.validText();
+        return ServicesEdits.removeMicroservices(originalText, microserviceNames(setting))
+                .map(text -> replaceFile(text, current -> ProgramPins.equalIgnoringPins(current, originalText)))
+                .orElseGet(() -> response("Success", OriginalMessages.CODE_OK));
     }
 
     /** Returns, for each node as {@code NAME/ADDRESS}, a JSON object that says which microservices are running. */
@@ -71,51 +71,51 @@ final class ProjectCalls {
         status.put(workers.masterName() + "/127.0.0.1", JsonMapper.shared().writeValueAsString(running));
         workers.startedServices()
                 .forEach((node, started) -> status.put(node, JsonMapper.shared().writeValueAsString(started)));
-        return Map.of("response", response("", OriginalMessages.OK), "status", status);
+        return Map.of("response", response("", OriginalMessages.CODE_OK), "status", status);
     }
 
-    /** Applies a new services.yml, provided that {@code expected} accepts the current text. */
-    private Map<String, Object> replace(byte[] text, Predicate<byte[]> expected) {
+    /** Applies a new services.yml, provided that {@code isExpectedText} accepts the current text. */
+    private Map<String, Object> replaceFile(byte[] text, Predicate<byte[]> isExpectedText) {
         Applied applied;
         try {
             // The argument false means that this is not a rollback.
-            applied = apply.apply(text, false, expected, new Author("", "original"));
+            applied = programApply.apply(text, false, isExpectedText, new Author("", "original"));
         } catch (ApplyException e) {
-            return failed(List.of("error: " + e.getMessage()));
+            return failureResponse(List.of("error: " + e.getMessage()));
         }
         List<String> lines = new ArrayList<>();
-        List<String> keys = ServicesEdits.keyPathsAt(
+        List<String> yamlPaths = ServicesEdits.keyPathsAt(
                 text, applied.faults().stream().map(Fault::line).toList());
-        for (int i = 0; i < keys.size(); i++) {
-            lines.add(formatFault(keys.get(i), applied.faults().get(i)));
+        for (int i = 0; i < yamlPaths.size(); i++) {
+            lines.add(formatFault(yamlPaths.get(i), applied.faults().get(i)));
         }
         if (applied.wasRejected()) {
-            return failed(lines);
+            return failureResponse(lines);
         }
         if (applied.endsEverything()) {
             lines.add(
                     "WARNING: THIS ENDS EVERY MICROSERVICE THAT RAN BEFORE (if that was not meant: aionctl rollback)");
         }
         lines.addFirst("Success");
-        return response(String.join("\n", lines), OriginalMessages.OK);
+        return response(String.join("\n", lines), OriginalMessages.CODE_OK);
     }
 
     /**
      * Formats an error or warning with its path of YAML keys. A line number would be useless, because the caller has
      * never seen the generated text.
      */
-    private static String formatFault(String keys, Fault fault) {
-        return (keys.isEmpty() ? "" : keys + ": ") + fault.severity().name().toLowerCase(Locale.ROOT) + ": "
+    private static String formatFault(String yamlPath, Fault fault) {
+        return (yamlPath.isEmpty() ? "" : yamlPath + ": ") + fault.severity().name().toLowerCase(Locale.ROOT) + ": "
                 + fault.message() + (fault.hint().isEmpty() ? "" : " (" + fault.hint() + ")");
     }
 
-    private static Set<String> names(Map<String, Object> setting) {
+    private static Set<String> microserviceNames(Map<String, Object> setting) {
         return ((Map<?, ?>) setting.getOrDefault("microservices", Map.of()))
                 .keySet().stream().map(String::valueOf).collect(Collectors.toSet());
     }
 
-    private static Map<String, Object> failed(List<String> lines) {
-        return response("Failed; nothing was changed\n" + String.join("\n", lines), OriginalMessages.FAILED);
+    private static Map<String, Object> failureResponse(List<String> lines) {
+        return response("Failed; nothing was changed\n" + String.join("\n", lines), OriginalMessages.CODE_FAILED);
     }
 
     private static Map<String, Object> response(String message, int code) {

@@ -37,7 +37,7 @@ sealed interface WireType {
             long number =
                     field.getVarintList().isEmpty() ? 0 : field.getVarintList().getLast();
             return switch (this) {
-                case TEXT -> bytes(field).toStringUtf8();
+                case TEXT -> lastBytes(field).toStringUtf8();
                 case NUMBER -> (int) number;
                 case FLAG -> number != 0;
             };
@@ -59,7 +59,7 @@ sealed interface WireType {
     /** A message, represented as a Map that omits default values. Unknown fields are ignored. */
     record Message(List<Member> members) implements WireType {
 
-        private static final Set<Object> DEFAULTS = Set.of("", 0, false, List.of(), Map.of());
+        private static final Set<Object> DEFAULT_VALUES = Set.of("", 0, false, List.of(), Map.of());
 
         Message(Member... members) {
             this(List.of(members));
@@ -70,18 +70,18 @@ sealed interface WireType {
             Map<String, Object> values = new LinkedHashMap<>();
             for (Member member : members) {
                 Object value = member.type().read(fields.getField(member.number()));
-                if (!DEFAULTS.contains(value)) {
+                if (!DEFAULT_VALUES.contains(value)) {
                     values.put(member.key(), value);
                 }
             }
             return values;
         }
 
-        ByteString format(Map<?, ?> values) {
+        ByteString serialize(Map<?, ?> values) {
             UnknownFieldSet.Builder fields = UnknownFieldSet.newBuilder();
             for (Member member : members) {
                 Object value = values.get(member.key());
-                if (value != null && !DEFAULTS.contains(value)) {
+                if (value != null && !DEFAULT_VALUES.contains(value)) {
                     Field.Builder field = Field.newBuilder();
                     member.type().write(field, value);
                     fields.addField(member.number(), field.build());
@@ -92,12 +92,12 @@ sealed interface WireType {
 
         @Override
         public Object read(Field field) throws InvalidProtocolBufferException {
-            return parse(bytes(field));
+            return parse(lastBytes(field));
         }
 
         @Override
         public void write(Field.Builder field, Object value) {
-            field.addLengthDelimited(format((Map<?, ?>) value));
+            field.addLengthDelimited(serialize((Map<?, ?>) value));
         }
     }
 
@@ -106,7 +106,7 @@ sealed interface WireType {
 
         @Override
         public Object read(Field field) throws InvalidProtocolBufferException {
-            return inner.read(UnknownFieldSet.parseFrom(bytes(field)).getField(1));
+            return inner.read(UnknownFieldSet.parseFrom(lastBytes(field)).getField(1));
         }
 
         @Override
@@ -116,32 +116,32 @@ sealed interface WireType {
     }
 
     /** A {@code repeated} field of strings or messages. */
-    record Repeated(WireType item) implements WireType {
+    record Repeated(WireType itemType) implements WireType {
 
         @Override
         public Object read(Field field) throws InvalidProtocolBufferException {
             List<Object> items = new ArrayList<>();
             for (ByteString bytes : field.getLengthDelimitedList()) {
-                items.add(item.read(Field.newBuilder().addLengthDelimited(bytes).build()));
+                items.add(itemType.read(Field.newBuilder().addLengthDelimited(bytes).build()));
             }
             return items;
         }
 
         @Override
         public void write(Field.Builder field, Object value) {
-            ((List<?>) value).forEach(each -> item.write(field, each));
+            ((List<?>) value).forEach(element -> itemType.write(field, element));
         }
     }
 
     /** A {@code map<string, ...>}. It is sorted by key, because Go sends the entries in random order. */
-    record TextMap(WireType values) implements WireType {
+    record TextMap(WireType valueType) implements WireType {
 
         @Override
         public Object read(Field field) throws InvalidProtocolBufferException {
             Map<Object, Object> entries = new TreeMap<>();
             for (ByteString bytes : field.getLengthDelimitedList()) {
                 UnknownFieldSet entry = UnknownFieldSet.parseFrom(bytes);
-                entries.put(Scalar.TEXT.read(entry.getField(1)), values.read(entry.getField(2)));
+                entries.put(Scalar.TEXT.read(entry.getField(1)), valueType.read(entry.getField(2)));
             }
             return entries;
         }
@@ -149,11 +149,11 @@ sealed interface WireType {
         @Override
         public void write(Field.Builder field, Object value) {
             // Write each value even if it is the default, because Go reads a missing message as nil.
-            new TreeMap<>((Map<?, ?>) value).forEach((key, each) -> {
+            new TreeMap<>((Map<?, ?>) value).forEach((key, entryValue) -> {
                 Field.Builder keyField = Field.newBuilder();
                 Field.Builder valueField = Field.newBuilder();
                 Scalar.TEXT.write(keyField, key);
-                values.write(valueField, each);
+                valueType.write(valueField, entryValue);
                 field.addLengthDelimited(UnknownFieldSet.newBuilder()
                         .addField(1, keyField.build())
                         .addField(2, valueField.build())
@@ -164,8 +164,8 @@ sealed interface WireType {
     }
 
     /** Returns the bytes of a string or message field. If the field occurs several times, the last value wins. */
-    private static ByteString bytes(Field field) {
-        List<ByteString> all = field.getLengthDelimitedList();
-        return all.isEmpty() ? ByteString.EMPTY : all.getLast();
+    private static ByteString lastBytes(Field field) {
+        List<ByteString> occurrences = field.getLengthDelimitedList();
+        return occurrences.isEmpty() ? ByteString.EMPTY : occurrences.getLast();
     }
 }

@@ -17,7 +17,7 @@ import tools.jackson.databind.node.MissingNode;
 public final class PodSurvey {
 
     /** The timeout of each of the two requests per pod. Both must finish before aionctl times out after 10 s. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
     private static final int CONCURRENCY = 16;
 
@@ -26,10 +26,10 @@ public final class PodSurvey {
     /**
      * Returns the health of each pod, in the order of the services. A service without a pod gets an entry too.
      *
-     * @param leader the pod of the active service broker
+     * @param leaderPod the pod of the active service broker
      */
-    public static List<PodHealth> of(List<AionService> services, List<PodFinder.FoundPod> pods, String leader) {
-        boolean elected = pods.stream().anyMatch(pod -> pod.name().equals(leader));
+    public static List<PodHealth> query(List<AionService> services, List<PodFinder.FoundPod> pods, String leaderPod) {
+        boolean isLeaderListed = pods.stream().anyMatch(pod -> pod.name().equals(leaderPod));
         List<Supplier<PodHealth>> probes = new ArrayList<>();
         for (AionService service : services) {
             List<PodFinder.FoundPod> servicePods = pods.stream()
@@ -40,9 +40,9 @@ public final class PodSurvey {
                 probes.add(() -> new PodHealth(service.name(), "", "", "NO_POD", "", "", false));
             }
             // Only the service broker elects a leader. Its other pods are on standby.
-            boolean hasLeader = elected && leader.startsWith(service.image() + "-");
+            boolean hasLeader = isLeaderListed && leaderPod.startsWith(service.image() + "-");
             servicePods.forEach(pod -> probes.add(
-                    () -> probe(service, pod, hasLeader && !pod.name().equals(leader))));
+                    () -> probe(service, pod, hasLeader && !pod.name().equals(leaderPod))));
         }
         return probes.stream()
                 .gather(Gatherers.mapConcurrent(CONCURRENCY, Supplier::get))
@@ -51,10 +51,10 @@ public final class PodSurvey {
 
     private static PodHealth probe(AionService service, PodFinder.FoundPod pod, boolean standby) {
         String host = pod.address().contains(":") ? "[" + pod.address() + "]" : pod.address();
-        String actuator = "http://" + host + ":" + service.actuator() + "/actuator/";
-        JsonNode info = get(actuator + "info");
+        String actuatorUrl = "http://" + host + ":" + service.actuator() + "/actuator/";
+        JsonNode info = fetchJson(actuatorUrl + "info");
         // Skip the second request if the first one failed.
-        JsonNode health = info.isMissingNode() ? info : get(actuator + "health");
+        JsonNode health = info.isMissingNode() ? info : fetchJson(actuatorUrl + "health");
         return new PodHealth(
                 service.name(),
                 pod.name(),
@@ -69,9 +69,9 @@ public final class PodSurvey {
      * Returns the response body, or a missing node if the request fails. The HTTP status is ignored, because an
      * unhealthy service responds with 503.
      */
-    private static JsonNode get(String url) {
-        try (ServiceResponse answer = new ServiceRequest("GET", url, TIMEOUT).send()) {
-            return answer.readJson(JsonNode.class);
+    private static JsonNode fetchJson(String url) {
+        try (ServiceResponse response = new ServiceRequest("GET", url, REQUEST_TIMEOUT).send()) {
+            return response.readJson(JsonNode.class);
         } catch (IOException e) {
             return MissingNode.getInstance();
         }

@@ -1,0 +1,40 @@
+package io.aion.broker.explain;
+
+import io.aion.broker.topology.Ownership;
+import io.aion.routes.Backpressure;
+import io.aion.services.ServicesFile;
+import io.aion.topology.Names;
+import java.util.List;
+
+/** Describes the effects of a full queue in terms of {@code services.yml}. */
+public final class FullQueueEffects {
+    private FullQueueEffects() {}
+
+    /** Returns the microservice that reads a queue, or {@code device NAME}. */
+    public static String receiverOf(String queue) {
+        String device = Names.deviceOf(queue);
+        return device.isEmpty() ? Names.instanceOf(queue).service() : "device " + device;
+    }
+
+    /**
+     * Finds the full queues that block the reader of the given queue, and returns the receivers of those full queues.
+     */
+    public static List<String> fullDownstreamReceivers(ServicesFile file, String queue, List<String> fullQueues) {
+        return fullQueues.stream()
+                .filter(fullQueue -> new Backpressure(file)
+                        .upstreamSenders(
+                                Names.deviceOf(fullQueue),
+                                Ownership.serviceOf(fullQueue).orElse(""))
+                        .contains(receiverOf(queue)))
+                .map(FullQueueEffects::receiverOf)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the names of the alarm rules that get no input while the queue is full, and so can't detect anything. */
+    public static List<String> blindAlarms(ServicesFile file, String queue) {
+        return new Backpressure(file)
+                .blockedAlarms(Names.deviceOf(queue), Ownership.serviceOf(queue).orElse(""));
+    }
+}

@@ -1,0 +1,48 @@
+package io.aion.broker.named;
+
+import io.aion.programs.ContentHash;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.Base64;
+
+/**
+ * The stored password of a RabbitMQ user.
+ *
+ * @param hash four bytes of salt followed by the digest, in Base64
+ * @param algorithm RabbitMQ's name for the hash algorithm
+ */
+public record StoredPassword(String hash, String algorithm) {
+
+    private static final int SALT_BYTES = 4;
+
+    /** Returns whether the password definitely does not match. Returns {@code false} if the hash can't be checked. */
+    boolean isMismatch(String password) {
+        String digestAlgorithm = switch (algorithm) {
+            case "rabbit_password_hashing_sha256" -> "SHA-256";
+            case "rabbit_password_hashing_sha512" -> "SHA-512";
+            default -> "";
+        };
+        if (digestAlgorithm.isEmpty() || hash.isEmpty()) {
+            return false;
+        }
+        try {
+            byte[] saltAndDigest = Base64.getDecoder().decode(hash);
+            if (saltAndDigest.length <= SALT_BYTES) {
+                return false;
+            }
+            MessageDigest sha = ContentHash.newDigest(digestAlgorithm);
+            sha.update(saltAndDigest, 0, SALT_BYTES);
+            sha.update(password.getBytes(StandardCharsets.UTF_8));
+            return !MessageDigest.isEqual(sha.digest(), Arrays.copyOfRange(saltAndDigest, SALT_BYTES, saltAndDigest.length));
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    /** Omits the hash. */
+    @Override
+    public String toString() {
+        return "Account[" + algorithm + "]";
+    }
+}

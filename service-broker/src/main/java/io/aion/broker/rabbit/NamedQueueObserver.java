@@ -1,0 +1,253 @@
+package io.aion.broker.rabbit;
+
+import io.aion.broker.named.StoredPassword;
+import io.aion.broker.named.NamedQueueLoad;
+import io.aion.broker.named.ObservedNamedTopology;
+import io.aion.broker.named.ObservedNamedTopology.ObservedHost;
+import io.aion.broker.named.ObservedNamedTopology.QueueBinding;
+import io.aion.broker.named.ObservedNamedTopology.QueueInfo;
+import io.aion.broker.named.QueueId;
+import io.aion.broker.named.UserPermissions;
+import io.aion.broker.named.UserAccess;
+import io.aion.broker.topology.NamedPolicies;
+import io.aion.broker.topology.Policy;
+import io.aion.broker.topology.QueueSize;
+import io.aion.topology.Names;
+import io.aion.topology.TracedRoute;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Reads the state of the named queues, which services.yml names in {@code env}, from RabbitMQ's management API. It
+ * covers the virtual hosts that the file names, and those in which AION has created such queues before.
+ */
+final class NamedQueueObserver {
+
+    private static final String QUEUE_COLUMNS = "name,type,durable,auto_delete,exclusive,arguments,policy,messages,consumers,"
+            + "message_stats.publish_details.rate,message_stats.deliver_get_details.rate";
+    private static final String LOAD_COLUMNS = "name,policy,effective_policy_definition,messages,message_bytes,"
+            + "consumers,message_stats.deliver_get_details.rate,message_stats.get_empty_details.rate";
+
+    private static final ObservedNamedTopology EMPTY =
+            new ObservedNamedTopology("", "", Set.of(), Map.of(), Map.of(), Map.of());
+
+    /** The policies that mark a virtual host in which AION has created queues. */
+    private static final List<String> MARKER_POLICIES = List.of(Policy.NAMED, NamedPolicies.BRIDGE_POLICY);
+
+    private final ManagementApi api;
+    /** AION's own virtual host. */
+    private final String ownHost;
+
+    private final String amqpUser;
+
+    /**
+     * Creates the observer.
+     *
+     * @param amqpUser AION's user for AMQP
+     */
+    NamedQueueObserver(ManagementApi api, String ownHost, String amqpUser) {
+        this.api = api;
+        this.ownHost = ownHost;
+        this.amqpUser = amqpUser;
+    }
+
+    /**
+     * Reads the current state. It returns early if no named queues are involved, which is the usual case.
+     *
+     * @param desiredHosts the virtual hosts that services.yml names
+     */
+    ObservedNamedTopology observe(Set<String> desiredHosts) throws IOException, InterruptedException {
+        Map<String, Map<String, Policy>> policies = readPoliciesByHost();
+        Set<String> hostsToRead = new HashSet<>(desiredHosts);
+        policies.forEach((host, hostPolicies) -> {
+            if (MARKER_POLICIES.stream().anyMatch(hostPolicies::containsKey)) {
+                hostsToRead.add(host);
+            }
+        });
+        if (hostsToRead.isEmpty() && !hasNamedReadPermission()) {
+            return EMPTY;
+        }
+        Set<String> virtualHosts = new HashSet<>();
+        for (JsonNode node : api.get("/vhosts?columns=name")) {
+            virtualHosts.add(text(node, "name"));
+        }
+        Map<String, ObservedHost> hosts = new HashMap<>();
+        for (String host : hostsToRead) {
+            if (virtualHosts.contains(host)) {
+                Optional<ObservedHost> observedHost = readHost(host, policies.getOrDefault(host, Map.of()));
+                observedHost.ifPresentOrElse(details -> hosts.put(host, details), () -> virtualHosts.remove(host));
+            }
+        }
+        return new ObservedNamedTopology(
+                text(api.get("/whoami"), "name"), amqpUser, virtualHosts, readUsers(), readPermissions(), hosts);
+    }
+
+    /**
+     * Returns the load of each queue in these virtual hosts.
+     *
+     * @param uncountedQueues receives the queues for which RabbitMQ has no statistics yet; they are missing from the result
+     */
+    Map<QueueId, NamedQueueLoad> readLoads(Set<String> hosts, Set<QueueId> uncountedQueues) throws IOException, InterruptedException {
+        Map<QueueId, NamedQueueLoad> loads = new TreeMap<>();
+        for (String host : hosts) {
+            api.find("/queues/" + ManagementApi.encodeSegment(host) + "?columns=" + LOAD_COLUMNS).stream()
+                    .flatMap(JsonNode::valueStream)
+                    .forEach(node -> {
+                        QueueId id = new QueueId(host, text(node, "name"));
+                        if (node.path("message_bytes").isNumber()) {
+                            loads.put(id, parseLoad(node));
+                        } else {
+                            uncountedQueues.add(id);
+                        }
+                    });
+        }
+        return loads;
+    }
+
+    /** Returns the queues of AION's own virtual host that have a consumer other than the service broker. */
+    Set<String> queuesConsumedByPrograms() throws IOException, InterruptedException {
+        String host = ManagementApi.encodeSegment(ownHost);
+        Set<String> programConnections = api.get("/vhosts/" + host + "/connections?columns=name,user_provided_name")
+                .valueStream()
+                .filter(node -> !text(node, "user_provided_name").matches("(aion )?service-broker .*"))
+                .map(node -> text(node, "name"))
+                .collect(Collectors.toSet());
+        return api.get("/consumers/" + host)
+                .valueStream()
+                .filter(node -> programConnections.contains(text(node.path("channel_details"), "connection_name")))
+                .map(node -> text(node.path("queue"), "name"))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns a queue's size, its limit if AION's policy has set that, and whether a program reads it. */
+    private static NamedQueueLoad parseLoad(JsonNode node) {
+        JsonNode policy = node.path("effective_policy_definition");
+        QueueSize limit = new QueueSize(
+                policy.path("max-length-bytes").asLong(Long.MAX_VALUE),
+                policy.path("max-length").asLong(Long.MAX_VALUE));
+        JsonNode stats = node.path("message_stats");
+        // A program that polls with basic.get is not a consumer, and shows only in these rates.
+        double pollRate = rate(stats, "deliver_get_details").orElse(0.0)
+                + rate(stats, "get_empty_details").orElse(0.0);
+        return new NamedQueueLoad(
+                new QueueSize(
+                        node.path("message_bytes").asLong(0),
+                        node.path("messages").asLong(0)),
+                Optional.of(limit).filter(_ -> MARKER_POLICIES.contains(text(node, "policy"))),
+                node.path("consumers").asInt(0) > 0 || pollRate > 0);
+    }
+
+    /**
+     * Returns whether the microservices' shared user may still read a named queue. That permission may have to be
+     * revoked.
+     */
+    private boolean hasNamedReadPermission() throws IOException, InterruptedException {
+        UserAccess access = new UserAccess(MicroserviceUser.name(ownHost), ownHost);
+        return PermissionsResource.read(api, PermissionsResource.path(access))
+                .filter(permissions -> permissions.ofMicroservices() && !permissions.equals(UserPermissions.ofMicroservices(Set.of())))
+                .isPresent();
+    }
+
+    private Map<String, Map<String, Policy>> readPoliciesByHost() throws IOException, InterruptedException {
+        Map<String, Map<String, Policy>> policiesByHost = new HashMap<>();
+        for (JsonNode node : api.get("/policies")) {
+            Policy policy = TopologyObserver.parsePolicy(node);
+            policiesByHost.computeIfAbsent(text(node, "vhost"), host -> new HashMap<>()).put(policy.name(), policy);
+        }
+        return policiesByHost;
+    }
+
+    private Map<String, StoredPassword> readUsers() throws IOException, InterruptedException {
+        Map<String, StoredPassword> users = new HashMap<>();
+        for (JsonNode node : api.get("/users")) {
+            users.put(text(node, "name"), new StoredPassword(text(node, "password_hash"), text(node, "hashing_algorithm")));
+        }
+        return users;
+    }
+
+    private Map<UserAccess, UserPermissions> readPermissions() throws IOException, InterruptedException {
+        Map<UserAccess, UserPermissions> permissions = new HashMap<>();
+        for (JsonNode node : api.get("/permissions")) {
+            permissions.put(new UserAccess(text(node, "user"), text(node, "vhost")), PermissionsResource.parse(node));
+        }
+        return permissions;
+    }
+
+    /** Reads one virtual host, or returns empty if it has just been deleted. */
+    private Optional<ObservedHost> readHost(String name, Map<String, Policy> policies) throws IOException, InterruptedException {
+        String encodedHost = ManagementApi.encodeSegment(name);
+        Optional<JsonNode> queueNodes = api.find("/queues/" + encodedHost + "?columns=" + QUEUE_COLUMNS);
+        if (queueNodes.isEmpty()) {
+            return Optional.empty();
+        }
+        Map<String, QueueInfo> queues = new HashMap<>();
+        for (JsonNode node : queueNodes.get()) {
+            queues.put(text(node, "name"), parseQueue(node));
+        }
+        // Read the types of two exchanges: the dead-letter exchange, and the exchange for traced (logged) messages.
+        Optional<String> deadExchangeType =
+                api.find("/exchanges/" + encodedHost + "/" + Names.DEAD).map(node -> text(node, "type"));
+        boolean isDeadQueueBound = deadExchangeType.isPresent()
+                && queues.containsKey(Names.DEAD)
+                && api.find("/bindings/" + encodedHost + "/e/" + Names.DEAD + "/q/" + Names.DEAD)
+                        .filter(bindings -> !bindings.isEmpty())
+                        .isPresent();
+        Optional<String> tracedExchangeType =
+                api.find("/exchanges/" + encodedHost + "/" + TracedRoute.EXCHANGE).map(node -> text(node, "type"));
+        return Optional.of(
+                new ObservedHost(deadExchangeType, isDeadQueueBound, tracedExchangeType, tracedExchangeType.isPresent() ? readTracedBindings(encodedHost) : Set.of(), queues, policies));
+    }
+
+    private Set<QueueBinding> readTracedBindings(String encodedHost) throws IOException, InterruptedException {
+        Set<QueueBinding> result = new HashSet<>();
+        Optional<JsonNode> bindings = api.find("/exchanges/" + encodedHost + "/" + TracedRoute.EXCHANGE + "/bindings/source");
+        if (bindings.isEmpty()) {
+            return result;
+        }
+        for (JsonNode node : bindings.get()) {
+            if (text(node, "destination_type").equals("queue")
+                    && node.path("arguments").isEmpty()) {
+                result.add(new QueueBinding(text(node, "destination"), text(node, "routing_key")));
+            }
+        }
+        return result;
+    }
+
+    private static QueueInfo parseQueue(JsonNode node) {
+        JsonNode arguments = node.path("arguments");
+        String type = text(node, "type");
+        // A plain queue has the form that AION itself declares: a durable quorum queue without custom arguments.
+        boolean isPlain = node.path("durable").asBoolean(false)
+                && !node.path("auto_delete").asBoolean(false)
+                && !node.path("exclusive").asBoolean(false)
+                && type.equals("quorum")
+                && arguments.size() == (arguments.has("x-queue-type") ? 1 : 0);
+        JsonNode stats = node.path("message_stats");
+        return new QueueInfo(
+                isPlain,
+                text(node, "policy"),
+                node.path("messages").isNumber()
+                        ? Optional.of(node.path("messages").asLong())
+                        : Optional.empty(),
+                node.path("consumers").asInt(0),
+                rate(stats, "publish_details"),
+                rate(stats, "deliver_get_details"));
+    }
+
+    private static Optional<Double> rate(JsonNode stats, String field) {
+        JsonNode rate = stats.path(field).path("rate");
+        return rate.isNumber() ? Optional.of(rate.asDouble()) : Optional.empty();
+    }
+
+    private static String text(JsonNode node, String field) {
+        return node.path(field).asString("");
+    }
+}

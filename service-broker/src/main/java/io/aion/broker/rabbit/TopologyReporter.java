@@ -1,0 +1,132 @@
+package io.aion.broker.rabbit;
+
+import io.aion.broker.topology.ObservedTopology;
+import io.aion.broker.topology.Topology;
+import io.aion.broker.topology.TopologyAction.Plan;
+import io.aion.messaging.connection.BrokerConnection;
+import io.aion.spring.SpillFile;
+import java.io.IOException;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Updates the {@link TopologyState} after each reconciliation and logs what has changed. Only the topology thread uses
+ * this class, except for {@link #onBlocked}.
+ */
+final class TopologyReporter {
+
+    private static final Logger log = LoggerFactory.getLogger(TopologyReconciler.class);
+
+    private final TopologyState state;
+    private final VirtualHostSetup virtualHost;
+    private final String address;
+    private final TopologySettings settings;
+    private final Clock clock;
+    private final DeduplicatingLogger warnings = new DeduplicatingLogger(TopologyReconciler.class, "topology");
+    /** The description of RabbitMQ's disk or memory alarm at the last poll, or an empty string. */
+    private String alarm = "";
+
+    /**
+     * Creates the reporter.
+     *
+     * @param address RabbitMQ's address without the password
+     */
+    TopologyReporter(
+            TopologyState state, VirtualHostSetup virtualHost, String address, TopologySettings settings, Clock clock) {
+        this.state = state;
+        this.virtualHost = virtualHost;
+        this.address = address;
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    void setAlarm(String newAlarm) {
+        if (newAlarm.isEmpty() != alarm.isEmpty()) {
+            log.warn(
+                    "{}",
+                    newAlarm.isEmpty() ? "RabbitMQ takes kanban again" : newAlarm + "; senders wait until there is room");
+        }
+        alarm = newAlarm;
+    }
+
+    /**
+     * Reports a blocked connection. This method is called on the connection's thread, because the topology thread may
+     * be stuck publishing.
+     */
+    void onBlocked(String reason) {
+        state.status(last -> last.withAlarm(clock.instant(), "RabbitMQ takes no kanban: it is " + reason));
+    }
+
+    boolean hasAlarm() {
+        return !alarm.isEmpty();
+    }
+
+    /** Refreshes the resource alarm while a reconciliation is blocked, and returns whether it is still active. */
+    boolean refreshAlarm() {
+        try {
+            setAlarm(ServerAlarm.describe(virtualHost.readNodes()));
+        } catch (IOException e) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+        state.status(last -> last.withAlarm(clock.instant(), alarm));
+        return hasAlarm();
+    }
+
+    /** Records a successful reconciliation and returns whether the status has changed. */
+    boolean recordPass(
+            Plan plan,
+            TopologyExecutor.TopologyResult result,
+            ObservedTopology observed,
+            Topology desired,
+            List<SpillFile.Spill> spills) {
+        List<String> errors = new ArrayList<>(plan.problems());
+        errors.addAll(result.faults());
+        Map<String, QueueState> queues = QueueState.of(observed, plan.drainingQueues(), spills);
+        state.setQueues(queues);
+        warnings.warn(errors);
+        TopologyStatus previousStatus = state.status();
+        if (!previousStatus.reachable()) {
+            log.info("RabbitMQ answers: {}", address);
+        }
+        List<String> pending = new ArrayList<>(plan.pendingChanges());
+        pending.addAll(result.waitReasons());
+        List<QueueState> draining =
+                queues.values().stream().filter(QueueState::draining).toList();
+        // The lambda runs under the state's lock. It reports the topology as complete only if no newer services.yml has
+        // arrived since this plan was made.
+        state.status(last -> TopologyStatus.afterPoll(
+                clock.instant(),
+                desired == state.desired() && !plan.isUnfinished(),
+                draining,
+                errors,
+                pending,
+                virtualHost.settingDifferences(),
+                alarm));
+        return !state.status().hasSameStateAs(previousStatus);
+    }
+
+    /**
+     * Records that RabbitMQ did not respond.
+     *
+     * @param isAmqpReachable whether AMQP still works and only the management API is down
+     */
+    void recordOutage(Exception e, boolean isAmqpReachable) {
+        String reason = BrokerConnection.describe(e);
+        TopologyStatus previousStatus = state.status();
+        if (previousStatus.reachable() || !reason.equals(previousStatus.trouble())) {
+            log.warn(
+                    "RabbitMQ ({}) does not answer: {}. Trying again every {} s; nothing else is to be done here",
+                    address,
+                    reason,
+                    settings.resyncInterval().toSeconds());
+        }
+        state.status(last -> last.asUnreachable(clock.instant(), reason, isAmqpReachable ? "" : ServerAlarm.UNREACHABLE_MESSAGE));
+    }
+}

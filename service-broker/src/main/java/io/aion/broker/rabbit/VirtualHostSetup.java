@@ -1,0 +1,118 @@
+package io.aion.broker.rabbit;
+
+import io.aion.broker.named.UserPermissions;
+import io.aion.broker.named.UserAccess;
+import io.aion.broker.topology.ObservedTopology;
+import io.aion.topology.Names;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Prepares AION's virtual host and its users, once after each start or outage of RabbitMQ. Also reads RabbitMQ's disk
+ * and memory usage.
+ */
+final class VirtualHostSetup {
+
+    private static final Logger log = LoggerFactory.getLogger(VirtualHostSetup.class);
+    private static final UserPermissions FULL_ACCESS = new UserPermissions(".*", ".*", ".*");
+
+    private final ManagementApi api;
+    private final VirtualHostAddress address;
+    private final MicroserviceUser microserviceUser;
+    private boolean isPrepared;
+    private volatile List<String> settingDifferences = List.of();
+    private volatile @Nullable String microserviceUrl;
+
+    VirtualHostSetup(ManagementApi api, VirtualHostAddress address, MicroserviceUser microserviceUser) {
+        this.api = api;
+        this.address = address;
+        this.microserviceUser = microserviceUser;
+    }
+
+    void prepare() throws IOException, InterruptedException {
+        if (isPrepared) {
+            return;
+        }
+        ensureExists();
+        microserviceUrl = microserviceUser.createOrUpdate();
+        settingDifferences = readSettingDifferences();
+        settingDifferences.forEach(difference -> log.warn("RabbitMQ is not set as AION ships it: {}", difference));
+        isPrepared = true;
+    }
+
+    /** Makes {@link #prepare} run again, because RabbitMQ may have been replaced or lost its data during an outage. */
+    void invalidate() {
+        isPrepared = false;
+    }
+
+    /**
+     * Makes {@link #prepare} run again if the log queue is missing. An empty RabbitMQ may have replaced the old one
+     * between two polls.
+     */
+    void invalidateIfReplaced(ObservedTopology observed) {
+        isPrepared &= observed.queues().containsKey(Names.LOG_STREAM);
+    }
+
+    /** Returns how RabbitMQ's settings differ from those that AION ships. */
+    List<String> settingDifferences() {
+        return settingDifferences;
+    }
+
+    /** Returns the AMQP URL for microservices, or empty before the first {@link #prepare}. */
+    Optional<String> microserviceUrl() {
+        return Optional.ofNullable(microserviceUrl);
+    }
+
+    /** Returns the lowest free disk space of any node in bytes, or empty if RabbitMQ can't measure it. */
+    Optional<Long> freeDiskBytes() throws IOException, InterruptedException {
+        Optional<Long> lowest = Optional.empty();
+        for (JsonNode node : api.get("/nodes?columns=disk_free,disk_free_alarm")) {
+            long free = node.path("disk_free").asLong(0);
+            // RabbitMQ reports 0 if the measurement fails, for example because of an unusual folder name.
+            boolean isMeasured = free > 0 || node.path("disk_free_alarm").asBoolean(false);
+            if (isMeasured && free < lowest.orElse(Long.MAX_VALUE)) {
+                lowest = Optional.of(free);
+            }
+        }
+        return lowest;
+    }
+
+    /** Returns the disk and memory figures of RabbitMQ's nodes. */
+    JsonNode readNodes() throws IOException, InterruptedException {
+        return api.get("/nodes?columns=disk_free,disk_free_alarm,disk_free_limit,mem_used,mem_alarm,mem_limit");
+    }
+
+    /** Creates the virtual host and the service broker's permissions in it, if they are missing. */
+    private void ensureExists() throws IOException, InterruptedException {
+        String hostPath = "/vhosts/" + ManagementApi.encodeSegment(address.virtualHost());
+        if (!api.exists(hostPath)) {
+            api.put(hostPath, Map.of("description", "AION"));
+            log.info("made the virtual host of {}", address);
+        }
+        String permissionsPath = PermissionsResource.path(new UserAccess(address.user(), address.virtualHost()));
+        if (!api.exists(permissionsPath)) {
+            api.put(permissionsPath, PermissionsResource.toBody(FULL_ACCESS));
+        }
+    }
+
+    private List<String> readSettingDifferences() throws IOException, InterruptedException {
+        String version = api.get("/overview").path("rabbitmq_version").asString("");
+        Set<String> plugins = new HashSet<>();
+        long diskFreeLimit = 0;
+        long memoryLimit = 0;
+        for (JsonNode node : api.get("/nodes?columns=enabled_plugins,disk_free_limit,mem_limit")) {
+            node.path("enabled_plugins").forEach(plugin -> plugins.add(plugin.asString("")));
+            memoryLimit = node.path("mem_limit").asLong(0);
+            diskFreeLimit = node.path("disk_free_limit").asLong(0);
+        }
+        return ServerSettings.differences(new ServerSettings.ActualSettings(version, plugins, diskFreeLimit, memoryLimit));
+    }
+}

@@ -1,0 +1,179 @@
+package io.aion.broker.rabbit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.Channel;
+import io.aion.broker.named.QueueId;
+import io.aion.broker.topology.Files;
+import io.aion.messaging.BrokerAddress;
+import io.aion.spring.AionHome;
+import io.aion.spring.HealthFacts.Spilled;
+import io.aion.spring.NamedQueueFile;
+import io.aion.spring.NamedQueueFile.Overflow;
+import io.aion.testing.OnRabbitMq;
+import io.aion.testing.TestBroker;
+import io.aion.testing.TestVirtualHost;
+import io.aion.topology.Names.Instance;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the budget and the relay of named queues on a real RabbitMQ. */
+@OnRabbitMq
+@Tag("more")
+class NamedQueueMonitorTest {
+
+    private static final Instance READER = new Instance("reader", 1);
+    private static final String KANBAN = "before.reader.001";
+    private static final ConditionFactory SOON = await().atMost(Duration.ofMinutes(2))
+            .pollInterval(Duration.ofMillis(500))
+            .ignoreExceptions();
+
+    @TempDir
+    Path home;
+
+    private final TestVirtualHost own = TestBroker.get().newVirtualHost();
+    private final BrokerAddress address = new BrokerAddress(own.amqp());
+    private final NamedHosts hosts = new NamedHosts(own);
+    private final String host = hosts.host("sap");
+    private final String user = hosts.user("sap");
+    private final NamedQueuesReconciler owner = hosts.owner(() -> 1);
+    private NamedQueueMonitor watch;
+    private NamedHosts.Client program;
+    private Channel aion;
+
+    @BeforeEach
+    void open() throws Exception {
+        aion = address.connections().newConnection().createChannel();
+        aion.queueDeclare(
+                KANBAN, true, false, false, Map.of("x-queue-type", "quorum", "x-single-active-consumer", true));
+        owner.setDesired(NamedHosts.file("""
+                microservices:
+                  reader:
+                    env: {RMQ_USER: %s, RMQ_PASS: p, RMQ_ADDRESS: rabbitmq, RMQ_VHOST: %s, RMQ_QUEUE_FROM: in, RMQ_QUEUE_TO: out}
+                """.formatted(user, host)));
+        startWatch();
+        SOON.until(() -> limit() > Files.LIMITS.queueBytes());
+        program = hosts.client(user, "p", host);
+    }
+
+    @AfterEach
+    void close() {
+        watch.close();
+        owner.close();
+        aion.getConnection().abort();
+        hosts.close();
+        own.close();
+    }
+
+    @Test
+    void warnsBeforeTheBudgetEndsAndRemembersTheOverflowOverARestart() throws Exception {
+        publish(20);
+        SOON.untilAsserted(() -> assertThat(watch.usage().backlogs())
+                .extracting(Spilled::receiver)
+                .containsExactly("reader"));
+        assertThat(watch.usage().overflows()).isEmpty();
+
+        publish(25);
+        SOON.until(() -> !saved().overflows().isEmpty());
+        Instant since = saved().overflows().getFirst().since();
+        assertThat(limit()).isEqualTo(Files.LIMITS.queueBytes());
+        program.publish("out", "a queue without a backlog still accepts messages");
+
+        SOON.until(() -> !isAccepted());
+
+        watch.close();
+        startWatch();
+        program.consume("in");
+        for (int i = 0; i < 20; i++) {
+            program.take(true);
+        }
+        SOON.until(() -> saved().overflows().getFirst().ended() != null);
+        assertThat(saved().overflows()).extracting(Overflow::since).containsExactly(since);
+        assertThat(isAccepted())
+                .as("the refused sender continues on its channel")
+                .isTrue();
+    }
+
+    @Test
+    void relaysTheExactMetadataOnceTheProgramReadsItsQueue() throws Exception {
+        String metadata = "{\"id\":12345678901234567890,\"kg\":1.10,\"名\":[null],\"none\":null}";
+        send("{\"connectionKey\":\"default\",\"metadata\":" + metadata + "}");
+        send("{not JSON");
+        send("{\"plain\":2}");
+        SOON.until(() -> reading().hasReceivedKanban() && reading().timeWithoutConsumer().isPositive());
+        assertThat(aion.messageCount(KANBAN)).isEqualTo(3);
+
+        program.consume("in");
+        assertThat(program.take(true)).isEqualTo(metadata);
+        assertThat(program.take(true)).isEqualTo("{\"plain\":2}");
+        assertThat(reading().timeWithoutConsumer()).isZero();
+    }
+
+    @Test
+    void aProgramThatAlsoReadsItsKanbanKeepsThemWhileItReconnects() throws Exception {
+        program.consume("in");
+        String consumer = aion.basicConsume(KANBAN, (_, _) -> {}, _ -> {});
+        SOON.until(() -> saved().readers().getFirst().program() != 0);
+        watch.close();
+        aion.basicCancel(consumer);
+        send("{}");
+        SOON.until(() -> owner.observer.queuesConsumedByPrograms().isEmpty());
+
+        startWatch();
+        SOON.until(() -> reading().hasReceivedKanban() && reading().pollsWithConsumer() > 3);
+        assertThat(aion.messageCount(KANBAN)).isEqualTo(1);
+    }
+
+    private void startWatch() {
+        watch = new NamedQueueMonitor(
+                owner, address, new AionHome(home), _ -> OptionalLong.of(4_000_000), _ -> true, Clock.systemUTC());
+        watch.start();
+    }
+
+    private long limit() throws Exception {
+        var load = owner.observer.readLoads(Set.of(host), new HashSet<>()).get(new QueueId(host, "in"));
+        return Objects.requireNonNull(load).limit().orElseThrow().bytes();
+    }
+
+    private NamedQueueReaders.ReaderState reading() {
+        return watch.readers().stateOf(READER).orElseThrow();
+    }
+
+    private NamedQueueFile.Content saved() {
+        return new NamedQueueFile(new AionHome(home)).read();
+    }
+
+    private boolean isAccepted() throws Exception {
+        program.channel().basicPublish("", "in", null, new byte[1]);
+        return program.channel().waitForConfirms(30_000);
+    }
+
+    private void publish(int count) throws Exception {
+        for (int i = 0; i < count; i++) {
+            program.publish("in", "x".repeat(100_000));
+        }
+    }
+
+    private void send(String body) throws Exception {
+        var json = new AMQP.BasicProperties.Builder()
+                .contentType("application/json")
+                .build();
+        aion.basicPublish("", KANBAN, json, body.getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,50 @@
+package io.aion.broker.rabbit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.broker.named.ObservedNamedTopology;
+import io.aion.testing.Management;
+import io.aion.testing.OnRabbitMq;
+import io.aion.testing.TestVirtualHost;
+import java.net.URI;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+/** The look at what a file names, on a real RabbitMQ. */
+@OnRabbitMq
+class NamedQueueObserverTest {
+
+    /** With fewer looks, RabbitMQ may never be caught between its list and its answer. */
+    private static final int LOOKS = 60;
+
+    @Test
+    void aVirtualHostThatOthersDeleteMeanwhileIsThereOrNot(TestVirtualHost own) throws Exception {
+        String host = own.name() + "-restless";
+        AtomicBoolean enough = new AtomicBoolean();
+        CompletableFuture<Void> others = CompletableFuture.runAsync(() -> {
+            Management api = own.broker().api();
+            while (!enough.get()) {
+                api.put("/vhosts/" + host, Map.of());
+                api.delete("/vhosts/" + host);
+            }
+        });
+        Set<Boolean> seen = new HashSet<>();
+        try (ManagementApi api = new ManagementApi(URI.create(own.management()), Duration.ofSeconds(20))) {
+            NamedQueueObserver observer = new NamedQueueObserver(api, own.name(), "worker");
+            for (int i = 0; (i < LOOKS || seen.size() < 2) && !others.isDone(); i++) {
+                ObservedNamedTopology observed = observer.observe(Set.of(host));
+                assertThat(observed.hostDetails().containsKey(host))
+                        .isEqualTo(observed.virtualHosts().contains(host));
+                seen.add(observed.virtualHosts().contains(host));
+            }
+        } finally {
+            enough.set(true);
+            others.join();
+        }
+    }
+}

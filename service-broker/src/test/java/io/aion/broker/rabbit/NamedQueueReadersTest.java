@@ -1,0 +1,51 @@
+package io.aion.broker.rabbit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.broker.named.InstanceEnv;
+import io.aion.broker.named.NamedQueueBudget;
+import io.aion.broker.named.NamedQueueLoad;
+import io.aion.broker.named.NamedTopology;
+import io.aion.broker.named.OwnRabbit;
+import io.aion.broker.named.QueueId;
+import io.aion.broker.topology.QueueSize;
+import io.aion.services.ServicesFile;
+import io.aion.spring.NamedQueueFile.QueueReader;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class NamedQueueReadersTest {
+
+    private static final ServicesFile FILE = NamedHosts.file("microservices: {a: {scale: 2, env: {QUEUE_ORIGIN: in}}}");
+
+    /** Only the first of the two instances runs. */
+    private final NamedQueueReaders readers = new NamedQueueReaders(instance -> instance.number() == 1);
+
+    @Test
+    void relaysOnlyForTheInstanceOfASharedQueueThatRuns() {
+        count(true);
+        assertThat(count(true)).map(readers::mayRelay).containsExactly(true, false);
+    }
+
+    @Test
+    void forgetsAnEarlierProgramThatReadOnlyKanban() {
+        assertThat(count(false, "before.a.001")).map(QueueReader::readsKanban).containsExactly(true, false);
+        assertThat(count(true)).noneMatch(QueueReader::readsKanban);
+    }
+
+    @Test
+    void remembersForAllInstancesThatTheProgramReadsBothQueues() {
+        count(true, "before.a.001");
+        assertThat(count(true)).map(QueueReader::readsKanban).containsExactly(true, true);
+    }
+
+    private List<QueueReader> count(boolean read, String... consumed) {
+        var topology = NamedTopology.of(
+                FILE, new OwnRabbit("localhost", "v", "u"), (service, _) -> new InstanceEnv.Resolved(service.env()));
+        var loads = Map.of(new QueueId("v", "in"), new NamedQueueLoad(QueueSize.ZERO, Optional.empty(), read));
+        return readers.update(FILE, topology, loads, Set.of(consumed), new NamedQueueBudget(QueueSize.ZERO, 100, 10));
+    }
+}
