@@ -22,7 +22,7 @@ final class BrokerHealth implements HealthIndicator {
     @Override
     public Health health() {
         if (!leadership.isLeader()) {
-            String leader = leadership.leader();
+            String leader = leadership.leaderName();
             return leader.isEmpty()
                     ? Health.down()
                             .withDetail("reason", "who acts is not known")

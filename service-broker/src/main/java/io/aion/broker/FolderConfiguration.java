@@ -40,6 +40,6 @@ class FolderConfiguration {
     @Bean
     PublishedPorts publishedPorts(
             ServicesDir place, DesiredFile file, Leadership leadership, ObjectProvider<KubernetesSupport> kubernetes) {
-        return place.runsLocalProcesses() ? PublishedPorts.NONE : kubernetes.getObject().publish(file, leadership);
+        return place.runsLocalProcesses() ? PublishedPorts.NONE : kubernetes.getObject().publishPorts(file, leadership);
     }
 }

@@ -79,7 +79,7 @@ class InstanceConfiguration {
         Optional<Path> javaHome = Optional.of(Path.of(System.getProperty("java.home")));
         return switch (properties.runtime()) {
             case LOCAL -> LocalRuntime.open(LocalRuntimeSettings.defaults(home.root(), javaHome), clock);
-            case KUBERNETES -> kubernetes.getObject().runtime(leadership);
+            case KUBERNETES -> kubernetes.getObject().createRuntime(leadership);
         };
     }
 
@@ -114,7 +114,7 @@ class InstanceConfiguration {
                 });
         return switch (properties.runtime()) {
             case LOCAL -> new ProcessLaunchResolver(settings, Path.of(properties.readyMadeDir()));
-            case KUBERNETES -> kubernetes.getObject().resolver(settings, runtime);
+            case KUBERNETES -> kubernetes.getObject().createResolver(settings, runtime);
         };
     }
 
@@ -233,7 +233,7 @@ class InstanceConfiguration {
             ServiceBrokerProperties properties, InstanceRuntime runtime, ObjectProvider<KubernetesSupport> kubernetes) {
         return switch (properties.runtime()) {
             case LOCAL -> CauseSource.LOCAL_PROCESSES;
-            case KUBERNETES -> kubernetes.getObject().causeSource(runtime);
+            case KUBERNETES -> kubernetes.getObject().createCauseSource(runtime);
         };
     }
 

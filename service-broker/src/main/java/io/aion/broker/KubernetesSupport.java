@@ -47,21 +47,21 @@ public interface KubernetesSupport extends AutoCloseable {
     }
 
     /** Creates a runtime that runs instances as pods while this service broker is active. */
-    InstanceRuntime runtime(Leadership leadership) throws IOException;
+    InstanceRuntime createRuntime(Leadership leadership) throws IOException;
 
-    /** Creates a resolver that builds pod definitions for the given {@link #runtime}. */
-    LaunchResolver resolver(LaunchSettings settings, InstanceRuntime runtime) throws IOException;
+    /** Creates a resolver that builds pod definitions for the given {@link #createRuntime}. */
+    LaunchResolver createResolver(LaunchSettings settings, InstanceRuntime runtime) throws IOException;
 
-    /** Creates a source that asks the cluster why a pod of the given {@link #runtime} is not running. */
-    CauseSource causeSource(InstanceRuntime runtime);
+    /** Creates a source that asks the cluster why a pod of the given {@link #createRuntime} is not running. */
+    CauseSource createCauseSource(InstanceRuntime runtime);
 
     /** Creates a finder for the pods of AION's own services. It sends no request until it is used. */
-    PodFinder podFinder();
+    PodFinder createPodFinder();
 
     /**
      * Exposes the web pages that services.yml defines through Kubernetes Services, while this service broker is active.
      */
-    PublishedPorts publish(DesiredState file, Leadership leadership);
+    PublishedPorts publishPorts(DesiredState file, Leadership leadership);
 
     /**
      * Returns when Kubernetes restarted containers for a failed liveness probe, by the name of the instance or AION
@@ -70,10 +70,10 @@ public interface KubernetesSupport extends AutoCloseable {
     Map<String, Instant> livenessRestarts(Instant after);
 
     /** Creates a leader election that uses a Lease. */
-    Leadership leadership();
+    Leadership createLeadership();
 
     /** Creates a source that reads {@code services.yml} from the named ConfigMap. */
-    ServicesSource configMapSource(String configMap);
+    ServicesSource createConfigMapSource(String configMap);
 
     @Override
     void close();

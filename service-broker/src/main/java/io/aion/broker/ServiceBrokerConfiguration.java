@@ -133,14 +133,14 @@ public class ServiceBrokerConfiguration {
 
     @Bean
     Leadership leadership(ServiceBrokerProperties properties, ObjectProvider<KubernetesSupport> kubernetes) {
-        return properties.leaderElection().enabled() ? kubernetes.getObject().leadership() : Leadership.alwaysLeader();
+        return properties.leaderElection().enabled() ? kubernetes.getObject().createLeadership() : Leadership.alwaysLeader();
     }
 
     @Bean
     PodController podController(
             ServiceBrokerProperties properties, ObjectProvider<KubernetesSupport> kubernetes, Leadership leadership) {
         boolean inCluster = properties.runtime() == ServiceBrokerProperties.Runtime.KUBERNETES;
-        return new PodController(inCluster ? kubernetes.getObject().podFinder() : null, leadership);
+        return new PodController(inCluster ? kubernetes.getObject().createPodFinder() : null, leadership);
     }
 
     /**
@@ -215,7 +215,7 @@ public class ServiceBrokerConfiguration {
                 configMap.isEmpty()
                         ? settings.createFolderSource()
                         : new DeliveringSource(
-                                kubernetes.getObject().configMapSource(configMap), place, delivered, fleet),
+                                kubernetes.getObject().createConfigMapSource(configMap), place, delivered, fleet),
                 settings,
                 fleet,
                 split -> collectWarnings(split, properties, topology, launches),

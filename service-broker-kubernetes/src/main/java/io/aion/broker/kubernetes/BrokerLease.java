@@ -27,7 +27,7 @@ final class BrokerLease extends LeaseLock {
     private final Consumer<ClockReading> onRenewed;
     private final Consumer<RuntimeException> onFailure;
     private final Supplier<ClockReading> clock;
-    private ObservedLease observed;
+    private ObservedLease observedLease;
 
     /**
      * Creates the lock.
@@ -53,7 +53,7 @@ final class BrokerLease extends LeaseLock {
         this.onRenewed = onRenewed;
         this.onFailure = onFailure;
         this.clock = clock;
-        this.observed = new ObservedLease("", clock.get());
+        this.observedLease = new ObservedLease("", clock.get());
     }
 
     @Override
@@ -108,14 +108,14 @@ final class BrokerLease extends LeaseLock {
         LeaseSpec spec = lease.getSpec() == null ? new LeaseSpec() : lease.getSpec();
         String holder = Objects.requireNonNullElse(spec.getHolderIdentity(), "");
         ClockReading now = clock.get();
-        observed = observed.observe(
+        observedLease = observedLease.observe(
                 Arrays.asList(holder, spec.getRenewTime(), lease.getMetadata().getUid()), now);
         ZonedDateTime wallTime = ZonedDateTime.now(ZoneOffset.UTC);
         return new LeaderElectionRecord(
                 holder,
                 Duration.ofSeconds(Objects.requireNonNullElse(spec.getLeaseDurationSeconds(), 1)),
                 Objects.requireNonNullElse(spec.getAcquireTime(), wallTime),
-                wallTime.minus(observed.age(now)),
+                wallTime.minus(observedLease.age(now)),
                 Objects.requireNonNullElse(spec.getLeaseTransitions(), 0));
     }
 }

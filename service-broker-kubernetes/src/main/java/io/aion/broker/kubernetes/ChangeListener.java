@@ -14,12 +14,12 @@ record ChangeListener<T>(Runnable changed) implements ResourceEventHandler<T> {
     }
 
     @Override
-    public void onUpdate(T before, T now) {
+    public void onUpdate(T oldObject, T newObject) {
         changed.run();
     }
 
     @Override
-    public void onDelete(T object, boolean unknown) {
+    public void onDelete(T object, boolean finalStateUnknown) {
         changed.run();
     }
 

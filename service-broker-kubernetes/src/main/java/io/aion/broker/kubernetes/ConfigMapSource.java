@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigMapSource implements ServicesSource {
 
     /** The accepted keys of the file in the ConfigMap, in order of preference. */
-    private static final List<String> NAMES = List.of("services.yml", "project.yml");
+    private static final List<String> FILE_NAMES = List.of("services.yml", "project.yml");
 
     /**
      * The resync period. Work that failed after a change, such as saving a revision on a full disk, is retried then.
@@ -29,29 +29,29 @@ public final class ConfigMapSource implements ServicesSource {
     private static final Duration RESYNC_PERIOD = Duration.ofMinutes(1);
 
     private final String namespace;
-    private final String map;
+    private final String configMapName;
     private final SharedIndexInformer<ConfigMap> informer;
     private volatile String watchError = "";
 
     /** Creates a source for the named ConfigMap. No request is sent until {@link #watch} is called. */
-    public ConfigMapSource(KubernetesAccess access, String map) {
+    public ConfigMapSource(KubernetesAccess access, String configMapName) {
         this.namespace = access.namespace();
-        this.map = map;
+        this.configMapName = configMapName;
         this.informer = access.client()
                 .configMaps()
                 .inNamespace(namespace)
-                .withName(map)
+                .withName(configMapName)
                 .runnableInformer(RESYNC_PERIOD.toMillis());
     }
 
     @Override
     public String name() {
-        return key(data());
+        return fileName(data());
     }
 
     @Override
     public String location() {
-        return "ConfigMap " + map + " of namespace " + namespace + ", " + name();
+        return "ConfigMap " + configMapName + " of namespace " + namespace + ", " + name();
     }
 
     private Map<String, byte[]> data() {
@@ -62,21 +62,21 @@ public final class ConfigMapSource implements ServicesSource {
     }
 
     /** Returns the files in a ConfigMap, including {@code binaryData}, where kubectl puts files that are not UTF-8. */
-    static Map<String, byte[]> files(ConfigMap map) {
+    static Map<String, byte[]> files(ConfigMap configMap) {
         Map<String, byte[]> files = new HashMap<>();
-        if (map.getBinaryData() != null) {
-            map.getBinaryData()
+        if (configMap.getBinaryData() != null) {
+            configMap.getBinaryData()
                     .forEach((name, base64) ->
                             files.put(name, Base64.getDecoder().decode(base64)));
         }
-        if (map.getData() != null) {
-            map.getData().forEach((name, text) -> files.put(name, text.getBytes(StandardCharsets.UTF_8)));
+        if (configMap.getData() != null) {
+            configMap.getData().forEach((name, text) -> files.put(name, text.getBytes(StandardCharsets.UTF_8)));
         }
         return files;
     }
 
-    private static String key(Map<String, byte[]> data) {
-        return NAMES.stream().filter(data::containsKey).findFirst().orElse(NAMES.getFirst());
+    private static String fileName(Map<String, byte[]> data) {
+        return FILE_NAMES.stream().filter(data::containsKey).findFirst().orElse(FILE_NAMES.getFirst());
     }
 
     @Override
@@ -89,7 +89,7 @@ public final class ConfigMapSource implements ServicesSource {
             throw new IOException(watchError);
         }
         Map<String, byte[]> data = data();
-        byte @Nullable [] bytes = data.get(key(data));
+        byte @Nullable [] bytes = data.get(fileName(data));
         if (bytes == null) {
             return new SourceContent.Missing(updateCommand());
         }
@@ -109,21 +109,21 @@ public final class ConfigMapSource implements ServicesSource {
     }
 
     private String updateCommand() {
-        return "kubectl -n " + namespace + " create configmap " + map
+        return "kubectl -n " + namespace + " create configmap " + configMapName
                 + " --from-file=services.yml --dry-run=client -o yaml | kubectl apply -f -";
     }
 
     @Override
     public void replace(byte[] content) throws ApplyException {
-        throw new ApplyException("services.yml comes from ConfigMap " + map + ", change it there: " + updateCommand()
+        throw new ApplyException("services.yml comes from ConfigMap " + configMapName + ", change it there: " + updateCommand()
                 + " (if it comes from Git, change it in Git)");
     }
 
     @Override
     public void watch(Runnable onChange) {
         informer.addEventHandler(new ChangeListener<>(onChange));
-        informer.exceptionHandler((started, problem) -> {
-            watchError = RequestSender.describe(problem);
+        informer.exceptionHandler((started, error) -> {
+            watchError = RequestSender.describe(error);
             onChange.run();
             // Returning true makes the informer retry.
             return true;

@@ -17,14 +17,14 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class JobCreator {
 
-    private final Cluster cluster;
+    private final ManagedCluster cluster;
     private final String namespace;
     /** Distinguishes the requests of this process from those of other service brokers and of earlier processes. */
     private final String brokerId = UUID.randomUUID().toString();
     /** The run number that each request uses across its retries, by request epoch. */
     private final Map<Long, Integer> runByEpoch = new ConcurrentHashMap<>();
 
-    JobCreator(Cluster cluster, String namespace) {
+    JobCreator(ManagedCluster cluster, String namespace) {
         this.cluster = cluster;
         this.namespace = namespace;
     }
@@ -39,26 +39,26 @@ final class JobCreator {
      */
     Job create(PendingRequest request, PodLaunch launch) {
         String requestId = brokerId + "/" + request.epoch();
-        int run = runByEpoch.computeIfAbsent(
+        int runNumber = runByEpoch.computeIfAbsent(
                 request.epoch(),
-                epoch -> Jobs.nextRun(cluster.jobs(), request.id().withoutCopy()));
+                epoch -> Jobs.nextRunNumber(cluster.jobs(), request.id().withoutCopy()));
         while (true) {
-            Job desired = new JobBuilder(Workloads.job(launch, request.id(), run, request.waiting(), namespace))
+            Job desired = new JobBuilder(Workloads.job(launch, request.id(), runNumber, request.waitingAtStart(), namespace))
                     .editMetadata()
-                    .addToAnnotations(Labels.REQUEST, requestId)
+                    .addToAnnotations(Labels.REQUEST_ID, requestId)
                     .endMetadata()
                     .build();
             Job job = cluster.create(desired);
             if (job == null) {
-                job = cluster.existing(desired);
+                job = cluster.fetchExisting(desired);
             }
             if (!Jobs.ended(job)
-                    || requestId.equals(job.getMetadata().getAnnotations().get(Labels.REQUEST))) {
+                    || requestId.equals(job.getMetadata().getAnnotations().get(Labels.REQUEST_ID))) {
                 runByEpoch.remove(request.epoch());
                 return job;
             }
-            run = Jobs.nextNumber(run);
-            runByEpoch.put(request.epoch(), run);
+            runNumber = Jobs.incrementRunNumber(runNumber);
+            runByEpoch.put(request.epoch(), runNumber);
         }
     }
 

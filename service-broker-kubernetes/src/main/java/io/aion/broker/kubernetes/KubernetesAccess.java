@@ -28,22 +28,22 @@ public final class KubernetesAccess implements AutoCloseable {
      */
     public static KubernetesAccess open(String namespace, Duration requestTimeout, Duration reconnectDelay) {
         Config detected = Config.autoConfigure(null);
-        String effective = namespace.isEmpty() ? detected.getNamespace() : namespace;
-        if (effective == null || effective.isEmpty()) {
+        String effectiveNamespace = namespace.isEmpty() ? detected.getNamespace() : namespace;
+        if (effectiveNamespace == null || effectiveNamespace.isEmpty()) {
             throw new IllegalStateException("aion.service-broker asks for Kubernetes (runtime, leader-election or"
                     + " services-config-map), and this process is in no cluster; set"
                     + " aion.service-broker.kubernetes.namespace and KUBECONFIG, or runtime=local");
         }
-        int timeout = Math.toIntExact(requestTimeout.toMillis());
+        int timeoutMillis = Math.toIntExact(requestTimeout.toMillis());
         Config config = new ConfigBuilder(detected)
-                .withConnectionTimeout(timeout)
-                .withRequestTimeout(timeout)
+                .withConnectionTimeout(timeoutMillis)
+                .withRequestTimeout(timeoutMillis)
                 // Callers retry failed requests themselves, so that they know the outcome of each attempt.
                 .withRequestRetryBackoffLimit(0)
                 .withWatchReconnectInterval(Math.toIntExact(reconnectDelay.toMillis()))
                 .build();
         return new KubernetesAccess(
-                new KubernetesClientBuilder().withConfig(config).build(), effective);
+                new KubernetesClientBuilder().withConfig(config).build(), effectiveNamespace);
     }
 
     /** Returns the namespace in which AION runs. */

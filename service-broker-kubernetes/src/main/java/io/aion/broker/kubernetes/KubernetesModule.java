@@ -41,50 +41,50 @@ public final class KubernetesModule implements KubernetesSupport {
     private final KubernetesAccess access;
     private final ServiceBrokerProperties.Kubernetes settings;
     private final PodSettings podSettings;
-    private final ServiceBrokerProperties.LeaderElection election;
+    private final ServiceBrokerProperties.LeaderElection electionSettings;
     private final EndpointDescriber endpoints;
     private final Clock clock;
 
     private KubernetesModule(
-            ServiceBrokerProperties.Kubernetes properties, ServiceBrokerProperties.LeaderElection election, Clock clock)
+            ServiceBrokerProperties.Kubernetes properties, ServiceBrokerProperties.LeaderElection electionSettings, Clock clock)
             throws IOException {
         this.access =
                 KubernetesAccess.open(properties.namespace(), properties.requestTimeout(), properties.firstPause());
         this.settings = properties;
         this.podSettings = podSettings(properties, access.namespace());
         this.endpoints = new EndpointDescriber(access.namespace(), properties.nodeAddress());
-        this.election = election;
+        this.electionSettings = electionSettings;
         this.clock = clock;
     }
 
     @Override
-    public InstanceRuntime runtime(Leadership leadership) throws IOException {
+    public InstanceRuntime createRuntime(Leadership leadership) throws IOException {
         return new KubernetesRuntime(access, settings, podSettings, leadership::isLeader, clock);
     }
 
     @Override
-    public LaunchResolver resolver(LaunchSettings launches, InstanceRuntime runtime) throws IOException {
+    public LaunchResolver createResolver(LaunchSettings launches, InstanceRuntime runtime) throws IOException {
         return new PodLaunchResolver(launches, podSettings, ((KubernetesRuntime) runtime)::notReadyReason);
     }
 
     @Override
-    public CauseSource causeSource(InstanceRuntime runtime) {
-        KubernetesRuntime pods = (KubernetesRuntime) runtime;
+    public CauseSource createCauseSource(InstanceRuntime runtime) {
+        KubernetesRuntime kubernetesRuntime = (KubernetesRuntime) runtime;
         Duration timeout = settings.requestTimeout().compareTo(DIAGNOSIS_TIMEOUT) < 0
                 ? settings.requestTimeout()
                 : DIAGNOSIS_TIMEOUT;
         return new PodExplainer(
-                access.client(timeout), access.namespace(), settings.page(), pods::desiredService, pods::masked, clock);
+                access.client(timeout), access.namespace(), settings.page(), kubernetesRuntime::desiredService, kubernetesRuntime::maskSecrets, clock);
     }
 
     @Override
-    public PodFinder podFinder() {
+    public PodFinder createPodFinder() {
         return new PodDiscovery(access, DIAGNOSIS_TIMEOUT);
     }
 
     @Override
-    public PublishedPorts publish(DesiredState file, Leadership leadership) {
-        return PageServices.start(access.client(), endpoints, file, leadership::isLeader);
+    public PublishedPorts publishPorts(DesiredState desiredState, Leadership leadership) {
+        return PageServices.start(access.client(), endpoints, desiredState, leadership::isLeader);
     }
 
     @Override
@@ -93,12 +93,12 @@ public final class KubernetesModule implements KubernetesSupport {
     }
 
     @Override
-    public Leadership leadership() {
-        return new LeaseLeadership(access, election, clock);
+    public Leadership createLeadership() {
+        return new LeaseLeadership(access, electionSettings, clock);
     }
 
     @Override
-    public ServicesSource configMapSource(String configMap) {
+    public ServicesSource createConfigMapSource(String configMap) {
         return new ConfigMapSource(access, configMap);
     }
 
@@ -121,6 +121,6 @@ public final class KubernetesModule implements KubernetesSupport {
                 properties.gpuResource(),
                 properties.stopLimit().toSeconds(),
                 Math.toIntExact(properties.readyWithin().toSeconds()),
-                Hosts.readAliases(Path.of("/etc/hosts")));
+                HostsFile.readAliases(Path.of("/etc/hosts")));
     }
 }

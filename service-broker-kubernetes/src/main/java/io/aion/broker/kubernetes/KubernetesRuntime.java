@@ -8,9 +8,9 @@ import io.aion.broker.instances.Run;
 import io.aion.broker.kubernetes.objects.EndedRun;
 import io.aion.broker.kubernetes.objects.HostAliasCheck;
 import io.aion.broker.kubernetes.objects.Labels;
-import io.aion.broker.kubernetes.objects.Observation;
+import io.aion.broker.kubernetes.objects.RunObservation;
 import io.aion.broker.kubernetes.objects.ObservedRun;
-import io.aion.broker.kubernetes.objects.Overlay;
+import io.aion.broker.kubernetes.objects.PendingRequestOverlay;
 import io.aion.broker.kubernetes.objects.PendingRequest;
 import io.aion.broker.kubernetes.objects.PodLaunch;
 import io.aion.broker.kubernetes.objects.PodSettings;
@@ -51,18 +51,18 @@ public final class KubernetesRuntime implements InstanceRuntime {
     private static final Logger LOG = LoggerFactory.getLogger(KubernetesRuntime.class);
 
     private final Kubernetes settings;
-    private final PodSettings pods;
+    private final PodSettings podSettings;
     private final Supplier<ClockReading> clock;
-    private final Cluster cluster;
-    private final SupportingObjects supporting;
-    private final RequestSender requests;
-    private final Map<InstanceId, PendingRequest> pending = new ConcurrentHashMap<>();
+    private final ManagedCluster cluster;
+    private final SupportingObjects supportingObjects;
+    private final RequestSender requestSender;
+    private final Map<InstanceId, PendingRequest> pendingRequests = new ConcurrentHashMap<>();
     /** Numbers the requests, so that a late response to a superseded request is ignored. */
-    private final AtomicLong epochs = new AtomicLong();
+    private final AtomicLong epochCounter = new AtomicLong();
     /** A monitor that is notified whenever the observed state changes. */
     private final Object changeMonitor = new Object();
 
-    private volatile Map<InstanceNumber, PodLaunch> desired = Map.of();
+    private volatile Map<InstanceNumber, PodLaunch> desiredLaunches = Map.of();
     private volatile Runnable listener = () -> {};
 
     /**
@@ -72,14 +72,14 @@ public final class KubernetesRuntime implements InstanceRuntime {
      * @param isLeader whether this service broker is active; checked before each modification
      */
     public KubernetesRuntime(
-            KubernetesAccess access, Kubernetes settings, PodSettings pods, BooleanSupplier isLeader, Clock clock) {
+            KubernetesAccess access, Kubernetes settings, PodSettings podSettings, BooleanSupplier isLeader, Clock clock) {
         this.settings = settings;
-        this.pods = pods;
+        this.podSettings = podSettings;
         this.clock = () -> new ClockReading(System.nanoTime(), clock.instant());
-        this.cluster = new Cluster(access.client(), pods.namespace(), settings.page(), isLeader, this::signalChange);
-        this.supporting = new SupportingObjects(cluster, pods.namespace(), this::running);
-        this.requests = new RequestSender(
-                cluster, supporting, settings, pods, pending, this::secrets, this.clock, this::signalChange);
+        this.cluster = new ManagedCluster(access.client(), podSettings.namespace(), settings.page(), isLeader, this::signalChange);
+        this.supportingObjects = new SupportingObjects(cluster, podSettings.namespace(), this::instancesInUse);
+        this.requestSender = new RequestSender(
+                cluster, supportingObjects, settings, podSettings, pendingRequests, this::secrets, this.clock, this::signalChange);
     }
 
     /** Returns why no instance can be started yet, or empty if the runtime is ready. */
@@ -92,57 +92,57 @@ public final class KubernetesRuntime implements InstanceRuntime {
         if (!cluster.hasSynced()) {
             return List.of();
         }
-        Overlay overlay = Overlay.of(observed(), pending.values(), clock.get(), settings.seenWithin());
-        overlay.settled().forEach(request -> pending.remove(request.id(), request));
+        PendingRequestOverlay overlay = PendingRequestOverlay.of(findObserved(), pendingRequests.values(), clock.get(), settings.seenWithin());
+        overlay.completedRequests().forEach(request -> pendingRequests.remove(request.id(), request));
         return overlay.runs().stream()
                 .map(run -> RunMasker.mask(run, secrets(run.id())))
                 .toList();
     }
 
-    private List<ObservedRun> observed() {
-        return Observation.of(cluster.deployments(), cluster.jobs(), cluster.pods()).stream()
-                .map(found -> HostAliasCheck.check(found, pods.hosts()))
+    private List<ObservedRun> findObserved() {
+        return RunObservation.of(cluster.deployments(), cluster.jobs(), cluster.pods()).stream()
+                .map(observedRun -> HostAliasCheck.markIfOutdated(observedRun, podSettings.hostAliases()))
                 .toList();
     }
 
-    private Optional<ObservedRun> observed(InstanceId id) {
-        return observed().stream().filter(found -> found.run().id().equals(id)).findFirst();
+    private Optional<ObservedRun> findObserved(InstanceId id) {
+        return findObserved().stream().filter(observedRun -> observedRun.run().id().equals(id)).findFirst();
     }
 
     /**
      * Returns the instances that still need their Service and secrets: those with a live run, a Deployment or a pending
      * request.
      */
-    private Set<InstanceNumber> running() {
-        Set<InstanceNumber> running = new HashSet<>();
-        observed().stream()
-                .filter(found -> found.run().isAlive())
-                .forEach(found -> running.add(found.run().id().withoutCopy()));
+    private Set<InstanceNumber> instancesInUse() {
+        Set<InstanceNumber> instances = new HashSet<>();
+        findObserved().stream()
+                .filter(observedRun -> observedRun.run().isAlive())
+                .forEach(observedRun -> instances.add(observedRun.run().id().withoutCopy()));
         cluster.deployments()
                 .forEach(deployment ->
-                        Labels.number(deployment.getMetadata().getLabels()).ifPresent(running::add));
-        pending.keySet().forEach(id -> running.add(id.withoutCopy()));
-        return running;
+                        Labels.instanceNumberOf(deployment.getMetadata().getLabels()).ifPresent(instances::add));
+        pendingRequests.keySet().forEach(id -> instances.add(id.withoutCopy()));
+        return instances;
     }
 
     @Override
-    public void setDesired(Map<InstanceNumber, ResolvedLaunch> all) {
+    public void setDesired(Map<InstanceNumber, ResolvedLaunch> resolvedLaunches) {
         if (!cluster.hasSynced()) {
             return;
         }
         Map<InstanceNumber, PodLaunch> launches = new HashMap<>();
-        all.forEach((key, resolved) -> {
+        resolvedLaunches.forEach((instance, resolved) -> {
             // A hosted instance runs inside AION, and needs no pod.
             if (resolved.launchable() instanceof Launchable.Hosted) {
                 return;
             }
             // Keep the previous launch if the new one can't be resolved, for example because a secret is missing.
             Optional<PodLaunch> launch = resolved.launch().map(KubernetesRuntime::asPod);
-            launch.or(() -> Optional.ofNullable(desired.get(key))).ifPresent(pod -> launches.put(key, pod));
+            launch.or(() -> Optional.ofNullable(desiredLaunches.get(instance))).ifPresent(pod -> launches.put(instance, pod));
         });
-        desired = Map.copyOf(launches);
-        supporting.setDesired(launches.values());
-        requests.syncSupportingObjects();
+        desiredLaunches = Map.copyOf(launches);
+        supportingObjects.setDesired(launches.values());
+        requestSender.syncSupportingObjects();
     }
 
     private static PodLaunch asPod(Launch launch) {
@@ -155,18 +155,18 @@ public final class KubernetesRuntime implements InstanceRuntime {
     @Override
     public void start(InstanceId id, Launch launch, OptionalInt waiting) {
         PodLaunch pod = asPod(launch);
-        Optional<ObservedRun> before = observed(id);
-        if (pending.containsKey(id)
-                || before.filter(found -> found.run().isAlive()).isPresent()) {
+        Optional<ObservedRun> existing = findObserved(id);
+        if (pendingRequests.containsKey(id)
+                || existing.filter(observedRun -> observedRun.run().isAlive()).isPresent()) {
             throw new IllegalStateException(id + " runs already");
         }
-        String endedRunId = before.map(found -> found.run().runId()).orElse("");
+        String endedRunId = existing.map(observedRun -> observedRun.run().runId()).orElse("");
         submit(PendingRequest.of(
-                PendingRequest.RequestKind.START, id, epochs.incrementAndGet(), endedRunId, pod, waiting, clock.get()));
+                PendingRequest.RequestKind.START, id, epochCounter.incrementAndGet(), endedRunId, pod, waiting, clock.get()));
     }
 
     @Override
-    public void change(InstanceId id, String runId, Launch launch) {
+    public void update(InstanceId id, String runId, Launch launch) {
         PodLaunch pod = asPod(launch);
         // A Job cannot be changed in place. Stop it, and the next run gets the new definition.
         if (!pod.isDeployment(id)) {
@@ -174,13 +174,13 @@ public final class KubernetesRuntime implements InstanceRuntime {
             return;
         }
         // The new request replaces the pending one, so it must remain a start if the instance has not started yet.
-        boolean startPending = Optional.ofNullable(pending.get(id))
-                .filter(before -> before.what() == PendingRequest.RequestKind.START)
+        boolean isStartPending = Optional.ofNullable(pendingRequests.get(id))
+                .filter(request -> request.kind() == PendingRequest.RequestKind.START)
                 .isPresent();
         submit(PendingRequest.of(
-                startPending ? PendingRequest.RequestKind.START : PendingRequest.RequestKind.CHANGE,
+                isStartPending ? PendingRequest.RequestKind.START : PendingRequest.RequestKind.CHANGE,
                 id,
-                epochs.incrementAndGet(),
+                epochCounter.incrementAndGet(),
                 runId,
                 pod,
                 OptionalInt.empty(),
@@ -189,51 +189,51 @@ public final class KubernetesRuntime implements InstanceRuntime {
 
     @Override
     public void stop(InstanceId id, String runId) {
-        Optional<ObservedRun> found =
-                observed(id).filter(seen -> seen.run().runId().equals(runId));
-        PendingRequest before = pending.get(id);
-        if (found.isPresent()) {
-            requestStop(found.get());
-        } else if (before != null
-                && before.placeholderRunId().equals(runId)
-                && before.what() == PendingRequest.RequestKind.START) {
+        Optional<ObservedRun> observedRun =
+                findObserved(id).filter(candidate -> candidate.run().runId().equals(runId));
+        PendingRequest request = pendingRequests.get(id);
+        if (observedRun.isPresent()) {
+            requestStop(observedRun.get());
+        } else if (request != null
+                && request.placeholderRunId().equals(runId)
+                && request.kind() == PendingRequest.RequestKind.START) {
             // The run exists only as a start request. Stop the run if Kubernetes has accepted the request, or else
             // cancel the request. A request in flight cannot be cancelled, so a later call has to stop the run.
-            if (before.taken()) {
-                submit(before.toStop(epochs.incrementAndGet(), clock.get()));
-            } else if (requests.cancel(before)) {
+            if (request.accepted()) {
+                submit(request.toStop(epochCounter.incrementAndGet(), clock.get()));
+            } else if (requestSender.cancel(request)) {
                 signalChange();
             }
         }
     }
 
-    private void requestStop(ObservedRun found) {
+    private void requestStop(ObservedRun observedRun) {
         submit(PendingRequest.stop(
-                found.run().id(),
-                epochs.incrementAndGet(),
-                found.run().runId(),
-                found.object().getMetadata().getUid(),
+                observedRun.run().id(),
+                epochCounter.incrementAndGet(),
+                observedRun.run().runId(),
+                observedRun.object().getMetadata().getUid(),
                 clock.get()));
     }
 
     private void submit(PendingRequest request) {
-        pending.put(request.id(), request);
-        requests.schedule(request, 0);
+        pendingRequests.put(request.id(), request);
+        requestSender.schedule(request, 0);
     }
 
     @Override
     public void forget(InstanceId id) {
-        observed(id)
-                .filter(found -> !found.run().isAlive() && !pending.containsKey(id))
-                .ifPresent(found -> {
-                    requestStop(found);
-                    requests.deleteFinishedJobs(id);
+        findObserved(id)
+                .filter(observedRun -> !observedRun.run().isAlive() && !pendingRequests.containsKey(id))
+                .ifPresent(observedRun -> {
+                    requestStop(observedRun);
+                    requestSender.deleteFinishedJobs(id);
                 });
     }
 
     @Override
     public Optional<? extends InstanceLog> log(InstanceId id) {
-        return Observation.newestPod(cluster.pods(), id)
+        return RunObservation.newestPod(cluster.pods(), id)
                 .map(pod -> cluster.log(pod, secrets(id), settings.requestTimeout()));
     }
 
@@ -241,27 +241,27 @@ public final class KubernetesRuntime implements InstanceRuntime {
     public Optional<String> previousLog(InstanceId id, int lines) {
         return EndedRun.newest(cluster.pods(), id).map(run -> {
             PodLog log = cluster.log(run.pod(), secrets(id), settings.requestTimeout());
-            return run.replaced() ? log.lastBeforeRestart(lines) : log.last(lines);
+            return run.restarted() ? log.lastBeforeRestart(lines) : log.lastLines(lines);
         });
     }
 
     /** Returns the desired Service of an instance, or empty if it has no ports or is not in services.yml. */
     public Optional<Service> desiredService(InstanceId id) {
-        return Optional.ofNullable(desired.get(id.withoutCopy())).flatMap(PodLaunch::front);
+        return Optional.ofNullable(desiredLaunches.get(id.withoutCopy())).flatMap(PodLaunch::front);
     }
 
     /** Returns the text with the secrets of the instance masked. */
-    public String masked(InstanceId id, String text) {
+    public String maskSecrets(InstanceId id, String text) {
         return Variables.mask(text, secrets(id));
     }
 
     private List<String> secrets(InstanceId id) {
-        PodLaunch launch = desired.get(id.withoutCopy());
+        PodLaunch launch = desiredLaunches.get(id.withoutCopy());
         return launch == null ? List.of() : launch.secrets();
     }
 
     @Override
-    public void onChange(Runnable listener) {
+    public void setChangeListener(Runnable listener) {
         this.listener = listener;
     }
 
@@ -274,18 +274,18 @@ public final class KubernetesRuntime implements InstanceRuntime {
 
     @Override
     public void standBy() {
-        pending.clear();
-        desired = Map.of();
-        supporting.reset();
+        pendingRequests.clear();
+        desiredLaunches = Map.of();
+        supportingObjects.reset();
     }
 
     @Override
     public void stopAll() throws InterruptedException {
         LOG.info("all microservices are taken out of Kubernetes");
-        pending.clear();
-        requests.deleteAll();
+        pendingRequests.clear();
+        requestSender.deleteAll();
         synchronized (changeMonitor) {
-            Monitors.await(changeMonitor, settings.seenWithin().plusSeconds(pods.stopSeconds()), requests::allDeleted);
+            Monitors.await(changeMonitor, settings.seenWithin().plusSeconds(podSettings.stopTimeoutSeconds()), requestSender::allDeleted);
         }
     }
 
@@ -293,7 +293,7 @@ public final class KubernetesRuntime implements InstanceRuntime {
     @Override
     public void close() {
         listener = () -> {};
-        requests.close();
+        requestSender.close();
         cluster.close();
     }
 }

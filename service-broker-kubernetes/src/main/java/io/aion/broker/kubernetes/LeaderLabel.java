@@ -15,31 +15,31 @@ final class LeaderLabel {
 
     private final KubernetesClient client;
     private final String namespace;
-    private final String pod;
+    private final String podName;
 
-    LeaderLabel(KubernetesClient client, String namespace, String pod) {
+    LeaderLabel(KubernetesClient client, String namespace, String podName) {
         this.client = client;
         this.namespace = namespace;
-        this.pod = pod;
+        this.podName = podName;
     }
 
     /** Adds the label to this pod and removes it from all other pods. */
     void claim() {
-        patch(pod, "\"yes\"");
+        patchLabel(podName, "\"yes\"");
         // The previous leader may still have the label.
         for (Pod other :
                 client.pods().inNamespace(namespace).withLabel(LABEL).list().getItems()) {
             String name = other.getMetadata().getName();
-            if (!name.equals(pod)) {
+            if (!name.equals(podName)) {
                 removeFrom(name);
             }
         }
     }
 
-    private void removeFrom(String name) {
+    private void removeFrom(String otherPodName) {
         try {
             // In a JSON merge patch, null removes the label.
-            patch(name, "null");
+            patchLabel(otherPodName, "null");
         } catch (KubernetesClientException e) {
             // A pod that has been deleted in the meantime needs no change.
             if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
@@ -48,12 +48,12 @@ final class LeaderLabel {
         }
     }
 
-    private void patch(String name, String value) {
+    private void patchLabel(String name, String jsonValue) {
         client.pods()
                 .inNamespace(namespace)
                 .withName(name)
                 .patch(
                         PatchContext.of(PatchType.JSON_MERGE),
-                        "{\"metadata\":{\"labels\":{\"" + LABEL + "\":" + value + "}}}");
+                        "{\"metadata\":{\"labels\":{\"" + LABEL + "\":" + jsonValue + "}}}");
     }
 }

@@ -33,27 +33,27 @@ public final class LeaseLeadership implements Leadership {
     private final LeaderElection settings;
     private final KubernetesClient client;
     private final Clock clock;
-    private final BrokerLease lease;
-    private final LeaderLabel label;
+    private final BrokerLease leaseLock;
+    private final LeaderLabel leaderLabel;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private volatile Runnable onChange = () -> {};
     private volatile HeldLease heldLease;
-    private volatile String leader = "";
+    private volatile String leaderName = "";
     /** The last term for which {@link #labelPod} has finished. Requests reach this process only after that. */
     private volatile long labelledTerm = NO_TERM;
 
     private volatile String lastError = "";
     private volatile boolean closed;
-    private volatile @Nullable CompletableFuture<?> election;
+    private volatile @Nullable CompletableFuture<?> currentElection;
 
     /** Creates a candidate, which joins the election when {@link #start} is called. */
     public LeaseLeadership(KubernetesAccess access, LeaderElection settings, Clock clock) {
         this.settings = settings;
         this.clock = clock;
         this.client = access.client(settings.requestTimeout());
-        this.label = new LeaderLabel(client, access.namespace(), settings.name());
+        this.leaderLabel = new LeaderLabel(client, access.namespace(), settings.name());
         this.heldLease = HeldLease.initial(now());
-        this.lease = new BrokerLease(
+        this.leaseLock = new BrokerLease(
                 access.namespace(), settings.lease(), settings.name(), this::onRenewed, this::onFailure, this::now);
     }
 
@@ -74,8 +74,8 @@ public final class LeaseLeadership implements Leadership {
 
     /** Returns the leader's name, or an empty string if this process has lost the lease and no successor is known. */
     @Override
-    public String leader() {
-        return !leader.equals(name()) || isLeader() ? leader : "";
+    public String leaderName() {
+        return !leaderName.equals(name()) || isLeader() ? leaderName : "";
     }
 
     @Override
@@ -96,13 +96,13 @@ public final class LeaseLeadership implements Leadership {
     private void runElection() {
         LOG.info("stands for the lease {} as {}", settings.lease(), settings.name());
         while (!closed) {
-            CompletableFuture<?> elector = new LeaderElector(client, config(), threads).start();
-            election = elector;
+            CompletableFuture<?> round = new LeaderElector(client, config(), threads).start();
+            currentElection = round;
             if (closed) {
-                elector.cancel(true);
+                round.cancel(true);
             }
             try {
-                elector.get();
+                round.get();
             } catch (CancellationException e) {
                 return;
             } catch (ExecutionException e) {
@@ -123,7 +123,7 @@ public final class LeaseLeadership implements Leadership {
         LeaderCallbacks callbacks =
                 new LeaderCallbacks(() -> {}, () -> stepDown("the lease is not ours any more"), this::onNewLeader);
         return new LeaderElectionConfig(
-                lease,
+                leaseLock,
                 settings.leaseDuration(),
                 settings.renewDeadline(),
                 settings.renewEvery(),
@@ -143,7 +143,7 @@ public final class LeaseLeadership implements Leadership {
     }
 
     private void onNewLeader(String name) {
-        leader = name;
+        leaderName = name;
         if (!name.isEmpty() && !name.equals(name())) {
             LOG.info("stands by: {} acts", name);
         }
@@ -154,11 +154,11 @@ public final class LeaseLeadership implements Leadership {
             return;
         }
         lastError = "";
-        long before = heldLease.term();
+        long previousTerm = heldLease.term();
         heldLease = heldLease.afterRenewal(sentAt, now(), settings.renewDeadline());
-        leader = name();
+        leaderName = name();
         long term = heldLease.term();
-        if (term != before) {
+        if (term != previousTerm) {
             LOG.info("acts from now on, as {} (term {})", name(), term);
             threads.execute(() -> labelPod(term));
             onChange.run();
@@ -184,29 +184,29 @@ public final class LeaseLeadership implements Leadership {
 
     /** Labels this pod so that the Service routes requests to it. Retries while the term lasts. */
     private void labelPod(long term) {
-        String lastLogged = "";
+        String lastLoggedReason = "";
         while (term() == term && !closed) {
             try {
-                synchronized (label) {
+                synchronized (leaderLabel) {
                     if (!closed) {
-                        label.claim();
+                        leaderLabel.claim();
                     }
                 }
                 labelledTerm = term;
                 return;
             } catch (RuntimeException e) {
-                if (e instanceof KubernetesClientException kube && kube.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
+                if (e instanceof KubernetesClientException apiError && apiError.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
                     LOG.info("no pod is called {}: no Service leads here", name());
                     labelledTerm = term;
                     return;
                 }
                 String reason = RequestSender.describe(e);
-                if (!reason.equals(lastLogged)) {
+                if (!reason.equals(lastLoggedReason)) {
                     LOG.warn(
                             "callers are not led here yet, the label of this pod can't be set: {}; tried again",
                             reason);
                 }
-                lastLogged = reason;
+                lastLoggedReason = reason;
             }
             try {
                 Thread.sleep(settings.renewEvery());
@@ -225,10 +225,10 @@ public final class LeaseLeadership implements Leadership {
         }
         // Wait for a label request in flight. An interrupt would not cancel it, and it could take the label from the
         // next leader.
-        synchronized (label) {
-            CompletableFuture<?> last = election;
-            if (last != null) {
-                last.cancel(true);
+        synchronized (leaderLabel) {
+            CompletableFuture<?> round = currentElection;
+            if (round != null) {
+                round.cancel(true);
             }
             threads.shutdownNow();
         }

@@ -17,17 +17,17 @@ record LivenessRestarts(KubernetesAccess access) {
 
     /** Returns the time of each such restart after the given time, by the name of the instance or AION service. */
     Map<String, Instant> findAfter(Instant earliest) {
-        Map<String, Instant> found = new HashMap<>();
+        Map<String, Instant> restartTimes = new HashMap<>();
         for (Event event : killEvents()) {
             if (String.valueOf(event.getMessage()).contains("failed liveness probe")
                     && event.getLastTimestamp() != null) {
                 Instant time = Instant.parse(event.getLastTimestamp());
                 if (time.isAfter(earliest)) {
-                    subject(event.getInvolvedObject().getName()).ifPresent(name -> found.put(name, time));
+                    workloadName(event.getInvolvedObject().getName()).ifPresent(name -> restartTimes.put(name, time));
                 }
             }
         }
-        return found;
+        return restartTimes;
     }
 
     private List<Event> killEvents() {
@@ -41,7 +41,7 @@ record LivenessRestarts(KubernetesAccess access) {
     }
 
     /** Returns the instance or AION service that a pod runs, or empty if the pod is gone or does not belong to AION. */
-    private Optional<String> subject(String podName) {
+    private Optional<String> workloadName(String podName) {
         Pod pod = access.client()
                 .pods()
                 .inNamespace(access.namespace())
@@ -50,6 +50,6 @@ record LivenessRestarts(KubernetesAccess access) {
         Map<String, String> labels = pod == null ? Map.of() : pod.getMetadata().getLabels();
         return Labels.AION.equals(labels.get("app.kubernetes.io/part-of"))
                 ? Optional.ofNullable(labels.get("app.kubernetes.io/name"))
-                : Labels.instance(labels).map(Object::toString);
+                : Labels.instanceIdOf(labels).map(Object::toString);
     }
 }

@@ -12,28 +12,28 @@ import java.util.List;
 final class LogBuffer extends OutputStream {
 
     /** The number of unread bytes above which the writer blocks. */
-    private static final int CAPACITY = 256 * 1024;
+    private static final int CAPACITY_BYTES = 256 * 1024;
 
     private final long timeoutNanos;
     private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
     private boolean closed;
     /** The number of bytes that the previous call of {@link #takeAvailable} left in the buffer. */
-    private int leftOver;
+    private int leftoverBytes;
 
     LogBuffer(Duration timeout) {
         this.timeoutNanos = timeout.toNanos();
     }
 
     @Override
-    public void write(int one) throws IOException {
-        write(new byte[] {(byte) one}, 0, 1);
+    public void write(int value) throws IOException {
+        write(new byte[] {(byte) value}, 0, 1);
     }
 
     @Override
-    public synchronized void write(byte[] bytes, int from, int length) throws IOException {
+    public synchronized void write(byte[] bytes, int offset, int length) throws IOException {
         long deadline = System.nanoTime() + timeoutNanos;
         try {
-            while (pending.size() > CAPACITY && !closed && System.nanoTime() < deadline) {
+            while (pending.size() > CAPACITY_BYTES && !closed && System.nanoTime() < deadline) {
                 // Round the remaining nanoseconds up to milliseconds, because wait(0) would wait forever.
                 wait(1 + (deadline - System.nanoTime()) / 1_000_000);
             }
@@ -41,10 +41,10 @@ final class LogBuffer extends OutputStream {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         }
-        if (closed || pending.size() > CAPACITY) {
+        if (closed || pending.size() > CAPACITY_BYTES) {
             throw new IOException("nobody reads on");
         }
-        pending.write(bytes, from, length);
+        pending.write(bytes, offset, length);
     }
 
     /**
@@ -52,8 +52,8 @@ final class LogBuffer extends OutputStream {
      * longer than 16 KiB.
      */
     synchronized String takeLines() {
-        byte[] all = pending.toByteArray();
-        return take(all, lastLineEnd(all));
+        byte[] buffered = pending.toByteArray();
+        return take(buffered, lastLineEnd(buffered));
     }
 
     /**
@@ -61,44 +61,44 @@ final class LogBuffer extends OutputStream {
      * buffer or has not grown since the last call.
      */
     synchronized String takeAvailable(List<String> secrets) {
-        byte[] all = pending.toByteArray();
-        int end = lastLineEnd(all);
-        if (end == 0 && (all.length > CAPACITY || all.length == leftOver)) {
+        byte[] buffered = pending.toByteArray();
+        int end = lastLineEnd(buffered);
+        if (end == 0 && (buffered.length > CAPACITY_BYTES || buffered.length == leftoverBytes)) {
             // Avoid cutting through a secret, which could then not be masked, unless the full buffer leaves no other
             // choice.
-            end = PartialLines.safeLength(all, all.length, secrets);
-            end = end == 0 && all.length > CAPACITY ? all.length : end;
+            end = PartialLines.safeLength(buffered, buffered.length, secrets);
+            end = end == 0 && buffered.length > CAPACITY_BYTES ? buffered.length : end;
         }
-        leftOver = all.length - end;
-        return take(all, end);
+        leftoverBytes = buffered.length - end;
+        return take(buffered, end);
     }
 
     synchronized boolean isEmpty() {
         return pending.size() == 0;
     }
 
-    synchronized boolean hasNoFullLine() {
+    synchronized boolean hasNoCompleteLine() {
         return pending.toString(StandardCharsets.UTF_8).indexOf('\n') < 0;
     }
 
     /** Makes all current and future writes fail. */
-    synchronized void end() {
+    synchronized void rejectWrites() {
         closed = true;
         notifyAll();
     }
 
-    private static int lastLineEnd(byte[] all) {
-        int end = all.length;
-        while (end > 0 && all[end - 1] != '\n') {
+    private static int lastLineEnd(byte[] buffered) {
+        int end = buffered.length;
+        while (end > 0 && buffered[end - 1] != '\n') {
             end--;
         }
         return end;
     }
 
-    private String take(byte[] all, int end) {
+    private String take(byte[] buffered, int end) {
         pending.reset();
-        pending.write(all, end, all.length - end);
+        pending.write(buffered, end, buffered.length - end);
         notifyAll();
-        return new String(all, 0, end, StandardCharsets.UTF_8);
+        return new String(buffered, 0, end, StandardCharsets.UTF_8);
     }
 }

@@ -38,39 +38,39 @@ final class PageServices implements PublishedPorts {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     /** The statuses of a definite rejection: 403 (such as an exceeded quota) and 422 (such as a node port in use). */
-    private static final Set<Integer> REFUSALS = Set.of(403, 422);
+    private static final Set<Integer> REJECTION_STATUSES = Set.of(403, 422);
 
     private final KubernetesClient client;
     private final EndpointDescriber endpoints;
-    private final DesiredState file;
+    private final DesiredState desiredState;
     private final BooleanSupplier isLeader;
-    private final Semaphore changes = new Semaphore(0);
+    private final Semaphore changeSignal = new Semaphore(0);
     private final Thread thread = Thread.ofVirtual().name("page-services").unstarted(this::run);
     private volatile Map<String, String> refusedPages = Map.of();
 
     private PageServices(
-            KubernetesClient client, EndpointDescriber endpoints, DesiredState file, BooleanSupplier isLeader) {
+            KubernetesClient client, EndpointDescriber endpoints, DesiredState desiredState, BooleanSupplier isLeader) {
         this.client = client;
         this.endpoints = endpoints;
-        this.file = file;
+        this.desiredState = desiredState;
         this.isLeader = isLeader;
     }
 
     /** Starts a thread that follows changes of services.yml until the returned object is closed. */
     static PageServices start(
-            KubernetesClient client, EndpointDescriber endpoints, DesiredState file, BooleanSupplier isLeader) {
-        PageServices pages = new PageServices(client, endpoints, file, isLeader);
-        file.onChange(_ -> pages.changes.release());
-        pages.thread.start();
-        return pages;
+            KubernetesClient client, EndpointDescriber endpoints, DesiredState desiredState, BooleanSupplier isLeader) {
+        PageServices services = new PageServices(client, endpoints, desiredState, isLeader);
+        desiredState.onChange(_ -> services.changeSignal.release());
+        services.thread.start();
+        return services;
     }
 
     @Override
     public List<String> addresses() {
-        ServicesFile current = file.current();
-        Map<String, String> refused = current.pages().isEmpty() ? Map.of() : reconcile();
+        ServicesFile current = desiredState.current();
+        Map<String, String> failures = current.pages().isEmpty() ? Map.of() : reconcile();
         Stream<String> pages = current.pages().values().stream()
-                .map(page -> refused.get(page.name()) instanceof String reason
+                .map(page -> failures.get(page.name()) instanceof String reason
                         ? "warning: page " + page.name() + " can't be reached. " + reason
                         : endpoints.describe(page));
         return Stream.concat(pages, current.microservices().values().stream().flatMap(endpoints::describe))
@@ -83,16 +83,16 @@ final class PageServices implements PublishedPorts {
     }
 
     private void run() {
-        Map<String, String> before = Map.of();
+        Map<String, String> previousFailures = Map.of();
         try {
             while (true) {
-                Map<String, String> refused = reconcile();
-                if (!refused.equals(before)) {
-                    refused.forEach((page, reason) -> LOG.warn("page {} can't be reached. {}", page, reason));
+                Map<String, String> failures = reconcile();
+                if (!failures.equals(previousFailures)) {
+                    failures.forEach((page, reason) -> LOG.warn("page {} can't be reached. {}", page, reason));
                 }
-                before = refused;
-                if (changes.tryAcquire(RESYNC_PERIOD.toSeconds(), TimeUnit.SECONDS)) {
-                    changes.drainPermits();
+                previousFailures = failures;
+                if (changeSignal.tryAcquire(RESYNC_PERIOD.toSeconds(), TimeUnit.SECONDS)) {
+                    changeSignal.drainPermits();
                 }
             }
         } catch (InterruptedException e) {
@@ -105,41 +105,41 @@ final class PageServices implements PublishedPorts {
      * page name.
      */
     private synchronized Map<String, String> reconcile() {
-        Map<String, String> failed = new TreeMap<>();
+        Map<String, String> failures = new TreeMap<>();
         Map<String, String> refused = new TreeMap<>();
         applyAll().forEach((page, e) -> {
-            failed.put(page, RequestSender.describe(e));
+            failures.put(page, RequestSender.describe(e));
             // A Service keeps working while the API server is unreachable, so only a definite rejection marks a page as
             // refused.
-            if (!(e instanceof KubernetesClientException apiError) || REFUSALS.contains(apiError.getCode())) {
+            if (!(e instanceof KubernetesClientException apiError) || REJECTION_STATUSES.contains(apiError.getCode())) {
                 refused.put(page, RequestSender.describe(e));
-            } else if (refusedPages.get(page) instanceof String earlier) {
-                refused.put(page, earlier);
+            } else if (refusedPages.get(page) instanceof String earlierReason) {
+                refused.put(page, earlierReason);
             }
         });
         refusedPages = refused;
-        return failed;
+        return failures;
     }
 
     private Map<String, RuntimeException> applyAll() {
         Map<String, RuntimeException> failures = new TreeMap<>();
-        if (!file.isLoaded() || !isLeader.getAsBoolean()) {
+        if (!desiredState.isLoaded() || !isLeader.getAsBoolean()) {
             return failures;
         }
-        List<UserPage> pages = PageResources.served(file.current());
+        List<UserPage> pages = PageResources.pagesWithService(desiredState.current());
         try {
             deleteObsolete(pages);
             if (!pages.isEmpty()) {
                 apply(PageResources.policy(pages));
             }
-        } catch (KubernetesClientException | Cluster.ForeignObjectException e) {
+        } catch (KubernetesClientException | ManagedCluster.ForeignObjectException e) {
             pages.forEach(page -> failures.put(page.name(), e));
             return failures;
         }
         for (UserPage page : pages) {
             try {
                 apply(PageResources.service(page));
-            } catch (KubernetesClientException | Cluster.ForeignObjectException e) {
+            } catch (KubernetesClientException | ManagedCluster.ForeignObjectException e) {
                 failures.put(page.name(), e);
             }
         }
@@ -159,7 +159,7 @@ final class PageServices implements PublishedPorts {
             int nodePort = Objects.requireNonNullElse(
                     existing.getSpec().getPorts().getFirst().getNodePort(), 0);
             if (pages.stream()
-                    .noneMatch(page -> PageResources.name(page)
+                    .noneMatch(page -> PageResources.serviceName(page)
                                     .equals(existing.getMetadata().getName())
                             && page.nodePort() == nodePort)) {
                 client.resource(existing).delete();
@@ -167,7 +167,7 @@ final class PageServices implements PublishedPorts {
         }
         if (pages.isEmpty()) {
             var policy = client.resource(PageResources.policy(pages)).inNamespace(endpoints.namespace());
-            if (policy.get() instanceof HasMetadata existing && Cluster.isManaged(existing)) {
+            if (policy.get() instanceof HasMetadata existing && ManagedCluster.isManaged(existing)) {
                 policy.delete();
             }
         }
@@ -175,10 +175,10 @@ final class PageServices implements PublishedPorts {
 
     private void apply(HasMetadata desired) {
         var resource = client.resource(desired).inNamespace(endpoints.namespace());
-        if (resource.get() instanceof HasMetadata existing && !Cluster.isManaged(existing)) {
-            throw new Cluster.ForeignObjectException(existing);
+        if (resource.get() instanceof HasMetadata existing && !ManagedCluster.isManaged(existing)) {
+            throw new ManagedCluster.ForeignObjectException(existing);
         }
-        resource.fieldManager(Cluster.MANAGER).forceConflicts().serverSideApply();
+        resource.fieldManager(ManagedCluster.FIELD_MANAGER).forceConflicts().serverSideApply();
     }
 
     /** Stops the thread and waits for it, because the Kubernetes client that it uses is closed next. */

@@ -31,7 +31,7 @@ import org.springframework.cloud.kubernetes.fabric8.discovery.Fabric8DiscoveryCl
 final class PodDiscovery implements PodFinder {
 
     /** See {@code k8s/base/pods-service.yaml}. */
-    static final String SERVICE = "aion-pods";
+    static final String SERVICE_NAME = "aion-pods";
 
     private final KubernetesAccess access;
     private final Duration timeout;
@@ -51,25 +51,25 @@ final class PodDiscovery implements PodFinder {
 
     @Override
     public List<FoundPod> find() throws IOException, InterruptedException {
-        Informers active = informers();
-        Lister<Endpoints> endpoints = new Lister<>(active.endpoints().getIndexer(), access.namespace());
+        Informers started = informers();
+        Lister<Endpoints> endpoints = new Lister<>(started.endpoints().getIndexer(), access.namespace());
         DiscoveryClient discovery = new Fabric8DiscoveryClient(
                 access.client(),
-                List.of(new Lister<>(active.services().getIndexer(), access.namespace())),
+                List.of(new Lister<>(started.services().getIndexer(), access.namespace())),
                 List.of(endpoints),
-                List.of(active.services()),
-                List.of(active.endpoints()),
+                List.of(started.services()),
+                List.of(started.endpoints()),
                 KubernetesDiscoveryProperties.DEFAULT,
                 // A filter that accepts every Service.
                 _ -> true);
-        if (!discovery.getServices().contains(SERVICE)) {
-            throw new IOException("the namespace has no Service " + SERVICE + "; apply the manifests of this version");
+        if (!discovery.getServices().contains(SERVICE_NAME)) {
+            throw new IOException("the namespace has no Service " + SERVICE_NAME + "; apply the manifests of this version");
         }
         List<EndpointAddress> addresses = endpoints.list().stream()
                 .flatMap(endpoint -> endpoint.getSubsets().stream())
                 .flatMap(subset -> subset.getAddresses().stream())
                 .toList();
-        return discovery.getInstances(SERVICE).stream()
+        return discovery.getInstances(SERVICE_NAME).stream()
                 .flatMap(instance -> toPod(instance, addresses))
                 .toList();
     }
@@ -89,22 +89,22 @@ final class PodDiscovery implements PodFinder {
         if (informers != null) {
             return informers;
         }
-        Informers fresh = new Informers(
+        Informers created = new Informers(
                 access.client()
                         .services()
                         .inNamespace(access.namespace())
-                        .withName(SERVICE)
+                        .withName(SERVICE_NAME)
                         .runnableInformer(0),
                 access.client()
                         .endpoints()
                         .inNamespace(access.namespace())
-                        .withName(SERVICE)
+                        .withName(SERVICE_NAME)
                         .runnableInformer(0));
         try {
-            CompletableFuture.allOf(start(fresh.services()), start(fresh.endpoints()))
+            CompletableFuture.allOf(start(created.services()), start(created.endpoints()))
                     .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-            informers = fresh;
-            return fresh;
+            informers = created;
+            return created;
         } catch (ExecutionException e) {
             throw new IOException(
                     "Kubernetes does not list them: "
@@ -114,8 +114,8 @@ final class PodDiscovery implements PodFinder {
             throw new IOException("Kubernetes has not answered within " + timeout.toSeconds() + " s", e);
         } finally {
             if (informers == null) {
-                fresh.services().close();
-                fresh.endpoints().close();
+                created.services().close();
+                created.endpoints().close();
             }
         }
     }

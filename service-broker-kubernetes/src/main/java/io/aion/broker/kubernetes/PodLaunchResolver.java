@@ -34,32 +34,32 @@ public final class PodLaunchResolver implements LaunchResolver {
     private static final int KEY_BYTES = 32;
 
     private final LaunchSettings settings;
-    private final PodSettings pods;
+    private final PodSettings podSettings;
     private final PodCompiler compiler;
-    private final Supplier<Optional<String>> notReady;
+    private final Supplier<Optional<String>> notReadyReason;
 
     /**
      * Creates a resolver. Pod definitions are compared by a keyed hash, their fingerprint. The key is stored in AION's
      * home, so that the next service broker recognizes the existing pods.
      *
-     * @param notReady supplies why no instance can be started yet, or empty if the runtime is ready
+     * @param notReadyReason supplies why no instance can be started yet, or empty if the runtime is ready
      */
-    public PodLaunchResolver(LaunchSettings settings, PodSettings pods, Supplier<Optional<String>> notReady)
+    public PodLaunchResolver(LaunchSettings settings, PodSettings podSettings, Supplier<Optional<String>> notReadyReason)
             throws IOException {
         this.settings = settings;
-        this.pods = pods;
-        this.compiler = new PodCompiler(pods, fingerprintKey(settings.home()));
-        this.notReady = notReady;
+        this.podSettings = podSettings;
+        this.compiler = new PodCompiler(podSettings, fingerprintKey(settings.home()));
+        this.notReadyReason = notReadyReason;
     }
 
     @Override
-    public ResolvedLaunch resolve(ServicesFile file, Microservice service, int number) {
-        String queue = Variables.inputQueue(service, number);
-        Optional<String> fault = PodCompiler.fault(service);
+    public ResolvedLaunch resolve(ServicesFile file, Microservice service, int instanceNumber) {
+        String queue = Variables.inputQueue(service, instanceNumber);
+        Optional<String> fault = PodCompiler.findError(service);
         if (fault.isPresent()) {
             return ResolvedLaunch.notReady(new Launchable.Invalid(fault.get()), queue);
         }
-        Optional<String> reason = notReady.get();
+        Optional<String> reason = notReadyReason.get();
         if (reason.isPresent()) {
             return ResolvedLaunch.notReady(new Launchable.NotYet(reason.get()), queue);
         }
@@ -69,7 +69,7 @@ public final class PodLaunchResolver implements LaunchResolver {
         }
         try {
             return ResolvedLaunch.ready(compiler.compile(
-                    service, number, settings.withOverrides(service, number, variables(file, service, number))));
+                    service, instanceNumber, settings.withOverrides(service, instanceNumber, variables(file, service, instanceNumber))));
         } catch (IOException e) {
             return ResolvedLaunch.notReady(new Launchable.Invalid(String.valueOf(e.getMessage())), queue);
         }
@@ -80,23 +80,23 @@ public final class PodLaunchResolver implements LaunchResolver {
      * not rewritten.
      */
     @Override
-    public Variables variables(ServicesFile file, Microservice service, int number) throws IOException {
-        Map<String, String> all = new LinkedHashMap<>(settings.baseVariables());
-        all.put("AION_HOME", PodSettings.HOME);
+    public Variables variables(ServicesFile file, Microservice service, int instanceNumber) throws IOException {
+        Map<String, String> environment = new LinkedHashMap<>(settings.baseVariables());
+        environment.put("AION_HOME", PodSettings.HOME);
         HostVariables.referencedBy(file, service)
-                .forEach(other -> all.put(HostVariables.nameFor(other.name()), ObjectNames.service(other.name(), 1)));
+                .forEach(other -> environment.put(HostVariables.nameFor(other.name()), ObjectNames.service(other.name(), 1)));
         // Leave AION_SERVICES_DIR unset while a legacy database exists. The database's path then stays unexpanded, and
         // keeps pointing to the legacy file.
         if (NamedFiles.isMountNeeded(service)
-                && legacyDatabase(settings.home(), service, number).isEmpty()) {
-            all.put(NamedFiles.DIR_VARIABLE, PodSettings.SERVICES_DIR);
+                && legacyDatabase(settings.home(), service, instanceNumber).isEmpty()) {
+            environment.put(NamedFiles.DIR_VARIABLE, PodSettings.SERVICES_DIR);
         }
         return Variables.of(
                 file,
                 service,
-                number,
+                instanceNumber,
                 new Variables.SharedInputs(
-                        all,
+                        environment,
                         settings.effectiveDeviceName(file),
                         settings.rabbitmqUrl().get().orElse(""),
                         UnaryOperator.identity(),
@@ -106,18 +106,18 @@ public final class PodLaunchResolver implements LaunchResolver {
     @Override
     public List<Fault> warnings(SplitFile split) {
         ServicesFile file = split.masterFile().orElseThrow();
-        List<Fault> all = new ArrayList<>();
+        List<Fault> warnings = new ArrayList<>();
         for (Microservice service : file.microservices().values()) {
-            all.addAll(PodWarnings.of(file, service, pods));
+            warnings.addAll(PodWarnings.of(file, service, podSettings));
             legacyDatabase(settings.home(), service, 1)
-                    .ifPresent(path -> all.add(PodWarnings.warning(
+                    .ifPresent(path -> warnings.add(PodWarnings.warning(
                             service,
-                            "goes on with " + pods.home() + "/" + path + ", which no other microservice sees",
-                            "to share it, stop AION and move the files of that folder to " + pods.home() + "/config")));
+                            "goes on with " + podSettings.nodeHome() + "/" + path + ", which no other microservice sees",
+                            "to share it, stop AION and move the files of that folder to " + podSettings.nodeHome() + "/config")));
         }
-        split.workerParts().values().forEach(part -> all.addAll(PodWarnings.ofWorker(part.file(), pods)));
+        split.workerParts().values().forEach(part -> warnings.addAll(PodWarnings.ofWorker(part.file(), podSettings)));
         // Worker devices of one group run the same microservices, and would repeat the same warnings.
-        return all.stream().distinct().toList();
+        return warnings.stream().distinct().toList();
     }
 
     /**
@@ -127,17 +127,17 @@ public final class PodLaunchResolver implements LaunchResolver {
      *
      * @return the path relative to AION's home, or empty if there is no such file
      */
-    private static Optional<String> legacyDatabase(Path home, Microservice service, int number) {
+    private static Optional<String> legacyDatabase(Path home, Microservice service, int instanceNumber) {
         return service.expandableTexts()
                 .filter(text -> text.startsWith("sqlite:$(" + NamedFiles.DIR_VARIABLE + ")"))
-                .map(url -> "Data/" + service.name() + "_" + number + "/" + url.substring("sqlite:".length()))
+                .map(url -> "Data/" + service.name() + "_" + instanceNumber + "/" + url.substring("sqlite:".length()))
                 .filter(path -> Files.isRegularFile(home.resolve(path)))
                 .findFirst();
     }
 
     private static byte[] fingerprintKey(Path home) throws IOException {
-        byte[] fresh = new byte[KEY_BYTES];
-        new SecureRandom().nextBytes(fresh);
-        return CreateOnceFile.readOrCreate(home.resolve("fingerprint-key"), fresh);
+        byte[] newKey = new byte[KEY_BYTES];
+        new SecureRandom().nextBytes(newKey);
+        return CreateOnceFile.readOrCreate(home.resolve("fingerprint-key"), newKey);
     }
 }

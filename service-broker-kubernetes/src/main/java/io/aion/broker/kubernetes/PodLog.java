@@ -17,7 +17,7 @@ import java.util.List;
 /** Reads the log that a node keeps for a pod, with secrets masked. */
 final class PodLog implements InstanceLog {
 
-    private final String name;
+    private final String podName;
     private final PodResource pod;
     private final List<String> secrets;
     private final Duration timeout;
@@ -25,31 +25,31 @@ final class PodLog implements InstanceLog {
     /**
      * Creates the log of a pod.
      *
-     * @param name the name of the pod
+     * @param podName the name of the pod
      */
-    PodLog(String name, PodResource pod, List<String> secrets, Duration timeout) {
-        this.name = name;
+    PodLog(String podName, PodResource pod, List<String> secrets, Duration timeout) {
+        this.podName = podName;
         this.pod = pod;
         this.secrets = secrets;
         this.timeout = timeout;
     }
 
     @Override
-    public String source() {
-        return name;
+    public String sourceId() {
+        return podName;
     }
 
     @Override
-    public String last(int lines) {
-        return last(pod, lines);
+    public String lastLines(int lines) {
+        return lastLines(pod, lines);
     }
 
     /** Returns the last lines of the previous container. */
     String lastBeforeRestart(int lines) {
-        return last(pod.terminated(), lines);
+        return lastLines(pod.terminated(), lines);
     }
 
-    private String last(TailPrettyLoggable container, int lines) {
+    private String lastLines(TailPrettyLoggable container, int lines) {
         if (lines == 0) {
             return "";
         }
@@ -68,7 +68,7 @@ final class PodLog implements InstanceLog {
     @Override
     public OutputReader read(String position) {
         try {
-            return new PodOutputReader(name, pod, secrets, timeout, position);
+            return new PodOutputReader(podName, pod, secrets, timeout, position);
         } catch (KubernetesClientException e) {
             throw readFailure(e);
         }
@@ -77,36 +77,36 @@ final class PodLog implements InstanceLog {
     @Override
     public InstanceLog.LogFollower follow(int lines) {
         try {
-            return new Follower(lines);
+            return new PodLogFollower(lines);
         } catch (KubernetesClientException e) {
             throw readFailure(e);
         }
     }
 
-    private final class Follower implements InstanceLog.LogFollower {
-        private final LogBuffer incoming = new LogBuffer(timeout);
+    private final class PodLogFollower implements InstanceLog.LogFollower {
+        private final LogBuffer buffer = new LogBuffer(timeout);
         private final LogWatch watch;
 
-        Follower(int lines) {
-            watch = pod.tailingLines(lines).watchLog(incoming);
+        PodLogFollower(int lines) {
+            watch = pod.tailingLines(lines).watchLog(buffer);
         }
 
         @Override
         public boolean copyTo(OutputStream out) throws IOException {
-            String ready = incoming.takeAvailable(secrets);
-            out.write(Variables.mask(ready, secrets).getBytes(StandardCharsets.UTF_8));
-            return !ready.isEmpty();
+            String text = buffer.takeAvailable(secrets);
+            out.write(Variables.mask(text, secrets).getBytes(StandardCharsets.UTF_8));
+            return !text.isEmpty();
         }
 
         @Override
-        public boolean ended() {
+        public boolean hasEnded() {
             // The order matters: once the watch has closed, no more data can arrive.
-            return watch.onClose().toCompletableFuture().isDone() && incoming.isEmpty();
+            return watch.onClose().toCompletableFuture().isDone() && buffer.isEmpty();
         }
 
         @Override
         public void close() {
-            incoming.end();
+            buffer.rejectWrites();
             watch.close();
         }
     }

@@ -24,31 +24,31 @@ final class PodOutputReader implements OutputReader {
      */
     private static final Duration CHUNK_PERIOD = Duration.ofSeconds(1);
 
-    private final String name;
+    private final String podName;
     private final List<String> secrets;
-    private final LogBuffer incoming;
-    private final Queue<OutputChunk> ready = new ArrayDeque<>();
+    private final LogBuffer buffer;
+    private final Queue<OutputChunk> readyChunks = new ArrayDeque<>();
     private final LogWatch watch;
-    private Instant lastTime;
+    private Instant lastLineTime;
 
     /**
      * Starts streaming the log.
      *
-     * @param name the name of the pod
+     * @param podName the name of the pod
      * @param timeout how long the stream blocks while the buffer is full
      * @param position the position from {@link OutputChunk#endPosition}; if it belongs to another pod, the log is read from the
      *     start
      */
-    PodOutputReader(String name, PodResource pod, List<String> secrets, Duration timeout, String position) {
-        this.name = name;
+    PodOutputReader(String podName, PodResource pod, List<String> secrets, Duration timeout, String position) {
+        this.podName = podName;
         this.secrets = secrets;
-        this.incoming = new LogBuffer(timeout);
-        this.lastTime =
-                position.startsWith(name + " ") ? parseTime(position.substring(name.length() + 1)) : Instant.EPOCH;
+        this.buffer = new LogBuffer(timeout);
+        this.lastLineTime =
+                position.startsWith(podName + " ") ? parseTime(position.substring(podName.length() + 1)) : Instant.EPOCH;
         // Kubernetes rounds sinceTime down to whole seconds, so some lines are repeated. They are skipped when read.
-        this.watch = lastTime.equals(Instant.EPOCH)
-                ? pod.usingTimestamps().watchLog(incoming)
-                : pod.usingTimestamps().sinceTime(lastTime.toString()).watchLog(incoming);
+        this.watch = lastLineTime.equals(Instant.EPOCH)
+                ? pod.usingTimestamps().watchLog(buffer)
+                : pod.usingTimestamps().sinceTime(lastLineTime.toString()).watchLog(buffer);
     }
 
     private static Instant parseTime(String text) {
@@ -57,52 +57,52 @@ final class PodOutputReader implements OutputReader {
 
     @Override
     public Optional<OutputChunk> next() {
-        if (ready.isEmpty()) {
-            read(incoming.takeLines());
+        if (readyChunks.isEmpty()) {
+            splitIntoChunks(buffer.takeLines());
         }
-        return Optional.ofNullable(ready.poll());
+        return Optional.ofNullable(readyChunks.poll());
     }
 
     /**
      * Groups lines of the form {@code TIMESTAMP TEXT} into chunks. Skips a line unless its timestamp is later than that
      * of the last line read.
      */
-    private void read(String lines) {
+    private void splitIntoChunks(String lines) {
         StringBuilder text = new StringBuilder();
-        Instant first = lastTime;
+        Instant chunkStart = lastLineTime;
         for (int begin = 0, end; begin < lines.length(); begin = end) {
             end = lines.indexOf('\n', begin) + 1;
             int space = lines.indexOf(' ', begin);
-            Instant date = space < 0 || space > end ? Instant.EPOCH : parseTime(lines.substring(begin, space));
-            if (!date.isAfter(lastTime)) {
+            Instant lineTime = space < 0 || space > end ? Instant.EPOCH : parseTime(lines.substring(begin, space));
+            if (!lineTime.isAfter(lastLineTime)) {
                 continue;
             }
-            if (!text.isEmpty() && date.isAfter(first.plus(CHUNK_PERIOD))) {
-                add(first, text);
+            if (!text.isEmpty() && lineTime.isAfter(chunkStart.plus(CHUNK_PERIOD))) {
+                flushChunk(chunkStart, text);
             }
-            first = text.isEmpty() ? date : first;
-            lastTime = date;
+            chunkStart = text.isEmpty() ? lineTime : chunkStart;
+            lastLineTime = lineTime;
             text.append(lines, space + 1, end);
         }
-        add(first, text);
+        flushChunk(chunkStart, text);
     }
 
-    private void add(Instant at, StringBuilder text) {
+    private void flushChunk(Instant chunkStart, StringBuilder text) {
         if (!text.isEmpty()) {
-            ready.add(new OutputChunk(
-                    name + " " + lastTime, at.toEpochMilli(), Variables.mask(text.toString(), secrets)));
+            readyChunks.add(new OutputChunk(
+                    podName + " " + lastLineTime, chunkStart.toEpochMilli(), Variables.mask(text.toString(), secrets)));
             text.setLength(0);
         }
     }
 
     @Override
-    public boolean ended() {
-        return watch.onClose().toCompletableFuture().isDone() && ready.isEmpty() && incoming.hasNoFullLine();
+    public boolean hasEnded() {
+        return watch.onClose().toCompletableFuture().isDone() && readyChunks.isEmpty() && buffer.hasNoCompleteLine();
     }
 
     @Override
     public void close() {
-        incoming.end();
+        buffer.rejectWrites();
         watch.close();
     }
 }

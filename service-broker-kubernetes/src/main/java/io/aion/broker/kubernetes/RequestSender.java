@@ -4,11 +4,11 @@ import io.aion.broker.ServiceBrokerProperties.Kubernetes;
 import io.aion.broker.instances.DoublingBackoff;
 import io.aion.broker.instances.InstanceId;
 import io.aion.broker.kubernetes.objects.Jobs;
-import io.aion.broker.kubernetes.objects.Observation;
+import io.aion.broker.kubernetes.objects.RunObservation;
 import io.aion.broker.kubernetes.objects.PendingRequest;
 import io.aion.broker.kubernetes.objects.PodLaunch;
 import io.aion.broker.kubernetes.objects.PodSettings;
-import io.aion.broker.kubernetes.objects.Rollback;
+import io.aion.broker.kubernetes.objects.DeploymentRollback;
 import io.aion.broker.kubernetes.objects.Workloads;
 import io.aion.broker.leadership.ClockReading;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -40,53 +40,53 @@ final class RequestSender implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RequestSender.class);
 
-    private final Cluster cluster;
-    private final SupportingObjects supporting;
+    private final ManagedCluster cluster;
+    private final SupportingObjects supportingObjects;
     private final JobCreator jobCreator;
     private final Kubernetes settings;
-    private final PodSettings pods;
-    private final Map<InstanceId, PendingRequest> pending;
+    private final PodSettings podSettings;
+    private final Map<InstanceId, PendingRequest> pendingRequests;
     private final Function<InstanceId, List<String>> secrets;
     private final Supplier<ClockReading> clock;
     private final Runnable onChange;
     private final ScheduledThreadPoolExecutor workers;
     /** The epochs of the requests that are being sent. */
-    private final Set<Long> inFlight = ConcurrentHashMap.newKeySet();
+    private final Set<Long> inFlightEpochs = ConcurrentHashMap.newKeySet();
 
     private final AtomicBoolean syncing = new AtomicBoolean();
     /**
      * The failed Deployments that have no revision to roll back to. Maps each name to {@code UID/generation}, so that a
      * changed Deployment is checked again.
      */
-    private final Map<String, String> noRollback = new ConcurrentHashMap<>();
+    private final Map<String, String> withoutPreviousRevision = new ConcurrentHashMap<>();
 
     /** The last logged failure to update Services or the Secret. */
-    private volatile String lastLogged = "";
+    private volatile String lastLoggedError = "";
 
     /**
      * Creates the sender and its thread pool.
      *
-     * @param pending the pending requests, at most one per instance
+     * @param pendingRequests the pending requests, at most one per instance
      * @param secrets returns the values to mask in the output of an instance
      */
     RequestSender(
-            Cluster cluster,
-            SupportingObjects supporting,
+            ManagedCluster cluster,
+            SupportingObjects supportingObjects,
             Kubernetes settings,
-            PodSettings pods,
-            Map<InstanceId, PendingRequest> pending,
+            PodSettings podSettings,
+            Map<InstanceId, PendingRequest> pendingRequests,
             Function<InstanceId, List<String>> secrets,
             Supplier<ClockReading> clock,
             Runnable onChange) {
         this.cluster = cluster;
-        this.supporting = supporting;
+        this.supportingObjects = supportingObjects;
         this.settings = settings;
-        this.pods = pods;
-        this.pending = pending;
+        this.podSettings = podSettings;
+        this.pendingRequests = pendingRequests;
         this.secrets = secrets;
         this.clock = clock;
         this.onChange = onChange;
-        this.jobCreator = new JobCreator(cluster, pods.namespace());
+        this.jobCreator = new JobCreator(cluster, podSettings.namespace());
         workers = new ScheduledThreadPoolExecutor(
                 settings.workers(),
                 Thread.ofPlatform().daemon().name("kubernetes-", 1).factory());
@@ -96,15 +96,15 @@ final class RequestSender implements AutoCloseable {
     }
 
     /** Schedules a request, immediately or after the backoff for the given number of failures. */
-    void schedule(PendingRequest request, int failures) {
+    void schedule(PendingRequest request, int failureCount) {
         DoublingBackoff backoff = new DoublingBackoff(settings.firstPause(), settings.longestPause());
         workers.schedule(
-                () -> attempt(request, failures),
-                failures == 0 ? 0 : backoff.delay(failures).toMillis(),
+                () -> attempt(request, failureCount),
+                failureCount == 0 ? 0 : backoff.delay(failureCount).toMillis(),
                 TimeUnit.MILLISECONDS);
     }
 
-    private void attempt(PendingRequest request, int failures) {
+    private void attempt(PendingRequest request, int failureCount) {
         Optional<PendingRequest> current = markInFlight(request);
         if (current.isEmpty()) {
             jobCreator.forget(request);
@@ -112,19 +112,19 @@ final class RequestSender implements AutoCloseable {
         }
         try {
             String uid = execute(request);
-            pending.computeIfPresent(
+            pendingRequests.computeIfPresent(
                     request.id(),
-                    (id, latest) -> latest.epoch() == request.epoch() ? latest.taken(uid, clock.get()) : latest);
+                    (id, latest) -> latest.epoch() == request.epoch() ? latest.asAccepted(uid, clock.get()) : latest);
         } catch (RuntimeException e) {
             String reason = describe(e);
-            if (failures == 0 || !reason.equals(current.get().trouble())) {
+            if (failureCount == 0 || !reason.equals(current.get().lastError())) {
                 LOG.warn("{}: {}; it is asked for again", request.id(), reason);
             }
-            pending.computeIfPresent(
-                    request.id(), (id, latest) -> latest.epoch() == request.epoch() ? latest.failed(reason) : latest);
-            schedule(request, failures + 1);
+            pendingRequests.computeIfPresent(
+                    request.id(), (id, latest) -> latest.epoch() == request.epoch() ? latest.withError(reason) : latest);
+            schedule(request, failureCount + 1);
         } finally {
-            inFlight.remove(request.epoch());
+            inFlightEpochs.remove(request.epoch());
         }
         onChange.run();
     }
@@ -132,41 +132,41 @@ final class RequestSender implements AutoCloseable {
     /** Marks the request as being sent and returns its current state, or returns empty if it is no longer pending. */
     private synchronized Optional<PendingRequest> markInFlight(PendingRequest request) {
         Optional<PendingRequest> current =
-                Optional.ofNullable(pending.get(request.id())).filter(latest -> latest.epoch() == request.epoch());
-        current.ifPresent(latest -> inFlight.add(request.epoch()));
+                Optional.ofNullable(pendingRequests.get(request.id())).filter(latest -> latest.epoch() == request.epoch());
+        current.ifPresent(latest -> inFlightEpochs.add(request.epoch()));
         return current;
     }
 
     /** Cancels a request, unless it is in flight, accepted or superseded. Returns whether it was cancelled. */
     synchronized boolean cancel(PendingRequest request) {
-        PendingRequest latest = pending.get(request.id());
+        PendingRequest latest = pendingRequests.get(request.id());
         if (latest == null
                 || latest.epoch() != request.epoch()
-                || latest.taken()
-                || inFlight.contains(request.epoch())) {
+                || latest.accepted()
+                || inFlightEpochs.contains(request.epoch())) {
             return false;
         }
-        pending.remove(request.id());
+        pendingRequests.remove(request.id());
         jobCreator.forget(request);
         return true;
     }
 
     /** Sends the request, and returns the UID of the affected Deployment or Job. */
     private String execute(PendingRequest request) {
-        return switch (request.what()) {
+        return switch (request.kind()) {
             case START -> {
                 PodLaunch launch = request.launch().orElseThrow();
-                supporting.ensureSecret(launch);
+                supportingObjects.ensureSecret(launch);
                 yield launch.isDeployment(request.id()) ? applyDeployment(request, launch) : createJob(request, launch);
             }
             case CHANGE -> {
                 PodLaunch launch = request.launch().orElseThrow();
-                supporting.ensureSecret(launch);
+                supportingObjects.ensureSecret(launch);
                 yield applyDeployment(request, launch);
             }
             case STOP -> {
-                Optional<HasMetadata> object = objects().stream()
-                        .filter(one -> one.getMetadata().getUid().equals(request.uid()))
+                Optional<HasMetadata> object = workloads().stream()
+                        .filter(candidate -> candidate.getMetadata().getUid().equals(request.uid()))
                         .findFirst();
                 object.ifPresent(cluster::delete);
                 // A stop request carries a launch (pod definition) only if its object was created but was not visible
@@ -179,19 +179,19 @@ final class RequestSender implements AutoCloseable {
         };
     }
 
-    private List<HasMetadata> objects() {
-        List<HasMetadata> all = new ArrayList<>(cluster.deployments());
-        all.addAll(cluster.jobs());
-        return all;
+    private List<HasMetadata> workloads() {
+        List<HasMetadata> workloads = new ArrayList<>(cluster.deployments());
+        workloads.addAll(cluster.jobs());
+        return workloads;
     }
 
     private String applyDeployment(PendingRequest request, PodLaunch launch) {
-        Deployment desired = Workloads.deployment(launch, request.id(), pods);
-        boolean managed = cluster.deployments().stream()
+        Deployment desired = Workloads.deployment(launch, request.id(), podSettings);
+        boolean isKnownManaged = cluster.deployments().stream()
                 .anyMatch(existing -> existing.getMetadata()
                         .getName()
                         .equals(desired.getMetadata().getName()));
-        String uid = cluster.apply(desired, managed).getMetadata().getUid();
+        String uid = cluster.apply(desired, isKnownManaged).getMetadata().getUid();
         LOG.info("{} is kept by Kubernetes as {}", request.id(), launch.fingerprint());
         return uid;
     }
@@ -200,7 +200,7 @@ final class RequestSender implements AutoCloseable {
         Job created = jobCreator.create(request, launch);
         LOG.info("{} was started as {}", request.id(), created.getMetadata().getName());
         // The new Job counts as one of the runs to keep.
-        for (Job old : Jobs.surplus(cluster.jobs(), request.id().withoutCopy(), settings.runsKept() - 1)) {
+        for (Job old : Jobs.finishedExceptNewest(cluster.jobs(), request.id().withoutCopy(), settings.runsKept() - 1)) {
             cluster.delete(old);
         }
         return created.getMetadata().getUid();
@@ -216,17 +216,17 @@ final class RequestSender implements AutoCloseable {
         }
         workers.execute(() -> {
             try {
-                if (supporting.needsUpdate()) {
-                    supporting.apply();
+                if (supportingObjects.needsUpdate()) {
+                    supportingObjects.apply();
                 }
-                cluster.deployments().stream().filter(Rollback::isDue).forEach(this::rollBack);
-                lastLogged = "";
+                cluster.deployments().stream().filter(DeploymentRollback::isDue).forEach(this::rollBack);
+                lastLoggedError = "";
             } catch (RuntimeException e) {
                 String reason = describe(e);
-                if (!reason.equals(lastLogged)) {
+                if (!reason.equals(lastLoggedError)) {
                     LOG.warn("Services or secrets of microservices: {}; tried again at each look", reason);
                 }
-                lastLogged = reason;
+                lastLoggedError = reason;
             } finally {
                 syncing.set(false);
             }
@@ -237,32 +237,32 @@ final class RequestSender implements AutoCloseable {
         String generation = deployment.getMetadata().getUid() + "/"
                 + deployment.getMetadata().getGeneration();
         String name = deployment.getMetadata().getName();
-        if (generation.equals(noRollback.get(name))) {
+        if (generation.equals(withoutPreviousRevision.get(name))) {
             return;
         }
-        String reason = Observation.describeFailure(deployment, cluster.pods(), secrets);
-        Optional<Deployment> before = Rollback.toPrevious(deployment, cluster.replicaSets(deployment), reason);
-        if (before.isPresent()) {
+        String reason = RunObservation.describeFailure(deployment, cluster.pods(), secrets);
+        Optional<Deployment> previous = DeploymentRollback.toPrevious(deployment, cluster.replicaSets(deployment), reason);
+        if (previous.isPresent()) {
             // 'true': the Deployment is known to be managed by AION.
-            cluster.apply(before.get(), true);
+            cluster.apply(previous.get(), true);
             LOG.warn("{} is as it was before: of its changed definition no pod became ready in time, {}", name, reason);
         } else {
-            noRollback.put(name, generation);
+            withoutPreviousRevision.put(name, generation);
         }
-        noRollback
+        withoutPreviousRevision
                 .keySet()
                 .retainAll(cluster.deployments().stream()
-                        .map(one -> one.getMetadata().getName())
+                        .map(existing -> existing.getMetadata().getName())
                         .toList());
     }
 
     /** Deletes the finished Jobs of an instance in the background. */
     void deleteFinishedJobs(InstanceId id) {
-        List<Job> ended = Jobs.ended(cluster.jobs(), id);
-        if (ended.isEmpty()) {
+        List<Job> finishedJobs = Jobs.ended(cluster.jobs(), id);
+        if (finishedJobs.isEmpty()) {
             return;
         }
-        workers.execute(() -> ended.forEach(job -> {
+        workers.execute(() -> finishedJobs.forEach(job -> {
             try {
                 cluster.delete(job);
             } catch (RuntimeException e) {
@@ -273,17 +273,17 @@ final class RequestSender implements AutoCloseable {
 
     /** Deletes all Deployments and Jobs that AION manages. */
     void deleteAll() {
-        objects().forEach(cluster::delete);
+        workloads().forEach(cluster::delete);
     }
 
     /** Returns whether no managed Deployment or Job is left. */
     boolean allDeleted() {
-        return objects().isEmpty();
+        return workloads().isEmpty();
     }
 
     /** Describes a failure for the operator, without revealing the content of the request. */
-    static String describe(Throwable problem) {
-        if (problem instanceof KubernetesClientException e) {
+    static String describe(Throwable error) {
+        if (error instanceof KubernetesClientException e) {
             String status =
                     Optional.ofNullable(e.getStatus()).map(Status::getMessage).orElse("");
             // Without an HTTP status code, no response arrived.
@@ -293,7 +293,7 @@ final class RequestSender implements AutoCloseable {
             }
             return "Kubernetes refuses it: " + (status.isEmpty() ? "code " + e.getCode() : status);
         }
-        return String.valueOf(problem.getMessage());
+        return String.valueOf(error.getMessage());
     }
 
     @Override

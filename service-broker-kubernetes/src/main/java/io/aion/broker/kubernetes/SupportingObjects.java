@@ -21,76 +21,76 @@ import org.jspecify.annotations.Nullable;
 /** Maintains the objects that instances depend on: their Services, and the Secret that their environment refers to. */
 final class SupportingObjects {
 
-    private final Cluster cluster;
+    private final ManagedCluster cluster;
     private final String namespace;
-    private final Supplier<Set<InstanceNumber>> running;
+    private final Supplier<Set<InstanceNumber>> runningInstances;
 
-    private volatile List<PodLaunch> desired = List.of();
-    private volatile boolean hasDesired;
+    private volatile List<PodLaunch> desiredLaunches = List.of();
+    private volatile boolean hasDesiredState;
     /** The cached content of the Secret; null until it has been read. */
     private @Nullable Map<String, String> secretData;
 
     /**
      * Creates the maintainer.
      *
-     * @param running supplies the instances that exist in the cluster, whether desired or not
+     * @param runningInstances supplies the instances that exist in the cluster, whether desired or not
      */
-    SupportingObjects(Cluster cluster, String namespace, Supplier<Set<InstanceNumber>> running) {
+    SupportingObjects(ManagedCluster cluster, String namespace, Supplier<Set<InstanceNumber>> runningInstances) {
         this.cluster = cluster;
         this.namespace = namespace;
-        this.running = running;
+        this.runningInstances = runningInstances;
     }
 
     /** Sets the desired state without applying it. */
     void setDesired(Collection<PodLaunch> launches) {
-        desired = List.copyOf(launches);
-        hasDesired = true;
+        desiredLaunches = List.copyOf(launches);
+        hasDesiredState = true;
     }
 
     /** Discards the desired state and the cached Secret, because another service broker takes over. */
     synchronized void reset() {
-        hasDesired = false;
-        desired = List.of();
+        hasDesiredState = false;
+        desiredLaunches = List.of();
         secretData = null;
     }
 
     /** Returns whether the Services or the Secret need an update. */
     boolean needsUpdate() {
-        return hasDesired && (!planServices().isEmpty() || secretNeedsUpdate());
+        return hasDesiredState && (!planServices().isEmpty() || secretNeedsUpdate());
     }
 
     /** Compares the desired Services with the existing ones. */
     private KubernetesServicePlan planServices() {
         return KubernetesServicePlan.plan(
-                desired.stream().flatMap(launch -> launch.front().stream()).toList(),
+                desiredLaunches.stream().flatMap(launch -> launch.front().stream()).toList(),
                 cluster.services(),
-                running.get());
+                runningInstances.get());
     }
 
     private synchronized boolean secretNeedsUpdate() {
         return secretData == null
-                ? !desired.isEmpty()
-                : SecretPlan.isMissedByPod(cluster.pods())
-                        || !secretData.equals(plan(secretData).data());
+                ? !desiredLaunches.isEmpty()
+                : SecretPlan.isAnyPodMissingSecret(cluster.pods())
+                        || !secretData.equals(planSecret(secretData).data());
     }
 
     /** Brings the Secret and the Services to the desired state. */
     void apply() {
         ensureSecret();
         KubernetesServicePlan plan = planServices();
-        Set<String> managed = cluster.services().stream()
+        Set<String> managedNames = cluster.services().stream()
                 .map(service -> service.getMetadata().getName())
                 .collect(Collectors.toSet());
         @Nullable RuntimeException failure = null;
-        for (Service planned : plan.apply()) {
+        for (Service planned : plan.toApply()) {
             try {
-                cluster.apply(planned, managed.contains(planned.getMetadata().getName()));
+                cluster.apply(planned, managedNames.contains(planned.getMetadata().getName()));
             } catch (RuntimeException e) {
                 // Apply the remaining Services before throwing.
                 failure = e;
             }
         }
-        plan.delete().forEach(cluster::delete);
+        plan.toDelete().forEach(cluster::delete);
         if (failure != null) {
             throw failure;
         }
@@ -102,23 +102,23 @@ final class SupportingObjects {
      * @throws IllegalStateException if they exceed the size limit of the Secret
      */
     void ensureSecret(PodLaunch launch) {
-        String refused = ensureSecret().refused().get(new InstanceNumber(launch.service(), launch.number()));
-        if (refused != null) {
-            throw new IllegalStateException(refused);
+        String rejectionReason = ensureSecret().rejected().get(new InstanceNumber(launch.service(), launch.number()));
+        if (rejectionReason != null) {
+            throw new IllegalStateException(rejectionReason);
         }
     }
 
     /** Ensures that the Secret contains the values of all desired pods, as far as they fit. */
     private synchronized SecretPlan ensureSecret() {
         // Read the Secret again if a pod reports it as missing, because it may have been deleted.
-        if (secretData == null || SecretPlan.isMissedByPod(cluster.pods())) {
+        if (secretData == null || SecretPlan.isAnyPodMissingSecret(cluster.pods())) {
             Map<String, String> existing = new HashMap<>();
-            cluster.secret(ObjectNames.SECRET)
+            cluster.secretData(ObjectNames.SECRET)
                     .forEach((key, value) ->
                             existing.put(key, new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8)));
             secretData = existing;
         }
-        SecretPlan plan = plan(secretData);
+        SecretPlan plan = planSecret(secretData);
         if (!plan.data().equals(secretData)) {
             // 'false': first check that an existing Secret with this name is managed by AION.
             cluster.apply(Workloads.secret(plan.data(), namespace), false);
@@ -127,7 +127,7 @@ final class SupportingObjects {
         return plan;
     }
 
-    private SecretPlan plan(Map<String, String> before) {
-        return SecretPlan.of(before, running.get(), desired);
+    private SecretPlan planSecret(Map<String, String> currentData) {
+        return SecretPlan.of(currentData, runningInstances.get(), desiredLaunches);
     }
 }

@@ -33,7 +33,7 @@ class LeaseLeadershipTest {
         LeaseLeadership first = broker("first", way());
         await().until(() -> first.isLeader() && first.receivesRequests());
         LeaseLeadership second = broker("second", way());
-        await().until(() -> second.leader().equals("first"));
+        await().until(() -> second.leaderName().equals("first"));
         assertThat(second.isLeader()).isFalse();
         assertThat(leases.labelled()).isEqualTo("first");
         first.close();
@@ -64,7 +64,7 @@ class LeaseLeadershipTest {
         LeaseLeadership first = broker("first", way);
         await().until(first::isLeader);
         LeaseLeadership second = broker("second", way());
-        await().until(() -> second.leader().equals("first"));
+        await().until(() -> second.leaderName().equals("first"));
         AtomicInteger together = new AtomicInteger();
         way.refuse(true);
         await().until(() -> {
@@ -74,7 +74,7 @@ class LeaseLeadershipTest {
         });
         assertThat(together).hasValue(0);
         way.refuse(false);
-        await().until(() -> first.leader().equals("second"));
+        await().until(() -> first.leaderName().equals("second"));
         second.close();
         await().until(first::isLeader);
         // More than once if the machine was too slow to renew it in time.
@@ -89,7 +89,7 @@ class LeaseLeadershipTest {
                  "spec":{"holderIdentity":"first","leaseDurationSeconds":3600,
                  "acquireTime":"2026-01-01T00:00:00.000000Z","renewTime":"2026-01-01T00:00:00.000000Z"}}""");
         LeaseLeadership other = broker("other", way(), never);
-        await().until(() -> other.leader().equals("first"));
+        await().until(() -> other.leaderName().equals("first"));
         LeaseLeadership again = broker("first", way(), never);
         await().until(again::isLeader);
         assertThat(other.isLeader()).isFalse();

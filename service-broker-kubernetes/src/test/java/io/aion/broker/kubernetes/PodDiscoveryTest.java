@@ -45,7 +45,7 @@ class PodDiscoveryTest {
                 at("send-anything", up));
         FakeKubernetes cluster = new FakeKubernetes();
         ObjectMeta name = new ObjectMetaBuilder()
-                .withName(PodDiscovery.SERVICE)
+                .withName(PodDiscovery.SERVICE_NAME)
                 .withNamespace("prj")
                 .withResourceVersion("1")
                 .build();

@@ -59,11 +59,11 @@ class PodLogTest {
                         follower.copyTo(out);
                         return out.toString(StandardCharsets.UTF_8).equals("one\nthe key is ");
                     });
-                    assertThat(follower.ended()).isFalse();
+                    assertThat(follower.hasEnded()).isFalse();
                     rest.countDown();
                     await().until(() -> {
                         follower.copyTo(out);
-                        return follower.ended();
+                        return follower.hasEnded();
                     });
                 }
                 assertThat(out).hasToString("one\nthe key is ***\n");
@@ -96,7 +96,7 @@ class PodLogTest {
                 try (OutputReader reader = log.read("camera-1 2026-01-31T10:20:30.1Z")) {
                     await().until(() -> {
                         reader.next().ifPresent(printed::add);
-                        return reader.ended();
+                        return reader.hasEnded();
                     });
                 }
                 assertThat(printed)

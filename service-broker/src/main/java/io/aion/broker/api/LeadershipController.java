@@ -18,7 +18,7 @@ public final class LeadershipController {
     /** Returns whether this service broker is active or on standby. */
     @GetMapping("/api/leadership")
     public LeadershipView leadership() {
-        return new LeadershipView(leadership.name(), leadership.isLeader(), leadership.leader());
+        return new LeadershipView(leadership.name(), leadership.isLeader(), leadership.leaderName());
     }
 
     /**

@@ -99,11 +99,11 @@ final class OutputReaders implements AutoCloseable {
      * source is reopened after a backoff, which doubles until there is output.
      */
     private void openIfDue(InstanceId id, LogCursor cursor) {
-        if (cursor.reader != null && !cursor.reader.ended()) {
+        if (cursor.reader != null && !cursor.reader.hasEnded()) {
             return;
         }
         Optional<? extends InstanceLog> log = instances.log(id);
-        String source = log.map(InstanceLog::source).orElse("");
+        String source = log.map(InstanceLog::sourceId).orElse("");
         if (!source.equals(cursor.source)) {
             cursor.source = source;
             cursor.backoffRefreshes = 1;

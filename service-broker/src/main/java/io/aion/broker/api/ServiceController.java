@@ -207,13 +207,13 @@ public final class ServiceController {
         response.setContentType("text/plain;charset=UTF-8");
         OutputStream out = response.getOutputStream();
         if (!follow) {
-            out.write(log.orElseThrow().last(lines).getBytes(StandardCharsets.UTF_8));
+            out.write(log.orElseThrow().lastLines(lines).getBytes(StandardCharsets.UTF_8));
             return;
         }
         try (LogFollowers.Follower follower = followers.register()) {
             // Send the headers now, so that the client does not time out.
             out.flush();
-            follow(name, number, log.map(InstanceLog::source), lines, out, follower);
+            follow(name, number, log.map(InstanceLog::sourceId), lines, out, follower);
         }
     }
 
@@ -274,7 +274,7 @@ public final class ServiceController {
         Optional<String> lastSource = Optional.empty();
         while (shouldKeepFollowing(follower)) {
             Optional<? extends InstanceLog> log = reconciler.log(InstanceId.firstCopy(name, number));
-            Optional<String> source = log.map(InstanceLog::source);
+            Optional<String> source = log.map(InstanceLog::sourceId);
             Duration delay = POLL_INTERVAL;
             if (log.isPresent() && !source.equals(lastSource)) {
                 boolean hadOutput = follow(log.get(), source.equals(initialSource) ? lines : MAX_LINES, out, follower);
@@ -293,7 +293,7 @@ public final class ServiceController {
             throws IOException, InterruptedException {
         boolean hadOutput = false;
         try (InstanceLog.LogFollower tail = log.follow(lines)) {
-            while (shouldKeepFollowing(follower) && !tail.ended()) {
+            while (shouldKeepFollowing(follower) && !tail.hasEnded()) {
                 if (tail.copyTo(out)) {
                     out.flush();
                     follower.markWritten();

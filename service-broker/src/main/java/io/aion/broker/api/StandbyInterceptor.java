@@ -41,7 +41,7 @@ public final class StandbyInterceptor implements WebMvcConfigurer, HandlerInterc
     }
 
     private ProblemException standbyException() {
-        String leader = leadership.leader();
+        String leader = leadership.leaderName();
         return ProblemException.unavailable(
                 leader.isEmpty()
                         ? leadership.name()

@@ -24,7 +24,7 @@ public interface Leadership extends AutoCloseable {
     String name();
 
     /** Returns the name of the last known leader, or an empty string if it is unknown. */
-    String leader();
+    String leaderName();
 
     /** Returns whether requests for the leader are routed to this service broker. */
     boolean receivesRequests();
@@ -64,7 +64,7 @@ public interface Leadership extends AutoCloseable {
         }
 
         @Override
-        public String leader() {
+        public String leaderName() {
             return name();
         }
 

@@ -47,7 +47,7 @@ final class ActionExecutor {
                     LOG.info("{} goes over to its changed definition", change.id());
                     ResolvedLaunch launch = file.launches().get(change.id().withoutCopy());
                     if (launch != null) {
-                        launch.launch().ifPresent(resolved -> runtime.change(change.id(), change.runId(), resolved));
+                        launch.launch().ifPresent(resolved -> runtime.update(change.id(), change.runId(), resolved));
                     }
                 }
                 case Action.Stop stop -> {

@@ -132,7 +132,7 @@ public final class InstanceReconciler implements AutoCloseable {
 
     /** Starts the reconciler thread. */
     public void start() {
-        runtime.onChange(wakeSignal::release);
+        runtime.setChangeListener(wakeSignal::release);
         thread.start();
     }
 

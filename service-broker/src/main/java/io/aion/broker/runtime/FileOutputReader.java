@@ -154,7 +154,7 @@ final class FileOutputReader implements OutputReader {
     }
 
     @Override
-    public boolean ended() {
+    public boolean hasEnded() {
         return false;
     }
 

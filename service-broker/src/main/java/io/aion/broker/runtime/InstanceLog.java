@@ -7,7 +7,7 @@ import java.io.OutputStream;
 public interface InstanceLog {
 
     /** Identifies the underlying log, which may be a different one for each run. */
-    default String source() {
+    default String sourceId() {
         return "";
     }
 
@@ -18,7 +18,7 @@ public interface InstanceLog {
      *     as truncated
      * @throws java.io.UncheckedIOException if the log can't be read
      */
-    String last(int maxLines);
+    String lastLines(int maxLines);
 
     /**
      * Follows the log, starting with the given number of existing lines.
@@ -47,7 +47,7 @@ public interface InstanceLog {
         boolean copyTo(OutputStream out) throws IOException;
 
         /** Returns whether this log has ended. The next run may have a different log. */
-        default boolean ended() {
+        default boolean hasEnded() {
             return false;
         }
 

@@ -34,7 +34,7 @@ public interface InstanceRuntime extends AutoCloseable {
      * Updates a live run to a new definition without waiting. A run that is not {@linkplain Run.Kind#isUpdatable()
      * changeable} is stopped instead. Does nothing to other runs of the instance.
      */
-    default void change(InstanceId id, String runId, Launch launch) {
+    default void update(InstanceId id, String runId, Launch launch) {
         stop(id, runId);
     }
 
@@ -66,7 +66,7 @@ public interface InstanceRuntime extends AutoCloseable {
     }
 
     /** Sets the listener that is called from any thread when a run may have changed. It must not block. */
-    void onChange(Runnable listener);
+    void setChangeListener(Runnable listener);
 
     /** Discards pending requests, because another service broker may have taken over. Runs are not affected. */
     default void standBy() {}

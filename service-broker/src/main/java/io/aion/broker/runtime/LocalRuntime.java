@@ -206,7 +206,7 @@ public final class LocalRuntime implements InstanceRuntime {
     }
 
     @Override
-    public void onChange(Runnable listener) {
+    public void setChangeListener(Runnable listener) {
         this.changeListener = listener;
     }
 

@@ -189,7 +189,7 @@ public final class OutputLog implements InstanceLog {
     }
 
     @Override
-    public String last(int maxLines) {
+    public String lastLines(int maxLines) {
         try (LastLines reader = openUpTo(Long.MAX_VALUE)) {
             return joinAndMask(reader.read(maxLines, secrets.get()));
         } catch (IOException e) {

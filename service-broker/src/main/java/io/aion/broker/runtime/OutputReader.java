@@ -22,7 +22,7 @@ public interface OutputReader extends AutoCloseable {
     Optional<OutputChunk> next() throws IOException;
 
     /** Returns whether the output has ended, at least until the instance runs again. */
-    boolean ended();
+    boolean hasEnded();
 
     @Override
     void close();

@@ -20,7 +20,7 @@ class OutputLogTest {
 
     @Test
     void nothingPrintedIsNothingRead() {
-        assertThat(log().last(10)).isEmpty();
+        assertThat(log().lastLines(10)).isEmpty();
         assertThat(log().follow(0)).isNotNull();
     }
 
@@ -30,10 +30,10 @@ class OutputLogTest {
         log().rotate(7, 2);
         assertThat(log().size()).isZero();
         print("four\nfive");
-        assertThat(log().last(1)).isEqualTo("five\n");
-        assertThat(log().last(3)).isEqualTo("three\nfour\nfive\n");
-        assertThat(log().last(100)).isEqualTo("one\ntwo\nthree\nfour\nfive\n");
-        assertThat(log().last(0)).isEmpty();
+        assertThat(log().lastLines(1)).isEqualTo("five\n");
+        assertThat(log().lastLines(3)).isEqualTo("three\nfour\nfive\n");
+        assertThat(log().lastLines(100)).isEqualTo("one\ntwo\nthree\nfour\nfive\n");
+        assertThat(log().lastLines(0)).isEmpty();
     }
 
     @Test
@@ -72,7 +72,7 @@ class OutputLogTest {
         }
         print("another line\n");
         log().rotate(7, 2);
-        assertThat(log().last(1)).isEqualTo("another line\n");
+        assertThat(log().lastLines(1)).isEqualTo("another line\n");
     }
 
     @Test
@@ -121,7 +121,7 @@ class OutputLogTest {
         print(rest.repeat(1024 * 1024 / rest.length()));
         // The window begins within the secret.
         print("e".repeat(1024 * 1024 - (int) log().size() + 8) + "\n");
-        assertThat(new OutputLog(folder, List.of(secret)).last(1_000_000))
+        assertThat(new OutputLog(folder, List.of(secret)).lastLines(1_000_000))
                 .startsWith(rest)
                 .doesNotContain("lion");
     }
@@ -130,7 +130,7 @@ class OutputLogTest {
     void anEndlessLineHidesNoOther() throws IOException {
         print("before\n");
         print("A".repeat(1_500_000) + "\n");
-        assertThat(log().last(100).lines())
+        assertThat(log().lastLines(100).lines())
                 .hasSize(2)
                 .startsWith("before")
                 .last()
@@ -138,22 +138,22 @@ class OutputLogTest {
                 .startsWith("AAAA")
                 .endsWith("A… (cut: this line has 1500000 bytes)");
         print("after\n");
-        assertThat(log().last(100).lines()).hasSize(3).last().isEqualTo("after");
-        assertThat(log().last(1)).isEqualTo("after\n");
+        assertThat(log().lastLines(100).lines()).hasSize(3).last().isEqualTo("after");
+        assertThat(log().lastLines(1)).isEqualTo("after\n");
         assertThat(log().follow(2)).isNotNull();
     }
 
     @Test
     void aLineIsCutNeitherWithinACharacterNorWithinASecret() throws IOException {
         print("x" + "ä".repeat(1_000_000));
-        assertThat(log().last(1)).doesNotContain("\uFFFD").startsWith("xää");
+        assertThat(log().lastLines(1)).doesNotContain("\uFFFD").startsWith("xää");
         Files.delete(folder.resolve("output.log"));
         String secret = "tiger-and-lion-42";
         print("-".repeat(64 * 1024 - 5) + secret + "-".repeat(1_000_000));
-        assertThat(new OutputLog(folder, List.of(secret)).last(1)).doesNotContain("tig");
+        assertThat(new OutputLog(folder, List.of(secret)).lastLines(1)).doesNotContain("tig");
         Files.delete(folder.resolve("output.log"));
         print("-".repeat(64 * 1024 - 20) + " amqp://me:lion@host" + "-".repeat(1_000_000));
-        assertThat(log().last(1)).doesNotContain("lion");
+        assertThat(log().lastLines(1)).doesNotContain("lion");
     }
 
     @Test

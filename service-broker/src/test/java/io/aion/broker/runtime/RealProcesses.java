@@ -49,7 +49,7 @@ abstract class RealProcesses {
         LocalRuntime opened = LocalRuntime.open(
                 new LocalRuntimeSettings(home, stopLimit, 1_000_000, 2, Duration.ofSeconds(5), Optional.empty()),
                 clock);
-        opened.onChange(changes::incrementAndGet);
+        opened.setChangeListener(changes::incrementAndGet);
         return opened;
     }
 
@@ -86,6 +86,6 @@ abstract class RealProcesses {
     }
 
     String log() {
-        return runtime.log(ID).orElseThrow().last(100);
+        return runtime.log(ID).orElseThrow().lastLines(100);
     }
 }

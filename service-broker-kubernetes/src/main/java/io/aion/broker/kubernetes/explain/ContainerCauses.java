@@ -18,11 +18,11 @@ import java.util.stream.Stream;
 /** Diagnoses why the container of a scheduled pod is not running. */
 final class ContainerCauses {
 
-    private static final int SIGKILL_EXIT = 128 + 9;
+    private static final int SIGKILL_EXIT_CODE = 128 + 9;
 
     private final PodFacts facts;
     /** The instance's name, with which each message starts. */
-    private final String name;
+    private final String instanceName;
 
     private final Pod pod;
     private final ContainerStatus status;
@@ -31,7 +31,7 @@ final class ContainerCauses {
 
     ContainerCauses(PodFacts facts, Pod pod, ContainerStatus status, List<Event> events) {
         this.facts = facts;
-        this.name = facts.id().toString();
+        this.instanceName = facts.id().toString();
         this.pod = pod;
         this.status = status;
         this.events = events;
@@ -39,32 +39,32 @@ final class ContainerCauses {
                 "aionctl logs " + facts.id().service() + " -n " + facts.id().number();
     }
 
-    Optional<Cause> cause() {
+    Optional<Cause> diagnose() {
         if (status.getState() == null) {
             return Optional.empty();
         }
         if (status.getState().getWaiting() != null) {
-            return waiting(status.getState().getWaiting());
+            return diagnoseWaiting(status.getState().getWaiting());
         }
         if (status.getState().getTerminated() != null) {
-            return terminated(status.getState().getTerminated());
+            return diagnoseTerminated(status.getState().getTerminated());
         }
-        return running();
+        return diagnoseRunning();
     }
 
-    private Optional<Cause> waiting(ContainerStateWaiting waiting) {
+    private Optional<Cause> diagnoseWaiting(ContainerStateWaiting waiting) {
         String reason = Objects.toString(waiting.getReason(), "");
         String message = Objects.toString(waiting.getMessage(), "");
         return switch (reason) {
-            case "", "PodInitializing", "ContainerCreating" -> creating();
-            case "CrashLoopBackOff" -> lastTermination().flatMap(this::terminated);
+            case "", "PodInitializing", "ContainerCreating" -> diagnoseCreating();
+            case "CrashLoopBackOff" -> lastTermination().flatMap(this::diagnoseTerminated);
             case "CreateContainerConfigError" ->
-                Optional.of(ReferenceCauses.missing(name, message).orElseGet(() -> notCreated(message)));
+                Optional.of(ReferenceCauses.diagnose(instanceName, message).orElseGet(() -> creationFailedCause(message)));
             case "CreateContainerError", "RunContainerError" ->
-                Optional.of(StartErrors.diagnose(name, message).orElseGet(() -> notCreated(message)));
+                Optional.of(StartErrors.diagnose(instanceName, message).orElseGet(() -> creationFailedCause(message)));
             default ->
-                Optional.of(ImageCauses.diagnose(name, image(), reason, message, events)
-                        .orElseGet(() -> notCreated(message)));
+                Optional.of(ImageCauses.diagnose(instanceName, image(), reason, message, events)
+                        .orElseGet(() -> creationFailedCause(message)));
         };
     }
 
@@ -72,29 +72,29 @@ final class ContainerCauses {
         return pod.getSpec().getContainers().getFirst().getImage();
     }
 
-    private Cause notCreated(String message) {
+    private Cause creationFailedCause(String message) {
         return new Cause(
                 CauseCode.CONTAINER_NOT_MADE,
-                name + ": node " + pod.getSpec().getNodeName() + " can't create its container: "
+                instanceName + ": node " + pod.getSpec().getNodeName() + " can't create its container: "
                         + KubernetesMessages.oneLine(message),
                 "Correct what the message names. More details: kubectl describe pod "
                         + pod.getMetadata().getName());
     }
 
     /** Diagnoses a container that is being created. This is a problem only if an event reports a failure. */
-    private Optional<Cause> creating() {
-        Optional<String> mount =
-                latest("FailedMount").or(() -> latest("FailedAttachVolume")).map(Event::getMessage);
-        return mount.map(message -> ReferenceCauses.missing(name, message)
-                        .orElseGet(() -> VolumeCauses.diagnose(name, pod, message)))
-                .or(() -> latest("FailedCreatePodSandBox").map(event -> notCreated(event.getMessage())));
+    private Optional<Cause> diagnoseCreating() {
+        Optional<String> mountError =
+                latestEvent("FailedMount").or(() -> latestEvent("FailedAttachVolume")).map(Event::getMessage);
+        return mountError.map(message -> ReferenceCauses.diagnose(instanceName, message)
+                        .orElseGet(() -> VolumeCauses.diagnose(instanceName, pod, message)))
+                .or(() -> latestEvent("FailedCreatePodSandBox").map(event -> creationFailedCause(event.getMessage())));
     }
 
-    private Optional<Event> latest(String reason) {
-        return events(reason).max(Comparator.comparing(event -> Objects.toString(event.getLastTimestamp(), "")));
+    private Optional<Event> latestEvent(String reason) {
+        return eventsWithReason(reason).max(Comparator.comparing(event -> Objects.toString(event.getLastTimestamp(), "")));
     }
 
-    private Stream<Event> events(String reason) {
+    private Stream<Event> eventsWithReason(String reason) {
         return events.stream().filter(event -> reason.equals(event.getReason()));
     }
 
@@ -105,30 +105,30 @@ final class ContainerCauses {
     }
 
     /** Diagnoses a running container that has recently crashed or is not ready. */
-    private Optional<Cause> running() {
+    private Optional<Cause> diagnoseRunning() {
         boolean justRestarted = lastTermination()
-                .flatMap(end -> Containers.parseTime(end.getFinishedAt()))
-                .filter(end -> end.plus(PodCauses.SETTLE_TIME).isAfter(facts.now()))
+                .flatMap(termination -> Containers.parseTime(termination.getFinishedAt()))
+                .filter(finishedAt -> finishedAt.plus(PodCauses.RECENT_FAILURE_PERIOD).isAfter(facts.now()))
                 .isPresent();
         if (justRestarted) {
-            return lastTermination().flatMap(this::terminated);
+            return lastTermination().flatMap(this::diagnoseTerminated);
         }
         if (Boolean.FALSE.equals(status.getReady())) {
-            Optional<Event> unhealthy = events("Unhealthy")
+            Optional<Event> readinessFailure = eventsWithReason("Unhealthy")
                     .filter(event -> event.getMessage().startsWith("Readiness"))
                     .findFirst();
             return Optional.of(new Cause(
                     CauseCode.NOT_READY,
-                    name + ": it runs, but is not ready"
-                            + unhealthy
-                                    .map(event -> ": " + KubernetesMessages.oneLine(event.getMessage()) + times(event))
+                    instanceName + ": it runs, but is not ready"
+                            + readinessFailure
+                                    .map(event -> ": " + KubernetesMessages.oneLine(event.getMessage()) + repeatCountClause(event))
                                     .orElse(""),
                     "Check what it waits for: " + logCommand));
         }
         return Optional.empty();
     }
 
-    private static String times(Event event) {
+    private static String repeatCountClause(Event event) {
         return event.getCount() != null && event.getCount() > 1 ? " " + event.getCount() + " times" : "";
     }
 
@@ -136,35 +136,35 @@ final class ContainerCauses {
      * Diagnoses a terminated container. An ordinary exit of a Job yields no cause, because the service broker decides
      * from the instance's queue whether that exit is a failure.
      */
-    private Optional<Cause> terminated(ContainerStateTerminated end) {
-        int code = end.getExitCode() == null ? -1 : end.getExitCode();
-        String message = Objects.toString(end.getMessage(), "");
-        if ("StartError".equals(end.getReason()) || "ContainerCannotRun".equals(end.getReason())) {
-            return Optional.of(StartErrors.diagnose(name, message).orElseGet(() -> notCreated(message)));
+    private Optional<Cause> diagnoseTerminated(ContainerStateTerminated termination) {
+        int exitCode = termination.getExitCode() == null ? -1 : termination.getExitCode();
+        String message = Objects.toString(termination.getMessage(), "");
+        if ("StartError".equals(termination.getReason()) || "ContainerCannotRun".equals(termination.getReason())) {
+            return Optional.of(StartErrors.diagnose(instanceName, message).orElseGet(() -> creationFailedCause(message)));
         }
-        Optional<Cause> execError = StartErrors.execError(name, message);
+        Optional<Cause> execError = StartErrors.diagnoseExecError(instanceName, message);
         if (execError.isPresent()) {
             return execError;
         }
-        Optional<Event> livenessFailure = events("Killing")
+        Optional<Event> livenessFailure = eventsWithReason("Killing")
                 .filter(event -> event.getMessage().contains("failed liveness probe"))
                 .findFirst();
         if (livenessFailure.isPresent()) {
             return Optional.of(new Cause(
                     CauseCode.NOT_LIVE,
-                    name + ": Kubernetes ended it because its liveness probe failed" + times(livenessFailure.get())
-                            + KubernetesMessages.lastLines(end.getMessage()),
+                    instanceName + ": Kubernetes ended it because its liveness probe failed" + repeatCountClause(livenessFailure.get())
+                            + KubernetesMessages.lastLines(termination.getMessage()),
                     "Check why it does not answer: " + logCommand));
         }
-        String limit = memoryLimit();
+        String memoryLimit = memoryLimit();
         // The kernel's OOM event sometimes reaches the kubelet too late, which then reports only SIGKILL.
-        if ("OOMKilled".equals(end.getReason()) || (code == SIGKILL_EXIT && !limit.isEmpty())) {
+        if ("OOMKilled".equals(termination.getReason()) || (exitCode == SIGKILL_EXIT_CODE && !memoryLimit.isEmpty())) {
             return Optional.of(new Cause(
                     CauseCode.OUT_OF_MEMORY,
-                    name + ": it used more memory than "
-                            + (limit.isEmpty() ? "the node has" : "its limit of " + limit + " allows")
+                    instanceName + ": it used more memory than "
+                            + (memoryLimit.isEmpty() ? "the node has" : "its limit of " + memoryLimit + " allows")
                             + ", and was killed"
-                            + restartsClause() + KubernetesMessages.lastLines(end.getMessage()),
+                            + restartsClause() + KubernetesMessages.lastLines(termination.getMessage()),
                     "Raise its memory limit in services.yml (resources, limits), or reduce its use."));
         }
         if (facts.deployment().isEmpty()) {
@@ -174,9 +174,9 @@ final class ContainerCauses {
                 status.getRestartCount() != null && status.getRestartCount() > 0
                         ? CauseCode.CRASH_LOOP
                         : CauseCode.EXITED,
-                name + ": it ended with exit code " + code + restartsClause()
-                        + KubernetesMessages.lastLines(end.getMessage()),
-                code == 0
+                instanceName + ": it ended with exit code " + exitCode + restartsClause()
+                        + KubernetesMessages.lastLines(termination.getMessage()),
+                exitCode == 0
                         ? "A microservice with `always: yes` must not end. Remove `always` if it is meant to."
                         : "Correct what its last lines say. Its full output: " + logCommand));
     }

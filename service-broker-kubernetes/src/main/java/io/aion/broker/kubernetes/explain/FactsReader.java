@@ -44,9 +44,9 @@ final class FactsReader {
      * Reads the facts about one instance.
      *
      * @param refusal the message with which Kubernetes rejected the last start request, or empty
-     * @param denied receives the error message if reading events is forbidden
+     * @param permissionErrors receives the error message if reading events is forbidden
      */
-    PodFacts read(InstanceId id, String refusal, List<String> denied) {
+    PodFacts read(InstanceId id, String refusal, List<String> permissionErrors) {
         Map<String, String> labels = Labels.of(id);
         List<Deployment> deployments = client.apps()
                 .deployments()
@@ -69,7 +69,7 @@ final class FactsReader {
         Optional<Deployment> deployment = deployments.stream().findFirst();
         Optional<Job> job = deployment.isPresent()
                 ? Optional.empty()
-                : jobs.stream().max(Comparator.comparing(Containers::created));
+                : jobs.stream().max(Comparator.comparing(Containers::creationTime));
         List<Pod> ownedPods = job.isEmpty()
                 ? pods
                 : pods.stream()
@@ -79,11 +79,11 @@ final class FactsReader {
         Stream.concat(
                         job.stream(),
                         ownedPods.stream()
-                                .sorted(Comparator.comparing(Containers::created)
+                                .sorted(Comparator.comparing(Containers::creationTime)
                                         .reversed())
                                 .limit(MAX_PODS))
-                .forEach(object -> events.addAll(events(object, denied)));
-        return new PodFacts(id, deployment, job, ownedPods, events, nodes(), refusal, clock.instant());
+                .forEach(object -> events.addAll(readEvents(object, permissionErrors)));
+        return new PodFacts(id, deployment, job, ownedPods, events, readNodes(), refusal, clock.instant());
     }
 
     /**
@@ -93,7 +93,7 @@ final class FactsReader {
         return new ListOptionsBuilder().withLimit((long) pageSize).build();
     }
 
-    private List<Event> events(HasMetadata object, List<String> denied) {
+    private List<Event> readEvents(HasMetadata object, List<String> permissionErrors) {
         try {
             return client.v1()
                     .events()
@@ -103,7 +103,7 @@ final class FactsReader {
                     .getItems();
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
-                denied.add(PodExplainer.messageOf(e));
+                permissionErrors.add(PodExplainer.messageOf(e));
                 return List.of();
             }
             throw e;
@@ -113,7 +113,7 @@ final class FactsReader {
     /**
      * Lists the nodes, or returns empty if that is forbidden. Nodes are cluster-scoped and need a separate permission.
      */
-    private Optional<List<Node>> nodes() {
+    private Optional<List<Node>> readNodes() {
         try {
             return Optional.of(client.nodes().list(listOptions()).getItems());
         } catch (KubernetesClientException e) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** Diagnoses why an image could not be pulled. */
 final class ImageCauses {
 
-    private static final Set<String> REASONS = Set.of(
+    private static final Set<String> IMAGE_WAITING_REASONS = Set.of(
             "ErrImagePull",
             "ImagePullBackOff",
             "ErrImageNeverPull",
@@ -22,7 +22,7 @@ final class ImageCauses {
             "RegistryUnavailable",
             "SignatureValidationFailed");
     /** Lower-case fragments of pull errors. They indicate that the registry denied access. */
-    private static final List<String> REFUSED = List.of(
+    private static final List<String> ACCESS_DENIED_FRAGMENTS = List.of(
             "401 unauthorized",
             "403 forbidden",
             "pull access denied",
@@ -32,7 +32,7 @@ final class ImageCauses {
             "insufficient_scope",
             "denied:");
 
-    private static final List<String> UNREACHABLE = List.of(
+    private static final List<String> UNREACHABLE_FRAGMENTS = List.of(
             "dial tcp",
             "no such host",
             "connection refused",
@@ -44,7 +44,7 @@ final class ImageCauses {
             "server gave http response to https client",
             "503 service unavailable",
             "502 bad gateway");
-    private static final Pattern SECRETS = Pattern.compile("image pull secrets \\(([^)]+)\\)");
+    private static final Pattern PULL_SECRET_NAMES = Pattern.compile("image pull secrets \\(([^)]+)\\)");
 
     private static final String READY_MADE_HINT =
             "No public registry has the image of the ready-made microservices: `make images` builds it. ";
@@ -54,33 +54,33 @@ final class ImageCauses {
     private ImageCauses() {}
 
     /** Returns the cause, or empty if the waiting reason is unrelated to the image. */
-    static Optional<Cause> diagnose(String name, String image, String reason, String message, List<Event> events) {
-        return ofReason(name, image, reason, message, events)
+    static Optional<Cause> diagnose(String instanceName, String image, String reason, String message, List<Event> events) {
+        return diagnoseWaitingReason(instanceName, image, reason, message, events)
                 .map(cause -> image.contains("/aion-ready-made:")
                         ? new Cause(cause.code(), cause.problem(), READY_MADE_HINT + cause.advice())
                         : new Cause(cause.code(), cause.problem(), cause.advice() + FROM_FOLDER_HINT));
     }
 
-    private static Optional<Cause> ofReason(
-            String name, String image, String reason, String message, List<Event> events) {
-        if (!REASONS.contains(reason)) {
+    private static Optional<Cause> diagnoseWaitingReason(
+            String instanceName, String image, String reason, String message, List<Event> events) {
+        if (!IMAGE_WAITING_REASONS.contains(reason)) {
             return Optional.empty();
         }
         if (reason.equals("InvalidImageName")) {
             return Optional.of(new Cause(
                     CauseCode.IMAGE_NAME_INVALID,
-                    name + ": the image name " + image + " is invalid: " + KubernetesMessages.oneLine(message),
+                    instanceName + ": the image name " + image + " is invalid: " + KubernetesMessages.oneLine(message),
                     "Correct the name of the microservice, its tag or REPOSITORY_PREFIX: lower case, digits"
                             + " and -_./ are valid."));
         }
         if (reason.equals("ErrImageNeverPull")) {
-            return Optional.of(missing(name, image, "it is not on the node, and pulling is not allowed"));
+            return Optional.of(imageMissingCause(instanceName, image, "it is not on the node, and pulling is not allowed"));
         }
         // A message without ": " only reports the backoff. The reason is then in the event of the last failed pull.
         String error = message.contains(": ")
                 ? message
                 : pullErrors(events).reduce((earlier, later) -> later).orElse(message);
-        return Optional.of(diagnose(name, image, error, events));
+        return Optional.of(diagnose(instanceName, image, error, events));
     }
 
     private static Stream<String> pullErrors(List<Event> events) {
@@ -90,37 +90,37 @@ final class ImageCauses {
                 .map(Event::getMessage);
     }
 
-    private static Cause diagnose(String name, String image, String error, List<Event> events) {
+    private static Cause diagnose(String instanceName, String image, String error, List<Event> events) {
         String lowerCase = error.toLowerCase(Locale.ROOT);
-        if (REFUSED.stream().anyMatch(lowerCase::contains)) {
-            return refused(name, image, error, events);
+        if (ACCESS_DENIED_FRAGMENTS.stream().anyMatch(lowerCase::contains)) {
+            return diagnoseAccessDenied(instanceName, image, error, events);
         }
         if (lowerCase.contains("no match for platform") || lowerCase.contains("no matching manifest")) {
-            return missing(name, image, "it is not built for the node's architecture");
+            return imageMissingCause(instanceName, image, "it is not built for the node's architecture");
         }
         if (lowerCase.contains("code = notfound")
                 || lowerCase.contains("manifest unknown")
                 || lowerCase.contains(image.toLowerCase(Locale.ROOT) + ": not found")) {
-            return missing(name, image, "the registry has no image with this name and tag");
+            return imageMissingCause(instanceName, image, "the registry has no image with this name and tag");
         }
-        if (UNREACHABLE.stream().anyMatch(lowerCase::contains)) {
+        if (UNREACHABLE_FRAGMENTS.stream().anyMatch(lowerCase::contains)) {
             return new Cause(
                     CauseCode.REGISTRY_UNREACHABLE,
-                    name + ": the registry of " + image + " can't be reached, and the node has no such image: "
+                    instanceName + ": the registry of " + image + " can't be reached, and the node has no such image: "
                             + innermostReason(error),
                     "Check the network of the node and the registry, or copy the image to the node as a tar"
                             + " (docs/kubernetes/images.md).");
         }
         return new Cause(
                 CauseCode.IMAGE_NOT_PULLED,
-                name + ": image " + image + " can't be pulled: " + innermostReason(error),
+                instanceName + ": image " + image + " can't be pulled: " + innermostReason(error),
                 "Correct what the message names, or copy the image to the node as a tar (docs/kubernetes/images.md).");
     }
 
-    private static Cause missing(String name, String image, String why) {
+    private static Cause imageMissingCause(String instanceName, String image, String reason) {
         return new Cause(
                 CauseCode.IMAGE_MISSING,
-                name + ": there is no image " + image + ": " + why,
+                instanceName + ": there is no image " + image + ": " + reason,
                 "Build and push it, copy it to the node as a tar (docs/kubernetes/images.md), or correct its tag in"
                         + " services.yml.");
     }
@@ -129,24 +129,24 @@ final class ImageCauses {
      * Diagnoses denied registry access. A missing pull Secret is reported only when access was denied, because the
      * default pull Secret is optional.
      */
-    private static Cause refused(String name, String image, String error, List<Event> events) {
-        String secrets = events.stream()
+    private static Cause diagnoseAccessDenied(String instanceName, String image, String error, List<Event> events) {
+        String missingSecrets = events.stream()
                 .filter(event -> "FailedToRetrieveImagePullSecret".equals(event.getReason()))
-                .map(event -> KubernetesMessages.group(SECRETS, event.getMessage()))
-                .filter(found -> !found.isEmpty())
+                .map(event -> KubernetesMessages.firstGroup(PULL_SECRET_NAMES, event.getMessage()))
+                .filter(names -> !names.isEmpty())
                 .findFirst()
                 .orElse("");
-        return secrets.isEmpty()
+        return missingSecrets.isEmpty()
                 ? new Cause(
                         CauseCode.IMAGE_REFUSED,
-                        name + ": the registry denies access to " + image + ": " + innermostReason(error),
+                        instanceName + ": the registry denies access to " + image + ": " + innermostReason(error),
                         "Put user and password into the Secret that REGISTRY_SECRET names. Some registries also say"
                                 + " this about images that do not exist.")
                 : new Cause(
                         CauseCode.PULL_SECRET_MISSING,
-                        name + ": there is no Secret " + secrets + ", and without it the registry denies access to "
+                        instanceName + ": there is no Secret " + missingSecrets + ", and without it the registry denies access to "
                                 + image + ": " + innermostReason(error),
-                        "Create it: kubectl create secret docker-registry " + secrets + " --docker-server=...");
+                        "Create it: kubectl create secret docker-registry " + missingSecrets + " --docker-server=...");
     }
 
     /**
@@ -154,8 +154,8 @@ final class ImageCauses {
      * the image name.
      */
     private static String innermostReason(String error) {
-        int resolve = error.lastIndexOf("failed to resolve reference");
-        int colon = resolve < 0 ? -1 : error.indexOf("\": ", resolve);
-        return KubernetesMessages.oneLine(colon < 0 ? error : error.substring(colon + 3));
+        int phraseIndex = error.lastIndexOf("failed to resolve reference");
+        int separatorIndex = phraseIndex < 0 ? -1 : error.indexOf("\": ", phraseIndex);
+        return KubernetesMessages.oneLine(separatorIndex < 0 ? error : error.substring(separatorIndex + 3));
     }
 }

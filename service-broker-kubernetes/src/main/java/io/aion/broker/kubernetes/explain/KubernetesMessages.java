@@ -12,7 +12,7 @@ final class KubernetesMessages {
 
     /** Returns the text as one line of limited length, or an empty string for {@code null}. */
     static String oneLine(@Nullable String text) {
-        return text == null ? "" : Containers.shortened(text.strip().replaceAll("\\s*\\R\\s*", " | "));
+        return text == null ? "" : Containers.truncate(text.strip().replaceAll("\\s*\\R\\s*", " | "));
     }
 
     /** Returns a clause that quotes the last lines of a container's output. */
@@ -22,7 +22,7 @@ final class KubernetesMessages {
     }
 
     /** Returns the first group of the first match, or an empty string if there is no match. */
-    static String group(Pattern pattern, String text) {
+    static String firstGroup(Pattern pattern, String text) {
         Matcher matcher = pattern.matcher(text);
         return matcher.find() ? matcher.group(1) : "";
     }

@@ -22,16 +22,16 @@ import java.util.stream.Stream;
 public final class PodCauses {
 
     /** How long an eviction or crash is still reported after the instance has restarted. */
-    static final Duration SETTLE_TIME = Duration.ofSeconds(60);
+    static final Duration RECENT_FAILURE_PERIOD = Duration.ofSeconds(60);
 
-    private static final Comparator<Pod> BY_CREATION = Comparator.comparing(Containers::created);
+    private static final Comparator<Pod> BY_CREATION = Comparator.comparing(Containers::creationTime);
 
     private final PodFacts facts;
-    private final String name;
+    private final String instanceName;
 
     private PodCauses(PodFacts facts) {
         this.facts = facts;
-        this.name = facts.id().toString();
+        this.instanceName = facts.id().toString();
     }
 
     /**
@@ -40,15 +40,15 @@ public final class PodCauses {
      */
     public static List<Cause> diagnose(PodFacts facts) {
         return new PodCauses(facts)
-                .cause().map(cause -> facts.nodes().isPresent() ? cause : Nodes.withPermissionHint(cause)).stream()
+                .findRootCause().map(cause -> facts.nodes().isPresent() ? cause : NodeCauses.withPermissionHint(cause)).stream()
                         .toList();
     }
 
-    private Optional<Cause> cause() {
+    private Optional<Cause> findRootCause() {
         if (!facts.refusal().isEmpty()) {
-            return Optional.of(RefusalCauses.diagnose(name, facts.refusal()));
+            return Optional.of(RefusalCauses.diagnose(instanceName, facts.refusal()));
         }
-        Optional<Cause> paused = pausedByUser();
+        Optional<Cause> paused = diagnosePaused();
         if (paused.isPresent()) {
             return paused;
         }
@@ -57,23 +57,23 @@ public final class PodCauses {
         Optional<Pod> predecessor =
                 facts.pods().stream().filter(Pod::isMarkedForDeletion).max(BY_CREATION);
         // Check the node of the terminating pod first. Its successor either waits for it or is on the same node.
-        Optional<Cause> offline = predecessor.flatMap(this::nodeOffline);
+        Optional<Cause> offline = predecessor.flatMap(this::diagnoseOfflineNode);
         return current.isPresent()
-                ? offline.or(() -> pod(current.get()))
-                : offline.or(this::notCreated)
+                ? offline.or(() -> diagnosePod(current.get()))
+                : offline.or(this::diagnoseNotCreated)
                         .or(() -> predecessor.map(pod -> new Cause(
                                 CauseCode.ENDING,
-                                name + ": its pod " + pod.getMetadata().getName() + " is stopping",
+                                instanceName + ": its pod " + pod.getMetadata().getName() + " is stopping",
                                 "Wait: Kubernetes kills it after its grace period. Its output: aionctl logs "
                                         + facts.id().service())));
     }
 
-    private Optional<Cause> pausedByUser() {
+    private Optional<Cause> diagnosePaused() {
         if (facts.deployment().filter(Containers::isScaledToZero).isPresent()) {
             String deployment = facts.deployment().get().getMetadata().getName();
             return Optional.of(new Cause(
                     CauseCode.SCALED_TO_ZERO,
-                    name + ": somebody scaled Deployment " + deployment + " to 0",
+                    instanceName + ": somebody scaled Deployment " + deployment + " to 0",
                     "Scale it up: kubectl scale deployment " + deployment + " --replicas=1"));
         }
         return facts.job()
@@ -81,33 +81,33 @@ public final class PodCauses {
                         && Boolean.TRUE.equals(job.getSpec().getSuspend()))
                 .map(job -> new Cause(
                         CauseCode.SUSPENDED,
-                        name + ": somebody suspended Job " + job.getMetadata().getName(),
+                        instanceName + ": somebody suspended Job " + job.getMetadata().getName(),
                         "Resume it: kubectl patch job " + job.getMetadata().getName()
                                 + " -p '{\"spec\":{\"suspend\":false}}'"));
     }
 
     /** Returns why Kubernetes could not create a pod. */
-    private Optional<Cause> notCreated() {
+    private Optional<Cause> diagnoseNotCreated() {
         Optional<String> failure = facts.deployment().flatMap(Containers::replicaFailure);
         return failure.or(() ->
-                        events("FailedCreate").max(PodCauses::compareByTime).map(Event::getMessage))
-                .map(message -> RefusalCauses.diagnose(name, message));
+                        eventsWithReason("FailedCreate").max(PodCauses::compareByTime).map(Event::getMessage))
+                .map(message -> RefusalCauses.diagnose(instanceName, message));
     }
 
-    private Optional<Cause> pod(Pod pod) {
-        return nodeOffline(pod)
-                .or(() -> evicted(pod))
-                .or(() -> unscheduled(pod))
-                .or(() -> Containers.statusOf(pod).flatMap(status -> container(pod, status)))
-                .or(() -> recentEviction(pod));
+    private Optional<Cause> diagnosePod(Pod pod) {
+        return diagnoseOfflineNode(pod)
+                .or(() -> diagnoseEviction(pod))
+                .or(() -> diagnoseUnscheduled(pod))
+                .or(() -> Containers.statusOf(pod).flatMap(status -> diagnoseContainer(pod, status)))
+                .or(() -> diagnoseRecentEviction(pod));
     }
 
-    private Optional<Cause> container(Pod pod, ContainerStatus status) {
-        List<Event> own = facts.events().stream()
+    private Optional<Cause> diagnoseContainer(Pod pod, ContainerStatus status) {
+        List<Event> podEvents = facts.events().stream()
                 .filter(event -> Objects.equals(
                         event.getInvolvedObject().getUid(), pod.getMetadata().getUid()))
                 .toList();
-        return new ContainerCauses(facts, pod, status, own).cause();
+        return new ContainerCauses(facts, pod, status, podEvents).diagnose();
     }
 
     /**
@@ -121,35 +121,35 @@ public final class PodCauses {
      *   <li>There is a NodeNotReady event. Events expire after an hour.
      * </ul>
      */
-    private Optional<Cause> nodeOffline(Pod pod) {
-        String node = pod.getSpec().getNodeName();
-        if (node == null || node.isEmpty()) {
+    private Optional<Cause> diagnoseOfflineNode(Pod pod) {
+        String nodeName = pod.getSpec().getNodeName();
+        if (nodeName == null || nodeName.isEmpty()) {
             return Optional.empty();
         }
-        boolean offline = facts.nodes().isPresent()
-                ? node(node).map(Nodes::offline).orElse(true)
+        boolean isOffline = facts.nodes().isPresent()
+                ? findNode(nodeName).map(NodeCauses::offline).orElse(true)
                 : hasCondition(pod, "Ready", "False")
                         && (hasCondition(pod, "ContainersReady", "True") && !hasReadinessGates(pod)
-                                || events("NodeNotReady").findAny().isPresent());
-        return offline ? Optional.of(Nodes.offline(name, node, node(node))) : Optional.empty();
+                                || eventsWithReason("NodeNotReady").findAny().isPresent());
+        return isOffline ? Optional.of(NodeCauses.offline(instanceName, nodeName, findNode(nodeName))) : Optional.empty();
     }
 
     private static boolean hasReadinessGates(Pod pod) {
         return !pod.getSpec().getReadinessGates().isEmpty();
     }
 
-    private Optional<Node> node(String node) {
+    private Optional<Node> findNode(String node) {
         return facts.nodes().stream()
                 .flatMap(List::stream)
                 .filter(candidate -> candidate.getMetadata().getName().equals(node))
                 .findFirst();
     }
 
-    private Optional<Cause> evicted(Pod pod) {
+    private Optional<Cause> diagnoseEviction(Pod pod) {
         return "Evicted".equals(pod.getStatus().getReason())
                 ? Optional.of(new Cause(
                         CauseCode.EVICTED,
-                        name + ": node " + pod.getSpec().getNodeName() + " evicted its pod: "
+                        instanceName + ": node " + pod.getSpec().getNodeName() + " evicted its pod: "
                                 + KubernetesMessages.oneLine(pod.getStatus().getMessage()),
                         "Free disk space and memory on that node, or let it write less. Kubernetes restarts it"
                                 + " by itself."))
@@ -160,25 +160,25 @@ public final class PodCauses {
      * Reports the eviction of the previous pod while the replacement pod is new. The replacement is likely to be
      * evicted too.
      */
-    private Optional<Cause> recentEviction(Pod pod) {
+    private Optional<Cause> diagnoseRecentEviction(Pod pod) {
         Optional<Instant> started = Containers.parseTime(pod.getStatus().getStartTime());
-        boolean fresh = started.isEmpty() || started.get().plus(SETTLE_TIME).isAfter(facts.now());
-        return fresh
+        boolean isNew = started.isEmpty() || started.get().plus(RECENT_FAILURE_PERIOD).isAfter(facts.now());
+        return isNew
                 ? facts.pods().stream()
-                        .filter(before -> !before.isMarkedForDeletion() && before != pod)
+                        .filter(other -> !other.isMarkedForDeletion() && other != pod)
                         .max(BY_CREATION)
-                        .flatMap(this::evicted)
+                        .flatMap(this::diagnoseEviction)
                 : Optional.empty();
     }
 
-    private Optional<Cause> unscheduled(Pod pod) {
-        return Containers.unscheduled(pod)
+    private Optional<Cause> diagnoseUnscheduled(Pod pod) {
+        return Containers.unscheduledCondition(pod)
                 .map(condition -> new SchedulingCauses(
-                                name, pod, KubernetesMessages.oneLine(condition.getMessage()), facts.nodes())
-                        .cause());
+                                instanceName, pod, KubernetesMessages.oneLine(condition.getMessage()), facts.nodes())
+                        .diagnose());
     }
 
-    private Stream<Event> events(String reason) {
+    private Stream<Event> eventsWithReason(String reason) {
         return facts.events().stream().filter(event -> reason.equals(event.getReason()));
     }
 
@@ -188,8 +188,8 @@ public final class PodCauses {
                         && condition.getStatus().equals(status));
     }
 
-    private static int compareByTime(Event one, Event other) {
+    private static int compareByTime(Event first, Event second) {
         return Comparator.<Event, String>comparing(event -> Objects.toString(event.getLastTimestamp(), ""))
-                .compare(one, other);
+                .compare(first, second);
     }
 }

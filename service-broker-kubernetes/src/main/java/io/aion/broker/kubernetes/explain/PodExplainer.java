@@ -27,21 +27,21 @@ public final class PodExplainer implements CauseSource {
     public static final String REFUSAL_PREFIX = "Kubernetes refuses it: ";
 
     /** Part of the runtime's message when the name is taken by an object that AION did not create. */
-    private static final String FOREIGN_MARKER = "that AION has not made";
+    private static final String FOREIGN_OBJECT_MARKER = "that AION has not made";
 
     private static final int MAX_CAUSE_DEPTH = 10;
     /**
      * How long to wait before an unresponsive API server is queried again. Without this delay, a caller would wait for
      * one timeout per instance.
      */
-    private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
     private final KubernetesClient client;
     private final String namespace;
     private final FactsReader reader;
     private final Function<InstanceId, Optional<Service>> desiredServices;
     private final BiFunction<InstanceId, String, String> masker;
-    private volatile long failedAt = System.nanoTime() - RETRY_AFTER.toNanos();
+    private volatile long lastFailureNanos = System.nanoTime() - RETRY_DELAY.toNanos();
     private volatile String lastError = "";
 
     /**
@@ -68,7 +68,7 @@ public final class PodExplainer implements CauseSource {
 
     @Override
     public List<Cause> causes(InstanceFacts facts) {
-        return causes(facts.id(), refusal(facts.status().state()));
+        return causes(facts.id(), startRefusal(facts.status().state()));
     }
 
     /**
@@ -77,14 +77,14 @@ public final class PodExplainer implements CauseSource {
      * @param refusal the message with which Kubernetes rejected the last start request, or empty
      */
     public List<Cause> causes(InstanceId id, String refusal) {
-        if (System.nanoTime() - failedAt < RETRY_AFTER.toNanos()) {
-            return List.of(unreachable(id, lastError));
+        if (System.nanoTime() - lastFailureNanos < RETRY_DELAY.toNanos()) {
+            return List.of(unreachableCause(id, lastError));
         }
         List<Cause> causes;
         try {
             causes = diagnose(id, refusal);
         } catch (KubernetesClientException e) {
-            causes = List.of(failed(id, e));
+            causes = List.of(diagnoseRequestFailure(id, e));
         }
         return causes.stream()
                 .map(cause -> new Cause(cause.code(), masker.apply(id, cause.problem()), cause.advice()))
@@ -92,8 +92,8 @@ public final class PodExplainer implements CauseSource {
     }
 
     private List<Cause> diagnose(InstanceId id, String refusal) {
-        List<String> denied = new ArrayList<>();
-        PodFacts facts = reader.read(id, refusal, denied);
+        List<String> permissionErrors = new ArrayList<>();
+        PodFacts facts = reader.read(id, refusal, permissionErrors);
         List<Cause> causes = PodCauses.diagnose(facts);
         if (!causes.isEmpty()) {
             return causes;
@@ -103,8 +103,8 @@ public final class PodExplainer implements CauseSource {
         boolean needsEvents = facts.pods().isEmpty()
                 || facts.pods().stream()
                         .anyMatch(pod -> "Pending".equals(pod.getStatus().getPhase()));
-        return needsEvents && !denied.isEmpty()
-                ? List.of(RefusalCauses.noPermission(id.toString(), denied.getFirst()))
+        return needsEvents && !permissionErrors.isEmpty()
+                ? List.of(RefusalCauses.noPermission(id.toString(), permissionErrors.getFirst()))
                 : diagnoseService(id);
     }
 
@@ -112,13 +112,13 @@ public final class PodExplainer implements CauseSource {
      * Extracts why a start request failed: Kubernetes rejected it, or another owner's object has the name. Otherwise
      * returns an empty string.
      */
-    private static String refusal(InstanceState state) {
+    private static String startRefusal(InstanceState state) {
         if (!(state instanceof InstanceState.Starting(String detail))) {
             return "";
         }
         return detail.startsWith(REFUSAL_PREFIX)
                 ? detail.substring(REFUSAL_PREFIX.length())
-                : detail.contains(FOREIGN_MARKER) ? detail : "";
+                : detail.contains(FOREIGN_OBJECT_MARKER) ? detail : "";
     }
 
     /** Explains why the Service of a running instance is missing, by creating it in a dry run. */
@@ -136,18 +136,18 @@ public final class PodExplainer implements CauseSource {
             client.resource(desired.get()).inNamespace(namespace).dryRun().create();
             return List.of();
         } catch (KubernetesClientException e) {
-            if (noAnswer(e)) {
+            if (isWithoutResponse(e)) {
                 throw e;
             }
             return List.of(RefusalCauses.diagnose(id.toString(), messageOf(e)));
         }
     }
 
-    private Cause failed(InstanceId id, KubernetesClientException e) {
-        if (noAnswer(e)) {
+    private Cause diagnoseRequestFailure(InstanceId id, KubernetesClientException e) {
+        if (isWithoutResponse(e)) {
             lastError = rootMessage(e);
-            failedAt = System.nanoTime();
-            return unreachable(id, lastError);
+            lastFailureNanos = System.nanoTime();
+            return unreachableCause(id, lastError);
         }
         return e.getCode() == HttpURLConnection.HTTP_UNAUTHORIZED
                 ? RefusalCauses.noPermission(id.toString(), "Kubernetes does not accept its token: " + messageOf(e))
@@ -157,13 +157,13 @@ public final class PodExplainer implements CauseSource {
     /**
      * Returns whether no response arrived. The status code is then -1, or 0 if the exception was created without one.
      */
-    private static boolean noAnswer(KubernetesClientException e) {
+    private static boolean isWithoutResponse(KubernetesClientException e) {
         return e.getCode() <= 0;
     }
 
     /** Returns the message of the root cause. Java's HTTP client gives no message for a refused connection. */
-    private static String rootMessage(Throwable problem) {
-        Throwable cause = problem;
+    private static String rootMessage(Throwable error) {
+        Throwable cause = error;
         String message = "";
         for (int depth = 0; cause != null && depth < MAX_CAUSE_DEPTH; depth++) {
             if (cause instanceof ConnectException && cause.getMessage() == null) {
@@ -175,11 +175,11 @@ public final class PodExplainer implements CauseSource {
         return message;
     }
 
-    private Cause unreachable(InstanceId id, String why) {
+    private Cause unreachableCause(InstanceId id, String reason) {
         return new Cause(
                 CauseCode.KUBERNETES_UNREACHABLE,
                 id + ": the API server " + client.getMasterUrl() + " does not answer: "
-                        + KubernetesMessages.oneLine(why),
+                        + KubernetesMessages.oneLine(reason),
                 "Check that it runs and can be reached. Running pods keep running, and AION continues by itself.");
     }
 

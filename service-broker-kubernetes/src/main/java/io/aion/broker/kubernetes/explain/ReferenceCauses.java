@@ -9,41 +9,41 @@ import java.util.regex.Pattern;
 /** Diagnoses missing Secrets and ConfigMaps that a pod refers to. */
 final class ReferenceCauses {
 
-    private static final Pattern MISSING = Pattern.compile("\\b(secret|configmap) \"([^\"]+)\" not found");
-    private static final Pattern NO_KEY = Pattern.compile("couldn't find key (\\S+) in (Secret|ConfigMap) (\\S+)");
-    private static final Pattern NO_FILE = Pattern.compile("references non-existent (secret|config) key: (\\S+)");
+    private static final Pattern MISSING_OBJECT = Pattern.compile("\\b(secret|configmap) \"([^\"]+)\" not found");
+    private static final Pattern MISSING_ENV_KEY = Pattern.compile("couldn't find key (\\S+) in (Secret|ConfigMap) (\\S+)");
+    private static final Pattern MISSING_VOLUME_KEY = Pattern.compile("references non-existent (secret|config) key: (\\S+)");
 
     private ReferenceCauses() {}
 
     /** Returns a cause if the message reports a missing Secret or ConfigMap, or a missing key in one. */
-    static Optional<Cause> missing(String name, String message) {
-        Matcher missing = MISSING.matcher(message);
-        if (missing.find()) {
-            boolean secret = missing.group(1).equals("secret");
+    static Optional<Cause> diagnose(String instanceName, String message) {
+        Matcher missingObject = MISSING_OBJECT.matcher(message);
+        if (missingObject.find()) {
+            boolean isSecret = missingObject.group(1).equals("secret");
             return Optional.of(cause(
-                    secret,
-                    name + ": there is no " + (secret ? "Secret " : "ConfigMap ") + missing.group(2),
-                    missing.group(2)));
+                    isSecret,
+                    instanceName + ": there is no " + (isSecret ? "Secret " : "ConfigMap ") + missingObject.group(2),
+                    missingObject.group(2)));
         }
-        Matcher key = NO_KEY.matcher(message);
-        if (key.find()) {
-            boolean secret = key.group(2).equals("Secret");
+        Matcher missingEnvKey = MISSING_ENV_KEY.matcher(message);
+        if (missingEnvKey.find()) {
+            boolean isSecret = missingEnvKey.group(2).equals("Secret");
             return Optional.of(cause(
-                    secret,
-                    name + ": " + key.group(2) + " " + key.group(3) + " has no key " + key.group(1),
-                    key.group(3)));
+                    isSecret,
+                    instanceName + ": " + missingEnvKey.group(2) + " " + missingEnvKey.group(3) + " has no key " + missingEnvKey.group(1),
+                    missingEnvKey.group(3)));
         }
-        Matcher file = NO_FILE.matcher(message);
-        return file.find()
+        Matcher missingVolumeKey = MISSING_VOLUME_KEY.matcher(message);
+        return missingVolumeKey.find()
                 ? Optional.of(cause(
-                        file.group(1).equals("secret"),
-                        name + ": " + KubernetesMessages.oneLine(message),
+                        missingVolumeKey.group(1).equals("secret"),
+                        instanceName + ": " + KubernetesMessages.oneLine(message),
                         "that has this key"))
                 : Optional.empty();
     }
 
-    private static Cause cause(boolean secret, String problem, String objectName) {
-        return secret
+    private static Cause cause(boolean isSecret, String problem, String objectName) {
+        return isSecret
                 ? new Cause(
                         CauseCode.SECRET_MISSING,
                         problem,

@@ -7,42 +7,42 @@ import java.util.regex.Pattern;
 /** Diagnoses why the API server rejected a Deployment, Job, Service or pod. */
 final class RefusalCauses {
 
-    private static final Pattern ACCOUNT = Pattern.compile("serviceaccount \"([^\"]+)\" not found");
-    private static final Pattern RUNTIME_CLASS =
+    private static final Pattern MISSING_ACCOUNT = Pattern.compile("serviceaccount \"([^\"]+)\" not found");
+    private static final Pattern MISSING_RUNTIME_CLASS =
             Pattern.compile("RuntimeClass(?:\\.node\\.k8s\\.io)? \"([^\"]+)\" not found");
-    private static final Pattern NAMESPACE = Pattern.compile("namespaces \"([^\"]+)\" not found");
-    private static final Pattern PORT = Pattern.compile("nodePort: Invalid value: (\\d+)");
-    private static final Pattern USER = Pattern.compile("User \"([^\"]+)\" cannot ");
+    private static final Pattern MISSING_NAMESPACE = Pattern.compile("namespaces \"([^\"]+)\" not found");
+    private static final Pattern INVALID_NODE_PORT = Pattern.compile("nodePort: Invalid value: (\\d+)");
+    private static final Pattern UNAUTHORIZED_USER = Pattern.compile("User \"([^\"]+)\" cannot ");
 
     private RefusalCauses() {}
 
     /**
      * Classifies the API server's error message.
      *
-     * @param name the instance's name, with which the description starts
+     * @param instanceName the instance's name, with which the description starts
      */
-    static Cause diagnose(String name, String message) {
+    static Cause diagnose(String instanceName, String message) {
         String error = KubernetesMessages.oneLine(message.replaceFirst("^Error creating: ", ""));
-        String account = KubernetesMessages.group(ACCOUNT, error);
+        String account = KubernetesMessages.firstGroup(MISSING_ACCOUNT, error);
         if (!account.isEmpty()) {
             return new Cause(
                     CauseCode.SERVICE_ACCOUNT_MISSING,
-                    name + ": there is no service account " + account,
+                    instanceName + ": there is no service account " + account,
                     "Create it (kubectl create serviceaccount " + account
                             + "), or correct serviceAccount in services.yml.");
         }
-        String runtimeClass = KubernetesMessages.group(RUNTIME_CLASS, error);
+        String runtimeClass = KubernetesMessages.firstGroup(MISSING_RUNTIME_CLASS, error);
         if (!runtimeClass.isEmpty()) {
             return new Cause(
                     CauseCode.RUNTIME_CLASS_MISSING,
-                    name + ": there is no runtime class " + runtimeClass,
+                    instanceName + ": there is no runtime class " + runtimeClass,
                     "Install that runtime with its RuntimeClass, or correct runtimeClass in services.yml.");
         }
-        String port = KubernetesMessages.group(PORT, error);
+        String port = KubernetesMessages.firstGroup(INVALID_NODE_PORT, error);
         if (!port.isEmpty()) {
             return new Cause(
                     CauseCode.NODE_PORT_TAKEN,
-                    name + ": its nodePort " + port
+                    instanceName + ": its nodePort " + port
                             + (error.contains("already allocated")
                                     ? " belongs to another Service already"
                                     : " is out of the cluster's range: " + error),
@@ -51,29 +51,29 @@ final class RefusalCauses {
         if (error.contains("exceeded quota") || error.contains("failed quota")) {
             return new Cause(
                     CauseCode.QUOTA,
-                    name + ": the namespace's quota does not allow it: " + error,
+                    instanceName + ": the namespace's quota does not allow it: " + error,
                     error.contains("must specify")
                             ? "Give it these 'resources' in services.yml, or give the namespace a LimitRange: build AION"
                                     + " with the component quota."
                             : "Raise the ResourceQuota, or stop other pods in that namespace.");
         }
-        if (!KubernetesMessages.group(USER, error).isEmpty()) {
-            return noPermission(name, error);
+        if (!KubernetesMessages.firstGroup(UNAUTHORIZED_USER, error).isEmpty()) {
+            return noPermission(instanceName, error);
         }
-        String namespace = KubernetesMessages.group(NAMESPACE, error);
+        String namespace = KubernetesMessages.firstGroup(MISSING_NAMESPACE, error);
         if (!namespace.isEmpty() || error.contains("because it is being terminated")) {
             return new Cause(
                     CauseCode.NAMESPACE_MISSING,
-                    name + ": its namespace does not exist: " + error,
+                    instanceName + ": its namespace does not exist: " + error,
                     "Create the namespace, or wait until it is deleted and apply AION again.");
         }
         if (error.contains("that AION has not made")) {
-            return new Cause(CauseCode.NAME_TAKEN, name + ": " + error, "Rename or delete it. AION does not touch it.");
+            return new Cause(CauseCode.NAME_TAKEN, instanceName + ": " + error, "Rename or delete it. AION does not touch it.");
         }
         if (error.contains("is forbidden") || error.contains("denied the request")) {
             return new Cause(
                     CauseCode.FORBIDDEN,
-                    name + ": a rule of the cluster forbids it: " + error,
+                    instanceName + ": a rule of the cluster forbids it: " + error,
                     "Change that rule (pod security of the namespace, an admission policy or webhook), or what the"
                             + " microservice requests."
                             + (error.contains("PodSecurity \"restricted")
@@ -82,14 +82,14 @@ final class RefusalCauses {
         }
         return new Cause(
                 CauseCode.REFUSED,
-                name + ": Kubernetes refuses it: " + error,
+                instanceName + ": Kubernetes refuses it: " + error,
                 "Correct in services.yml what the message names.");
     }
 
-    static Cause noPermission(String name, String error) {
+    static Cause noPermission(String instanceName, String error) {
         return new Cause(
                 CauseCode.NO_RIGHT,
-                name + ": AION lacks a permission in the cluster: " + error,
+                instanceName + ": AION lacks a permission in the cluster: " + error,
                 "Apply AION's manifests again, which contain its Role, or give its service account that permission.");
     }
 }

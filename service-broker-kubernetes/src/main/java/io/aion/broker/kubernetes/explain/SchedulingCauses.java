@@ -22,155 +22,155 @@ import java.util.stream.Stream;
  */
 final class SchedulingCauses {
 
-    private static final String HOSTNAME = "kubernetes.io/hostname";
-    private static final Pattern CLAIM = Pattern.compile("persistentvolumeclaim \"([^\"]+)\" not found");
-    private static final Pattern NODES = Pattern.compile("^0/(\\d+) nodes");
-    private static final Pattern NO_MATCH = Pattern.compile("(\\d+) node\\(s\\) didn't match Pod's node affinity");
-    private static final Pattern INSUFFICIENT = Pattern.compile("Insufficient ([^\\s,.]+(?:\\.[^\\s,.]+)*)");
-    private static final Pattern TAINT = Pattern.compile("untolerated taint \\{([^}]*)}");
+    private static final String HOSTNAME_LABEL = "kubernetes.io/hostname";
+    private static final Pattern MISSING_CLAIM = Pattern.compile("persistentvolumeclaim \"([^\"]+)\" not found");
+    private static final Pattern NODE_COUNT = Pattern.compile("^0/(\\d+) nodes");
+    private static final Pattern UNMATCHED_NODE_COUNT = Pattern.compile("(\\d+) node\\(s\\) didn't match Pod's node affinity");
+    private static final Pattern INSUFFICIENT_RESOURCE = Pattern.compile("Insufficient ([^\\s,.]+(?:\\.[^\\s,.]+)*)");
+    private static final Pattern UNTOLERATED_TAINT = Pattern.compile("untolerated taint \\{([^}]*)}");
     private static final String OFFLINE_TAINT = "node.kubernetes.io/(unreachable|not-ready)";
     private static final String PRESSURE_TAINT = "node.kubernetes.io/.*-pressure";
 
-    private final String name;
+    private final String instanceName;
     private final Pod pod;
-    private final String message;
+    private final String schedulerMessage;
     /** The cluster's nodes, or empty if AION may not list them. */
     private final Optional<List<Node>> nodes;
     /** The node on which the pod must run, or an empty string if any node will do. */
-    private final String target;
+    private final String targetName;
 
-    SchedulingCauses(String name, Pod pod, String message, Optional<List<Node>> nodes) {
-        this.name = name;
+    SchedulingCauses(String instanceName, Pod pod, String schedulerMessage, Optional<List<Node>> nodes) {
+        this.instanceName = instanceName;
         this.pod = pod;
-        this.message = message;
+        this.schedulerMessage = schedulerMessage;
         this.nodes = nodes;
         Map<String, String> selector = pod.getSpec().getNodeSelector();
-        this.target = selector == null ? "" : selector.getOrDefault(HOSTNAME, "");
+        this.targetName = selector == null ? "" : selector.getOrDefault(HOSTNAME_LABEL, "");
     }
 
-    Cause cause() {
-        String claim = KubernetesMessages.group(CLAIM, message);
+    Cause diagnose() {
+        String claim = KubernetesMessages.firstGroup(MISSING_CLAIM, schedulerMessage);
         if (!claim.isEmpty()) {
             return new Cause(
                     CauseCode.VOLUME_MISSING,
-                    name + ": there is no PersistentVolumeClaim " + claim,
+                    instanceName + ": there is no PersistentVolumeClaim " + claim,
                     "Create it, or remove it from the pod.");
         }
-        if (nodes.isPresent() && !target.isEmpty()) {
+        if (nodes.isPresent() && !targetName.isEmpty()) {
             Optional<Node> targetNode = nodes.get().stream()
-                    .filter(node -> target.equals(hostname(node)))
+                    .filter(node -> targetName.equals(hostname(node)))
                     .findFirst();
             return targetNode.isEmpty()
-                    ? noTarget()
-                    : unavailable(targetNode.get()).orElseGet(this::fromMessage);
+                    ? missingTargetCause()
+                    : diagnoseTarget(targetNode.get()).orElseGet(this::diagnoseMessage);
         }
-        return fromMessage();
+        return diagnoseMessage();
     }
 
     private static String hostname(Node node) {
         Map<String, String> labels = node.getMetadata().getLabels();
-        return labels == null ? "" : labels.getOrDefault(HOSTNAME, "");
+        return labels == null ? "" : labels.getOrDefault(HOSTNAME_LABEL, "");
     }
 
-    private Cause noTarget() {
-        String nodeNames = nodes.map(all ->
-                        all.stream().map(SchedulingCauses::hostname).sorted().collect(Collectors.joining(", ")))
-                .map(all -> "; the nodes are called " + all)
+    private Cause missingTargetCause() {
+        String nodeNames = nodes.map(allNodes ->
+                        allNodes.stream().map(SchedulingCauses::hostname).sorted().collect(Collectors.joining(", ")))
+                .map(names -> "; the nodes are called " + names)
                 .orElse("");
         return new Cause(
                 CauseCode.NO_NODE_TARGET,
-                name + ": it must run on node " + target + ", which does not exist" + nodeNames,
-                "Correct its targetNode in services.yml, or the label " + HOSTNAME + " of that node.");
+                instanceName + ": it must run on node " + targetName + ", which does not exist" + nodeNames,
+                "Correct its targetNode in services.yml, or the label " + HOSTNAME_LABEL + " of that node.");
     }
 
     /** Returns a cause if the target node is offline or has a taint that the pod does not tolerate. */
-    private Optional<Cause> unavailable(Node node) {
-        if (Nodes.offline(node)) {
-            return Optional.of(Nodes.offline(name, target, Optional.of(node)));
+    private Optional<Cause> diagnoseTarget(Node node) {
+        if (NodeCauses.offline(node)) {
+            return Optional.of(NodeCauses.offline(instanceName, targetName, Optional.of(node)));
         }
         return node.getSpec().getTaints().stream()
-                .filter(taint -> !Objects.equals(taint.getEffect(), "PreferNoSchedule") && !tolerated(taint))
+                .filter(taint -> !Objects.equals(taint.getEffect(), "PreferNoSchedule") && !isTolerated(taint))
                 .findFirst()
-                .map(taint -> taint(
-                        taint.getKey() + (taint.getValue() == null ? "" : "=" + taint.getValue()), "node " + target));
+                .map(taint -> diagnoseTaint(
+                        taint.getKey() + (taint.getValue() == null ? "" : "=" + taint.getValue()), "node " + targetName));
     }
 
-    private boolean tolerated(Taint taint) {
+    private boolean isTolerated(Taint taint) {
         return pod.getSpec().getTolerations().stream().anyMatch(toleration -> tolerates(toleration, taint));
     }
 
     private static boolean tolerates(Toleration toleration, Taint taint) {
-        boolean key = toleration.getKey() == null || toleration.getKey().equals(taint.getKey());
-        boolean effect =
+        boolean keyMatches = toleration.getKey() == null || toleration.getKey().equals(taint.getKey());
+        boolean effectMatches =
                 toleration.getEffect() == null || toleration.getEffect().equals(taint.getEffect());
-        boolean value =
+        boolean valueMatches =
                 "Exists".equals(toleration.getOperator()) || Objects.equals(toleration.getValue(), taint.getValue());
-        return key && effect && value;
+        return keyMatches && effectMatches && valueMatches;
     }
 
-    private Cause taint(String taint, String node) {
+    private Cause diagnoseTaint(String taint, String nodeDescription) {
         if (taint.matches(OFFLINE_TAINT + ".*")) {
-            return Nodes.offline(name, target.isEmpty() ? "(any)" : target, Optional.empty());
+            return NodeCauses.offline(instanceName, targetName.isEmpty() ? "(any)" : targetName, Optional.empty());
         }
         if (taint.matches(PRESSURE_TAINT + ".*")) {
             return new Cause(
                     CauseCode.NO_NODE_PRESSURE,
-                    name + ": " + node + " accepts no new pods: " + taint,
+                    instanceName + ": " + nodeDescription + " accepts no new pods: " + taint,
                     "Free what that node is short of. Kubernetes then starts the pod by itself.");
         }
         if (taint.startsWith("node.kubernetes.io/unschedulable")) {
             return new Cause(
                     CauseCode.NO_NODE_TAINT,
-                    name + ": " + node + " is cordoned and accepts no new pods",
-                    "Reopen it: kubectl uncordon " + (target.isEmpty() ? "NODE" : target));
+                    instanceName + ": " + nodeDescription + " is cordoned and accepts no new pods",
+                    "Reopen it: kubectl uncordon " + (targetName.isEmpty() ? "NODE" : targetName));
         }
         return new Cause(
                 CauseCode.NO_NODE_TAINT,
-                name + ": " + node + " accepts only pods that tolerate its taint " + taint,
+                instanceName + ": " + nodeDescription + " accepts only pods that tolerate its taint " + taint,
                 "Remove the taint (kubectl taint node), or choose another targetNode.");
     }
 
     /** Derives the cause from the scheduler's message, such as "0/3 nodes are available: 3 Insufficient cpu." */
-    private Cause fromMessage() {
-        Matcher shortage = INSUFFICIENT.matcher(message);
+    private Cause diagnoseMessage() {
+        Matcher shortage = INSUFFICIENT_RESOURCE.matcher(schedulerMessage);
         if (shortage.find()) {
-            return insufficient(shortage.group(1));
+            return shortageCause(shortage.group(1));
         }
         // If the node selector ruled out every node, the target does not exist.
-        String nodeCount = KubernetesMessages.group(NODES, message);
-        if (!target.isEmpty()
+        String nodeCount = KubernetesMessages.firstGroup(NODE_COUNT, schedulerMessage);
+        if (!targetName.isEmpty()
                 && !nodeCount.isEmpty()
-                && nodeCount.equals(KubernetesMessages.group(NO_MATCH, message))) {
-            return noTarget();
+                && nodeCount.equals(KubernetesMessages.firstGroup(UNMATCHED_NODE_COUNT, schedulerMessage))) {
+            return missingTargetCause();
         }
         // Convert the scheduler's "key: value" to "key=value", or to "key" if there is no value.
         String taint =
-                KubernetesMessages.group(TAINT, message).replace(": ", "=").replaceAll("=$", "");
+                KubernetesMessages.firstGroup(UNTOLERATED_TAINT, schedulerMessage).replace(": ", "=").replaceAll("=$", "");
         // Report the taint only if it must be the target's. If some nodes failed the node selector, the taint may
         // belong to one of them.
-        if (!taint.isEmpty() && (target.isEmpty() || !message.contains("didn't match Pod's node affinity"))) {
-            return taint(taint, target.isEmpty() ? "every node" : "node " + target);
+        if (!taint.isEmpty() && (targetName.isEmpty() || !schedulerMessage.contains("didn't match Pod's node affinity"))) {
+            return diagnoseTaint(taint, targetName.isEmpty() ? "every node" : "node " + targetName);
         }
-        if (message.contains("were unschedulable")) {
-            return taint("node.kubernetes.io/unschedulable", target.isEmpty() ? "every node" : "node " + target);
+        if (schedulerMessage.contains("were unschedulable")) {
+            return diagnoseTaint("node.kubernetes.io/unschedulable", targetName.isEmpty() ? "every node" : "node " + targetName);
         }
         return new Cause(
                 CauseCode.NO_NODE_FITS,
-                name + ": no node accepts it" + (target.isEmpty() ? "" : " (it must run on " + target + ")") + ": "
-                        + message,
-                "Check the nodes: kubectl describe node " + target);
+                instanceName + ": no node accepts it" + (targetName.isEmpty() ? "" : " (it must run on " + targetName + ")") + ": "
+                        + schedulerMessage,
+                "Check the nodes: kubectl describe node " + targetName);
     }
 
-    private Cause insufficient(String resource) {
+    private Cause shortageCause(String resource) {
         // CPU, memory and GPUs have their own codes. Any other resource gets the general one.
         CauseCode code = resource.equals("cpu")
                 ? CauseCode.NO_NODE_CPU
                 : resource.equals("memory")
                         ? CauseCode.NO_NODE_MEMORY
                         : resource.contains("gpu") ? CauseCode.NO_NODE_GPU : CauseCode.NO_NODE_FITS;
-        String problem = name + ": it requests " + requested(resource) + " of " + resource + ", and "
-                + (target.isEmpty() ? "no node" : "node " + target + " does not")
-                + (target.isEmpty() ? " has that much" : " have that much") + " left" + describeCapacity(resource);
+        String problem = instanceName + ": it requests " + requestedAmount(resource) + " of " + resource + ", and "
+                + (targetName.isEmpty() ? "no node" : "node " + targetName + " does not")
+                + (targetName.isEmpty() ? " has that much" : " have that much") + " left" + describeCapacity(resource);
         return new Cause(
                 code,
                 problem,
@@ -179,7 +179,7 @@ final class SchedulingCauses {
                         : "Request less in its `resources`, or stop or move other pods of that node.");
     }
 
-    private String requested(String resource) {
+    private String requestedAmount(String resource) {
         return pod.getSpec().getContainers().stream()
                 .flatMap(container -> Stream.ofNullable(container.getResources()))
                 .flatMap(resources -> Stream.of(resources.getRequests(), resources.getLimits()))
@@ -193,7 +193,7 @@ final class SchedulingCauses {
     private String describeCapacity(String resource) {
         return nodes.stream()
                 .flatMap(List::stream)
-                .filter(node -> target.isEmpty() || target.equals(hostname(node)))
+                .filter(node -> targetName.isEmpty() || targetName.equals(hostname(node)))
                 .filter(node -> node.getStatus() != null && node.getStatus().getAllocatable() != null)
                 .map(node -> hostname(node) + " has "
                         + Objects.toString(node.getStatus().getAllocatable().get(resource), "none"))

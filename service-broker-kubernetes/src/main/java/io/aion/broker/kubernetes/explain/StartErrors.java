@@ -9,26 +9,26 @@ import java.util.regex.Pattern;
 /** Diagnoses why the program of a container could not be started. */
 final class StartErrors {
 
-    private static final Pattern EXEC = Pattern.compile("exec: \"([^\"]+)\": (.+)");
-    private static final Pattern FORMAT =
+    private static final Pattern EXEC_FAILURE = Pattern.compile("exec: \"([^\"]+)\": (.+)");
+    private static final Pattern EXEC_FORMAT_ERROR =
             Pattern.compile("exec (\\S+?): exec format error|exec user process caused: exec format error");
 
     /**
      * Matches the error for a missing shebang interpreter. The error names the program, but the program itself exists:
      * otherwise the container would not have been created.
      */
-    private static final Pattern INTERPRETER = Pattern.compile(
+    private static final Pattern MISSING_INTERPRETER = Pattern.compile(
             "^exec (\\S+?): no such file or directory|exec user process caused: no such file or directory",
             Pattern.MULTILINE);
 
     private StartErrors() {}
 
-    static Optional<Cause> diagnose(String name, String message) {
-        Optional<Cause> format = execError(name, message);
-        if (format.isPresent()) {
-            return format;
+    static Optional<Cause> diagnose(String instanceName, String message) {
+        Optional<Cause> execCause = diagnoseExecError(instanceName, message);
+        if (execCause.isPresent()) {
+            return execCause;
         }
-        Matcher exec = EXEC.matcher(message);
+        Matcher exec = EXEC_FAILURE.matcher(message);
         if (!exec.find()) {
             return Optional.empty();
         }
@@ -36,11 +36,11 @@ final class StartErrors {
         if (reason.contains("no such file or directory") || reason.contains("executable file not found")) {
             return Optional.of(new Cause(
                     CauseCode.COMMAND_NOT_FOUND,
-                    name + ": its image has no program " + exec.group(1),
+                    instanceName + ": its image has no program " + exec.group(1),
                     "Correct its command in services.yml, or remove it to run the image's own."));
         }
         return reason.contains("permission denied") || reason.contains("exec format error")
-                ? Optional.of(notExecutable(name, exec.group(1), reason.replaceAll(": unknown$", "")))
+                ? Optional.of(notExecutableCause(instanceName, exec.group(1), reason.replaceAll(": unknown$", "")))
                 : Optional.empty();
     }
 
@@ -48,29 +48,29 @@ final class StartErrors {
      * Detects a program for another architecture or with a missing interpreter. In both cases the container is created,
      * and the error is the last line of its output.
      */
-    static Optional<Cause> execError(String name, String message) {
-        Matcher format = FORMAT.matcher(message);
+    static Optional<Cause> diagnoseExecError(String instanceName, String message) {
+        Matcher format = EXEC_FORMAT_ERROR.matcher(message);
         if (format.find()) {
-            return Optional.of(notExecutable(name, program(format), "exec format error"));
+            return Optional.of(notExecutableCause(instanceName, programName(format), "exec format error"));
         }
-        Matcher interpreter = INTERPRETER.matcher(message);
+        Matcher interpreter = MISSING_INTERPRETER.matcher(message);
         return interpreter.find()
                 ? Optional.of(new Cause(
                         CauseCode.COMMAND_NOT_FOUND,
-                        name + ": the interpreter that " + program(interpreter) + " needs is missing in its image",
+                        instanceName + ": the interpreter that " + programName(interpreter) + " needs is missing in its image",
                         "If the script has Windows line ends, save it with those of Unix (LF). Otherwise add the"
                                 + " interpreter to the image."))
                 : Optional.empty();
     }
 
-    private static String program(Matcher found) {
-        return found.group(1) == null ? "its program" : found.group(1);
+    private static String programName(Matcher match) {
+        return match.group(1) == null ? "its program" : match.group(1);
     }
 
-    private static Cause notExecutable(String name, String program, String reason) {
+    private static Cause notExecutableCause(String instanceName, String program, String reason) {
         return new Cause(
                 CauseCode.COMMAND_NOT_EXECUTABLE,
-                name + ": " + program + " can't be run: " + KubernetesMessages.oneLine(reason),
+                instanceName + ": " + program + " can't be run: " + KubernetesMessages.oneLine(reason),
                 "Make it executable in the image, and build the image for this node's architecture.");
     }
 }

@@ -9,22 +9,22 @@ import java.util.regex.Pattern;
 /** Diagnoses why a volume of a pod can't be mounted. */
 final class VolumeCauses {
 
-    private static final Pattern PATH = Pattern.compile("hostPath type check failed: (\\S+) is not");
+    private static final Pattern INVALID_HOST_PATH = Pattern.compile("hostPath type check failed: (\\S+) is not");
 
     private VolumeCauses() {}
 
-    static Cause diagnose(String name, Pod pod, String message) {
-        String path = KubernetesMessages.group(PATH, message);
+    static Cause diagnose(String instanceName, Pod pod, String message) {
+        String path = KubernetesMessages.firstGroup(INVALID_HOST_PATH, message);
         String node = Objects.toString(pod.getSpec().getNodeName(), "");
         return path.isEmpty()
                 ? new Cause(
                         CauseCode.VOLUME_MISSING,
-                        name + ": a volume can't be mounted on node " + node + ": "
+                        instanceName + ": a volume can't be mounted on node " + node + ": "
                                 + KubernetesMessages.oneLine(message),
                         "Correct what the message names. The volumes are in volumeMountPathList in services.yml.")
                 : new Cause(
                         CauseCode.VOLUME_MISSING,
-                        name + ": there is no " + path + " of that kind on node " + node + ": "
+                        instanceName + ": there is no " + path + " of that kind on node " + node + ": "
                                 + KubernetesMessages.oneLine(message),
                         path.endsWith("/Data")
                                 ? "Create AION's folders on that node: make directories"

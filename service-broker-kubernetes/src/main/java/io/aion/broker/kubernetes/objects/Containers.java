@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads the state of a pod's only container and describes it for the operator. */
 public final class Containers {
 
-    static final String NO_POD = "its pod is being created";
+    static final String NO_POD_REASON = "its pod is being created";
 
-    private static final int LAST_LINES = 3;
+    private static final int MAX_LINES = 3;
     private static final int MAX_CHARACTERS = 500;
 
     private Containers() {}
@@ -31,8 +31,8 @@ public final class Containers {
     /** Returns why the container has not started yet, or empty if it has. */
     static Optional<String> pendingReason(Pod pod, Optional<ContainerStatus> container) {
         if (container.isEmpty()) {
-            return Optional.of(unscheduled(pod)
-                    .map(condition -> "no node accepts it: " + shortened(String.valueOf(condition.getMessage())))
+            return Optional.of(unscheduledCondition(pod)
+                    .map(condition -> "no node accepts it: " + truncate(String.valueOf(condition.getMessage())))
                     .orElse("its pod is waiting for a node"));
         }
         if (container.get().getState() == null) {
@@ -47,11 +47,11 @@ public final class Containers {
             return Optional.of("its container is being created");
         }
         String message = waiting.getMessage();
-        return Optional.of("its container is waiting: " + reason + (message == null ? "" : ", " + shortened(message)));
+        return Optional.of("its container is waiting: " + reason + (message == null ? "" : ", " + truncate(message)));
     }
 
     /** Returns the PodScheduled condition if the pod can't be scheduled. */
-    public static Optional<PodCondition> unscheduled(Pod pod) {
+    public static Optional<PodCondition> unscheduledCondition(Pod pod) {
         return pod.getStatus() == null
                 ? Optional.empty()
                 : pod.getStatus().getConditions().stream()
@@ -66,8 +66,8 @@ public final class Containers {
             return "somebody scaled it to 0";
         }
         return replicaFailure(deployment)
-                .map(why -> "Kubernetes creates no pod for it: " + shortened(why))
-                .orElse(NO_POD);
+                .map(message -> "Kubernetes creates no pod for it: " + truncate(message))
+                .orElse(NO_POD_REASON);
     }
 
     /** Returns whether the Deployment has been scaled to zero replicas. */
@@ -96,24 +96,24 @@ public final class Containers {
                 .or(() -> container.getLastState() == null
                         ? Optional.empty()
                         : Optional.ofNullable(container.getLastState().getTerminated())
-                                .map(Containers::exit));
+                                .map(Containers::toExit));
     }
 
     /** Returns the exit of a container, or empty while it is running or waiting. */
     static Optional<Exit> exitOf(ContainerStatus container) {
         return container.getState() == null
                 ? Optional.empty()
-                : Optional.ofNullable(container.getState().getTerminated()).map(Containers::exit);
+                : Optional.ofNullable(container.getState().getTerminated()).map(Containers::toExit);
     }
 
-    private static Exit exit(ContainerStateTerminated end) {
-        String lines = Objects.toString(end.getMessage(), "");
-        if ("OOMKilled".equals(end.getReason())) {
+    private static Exit toExit(ContainerStateTerminated termination) {
+        String lines = Objects.toString(termination.getMessage(), "");
+        if ("OOMKilled".equals(termination.getReason())) {
             lines = "it used more memory than its limit allows (OOMKilled)\n" + lines;
         }
         return new Exit(
-                end.getExitCode() == null ? OptionalInt.empty() : OptionalInt.of(end.getExitCode()),
-                parseTime(end.getFinishedAt()).orElse(Instant.EPOCH),
+                termination.getExitCode() == null ? OptionalInt.empty() : OptionalInt.of(termination.getExitCode()),
+                parseTime(termination.getFinishedAt()).orElse(Instant.EPOCH),
                 // Not stopped at AION's request.
                 false,
                 lastLines(lines));
@@ -122,12 +122,12 @@ public final class Containers {
     /** Joins the last lines of a text into one line of limited length. */
     public static String lastLines(String text) {
         List<String> lines = text.strip().lines().toList();
-        String last = String.join(" | ", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
+        String last = String.join(" | ", lines.subList(Math.max(0, lines.size() - MAX_LINES), lines.size()));
         return last.length() > MAX_CHARACTERS ? "..." + last.substring(last.length() - MAX_CHARACTERS) : last;
     }
 
     /** Truncates a long text. */
-    public static String shortened(String text) {
+    public static String truncate(String text) {
         return text.length() > MAX_CHARACTERS ? text.substring(0, MAX_CHARACTERS) + "..." : text;
     }
 
@@ -157,7 +157,7 @@ public final class Containers {
     }
 
     /** Returns the creation time of an object, or the epoch if it has none. */
-    public static Instant created(HasMetadata object) {
+    public static Instant creationTime(HasMetadata object) {
         return parseTime(object.getMetadata().getCreationTimestamp()).orElse(Instant.EPOCH);
     }
 

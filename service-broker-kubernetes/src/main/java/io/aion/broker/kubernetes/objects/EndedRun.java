@@ -13,25 +13,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * A terminated container whose log is still on its node.
  *
- * @param replaced whether the pod has restarted the container or is about to; Kubernetes then serves its log as that of
+ * @param restarted whether the pod has restarted the container or is about to; Kubernetes then serves its log as that of
  *     the previous container
  */
-public record EndedRun(Pod pod, boolean replaced) {
+public record EndedRun(Pod pod, boolean restarted) {
 
     /** Returns the latest terminated container of the instance, taken from the newest pod that has such a container. */
     public static Optional<EndedRun> newest(Collection<Pod> pods, InstanceId id) {
-        List<Pod> ended = pods.stream()
+        List<Pod> podsWithEndedRun = pods.stream()
                 .filter(pod ->
-                        terminated(pod, ContainerStatus::getState) || terminated(pod, ContainerStatus::getLastState))
+                        isTerminated(pod, ContainerStatus::getState) || isTerminated(pod, ContainerStatus::getLastState))
                 .toList();
-        return Observation.newestPod(ended, id)
-                .map(pod -> new EndedRun(pod, !terminated(pod, ContainerStatus::getState)));
+        return RunObservation.newestPod(podsWithEndedRun, id)
+                .map(pod -> new EndedRun(pod, !isTerminated(pod, ContainerStatus::getState)));
     }
 
-    private static boolean terminated(Pod pod, Function<ContainerStatus, @Nullable ContainerState> state) {
+    private static boolean isTerminated(Pod pod, Function<ContainerStatus, @Nullable ContainerState> stateGetter) {
         return pod.getStatus() != null
                 && pod.getStatus().getContainerStatuses().stream()
-                        .map(state)
-                        .anyMatch(status -> status != null && status.getTerminated() != null);
+                        .map(stateGetter)
+                        .anyMatch(containerState -> containerState != null && containerState.getTerminated() != null);
     }
 }

@@ -8,18 +8,18 @@ import java.util.stream.Stream;
  * Describes to the operator where the user's web pages and the microservices' ports can be reached on Kubernetes, in
  * one line each.
  *
- * @param node the address of a node, at which node ports are reachable
+ * @param nodeAddress the address of a node, at which node ports are reachable
  */
-public record EndpointDescriber(String namespace, String node) {
+public record EndpointDescriber(String namespace, String nodeAddress) {
 
     /** Describes the address of a page. */
     public String describe(UserPage page) {
         String prefix = "page " + page.name() + ": " + (page.certificate().isEmpty() ? "http://" : "https://");
         if (page.nodePort() != 0) {
-            return prefix + onNode(page.nodePort());
+            return prefix + nodeEndpoint(page.nodePort());
         }
-        String address = InstanceServices.isAnyAddress(page.listen())
-                ? PageResources.name(page) + "." + namespace + ":" + page.port() + " in its namespace"
+        String address = InstanceServices.isWildcardAddress(page.listen())
+                ? PageResources.serviceName(page) + "." + namespace + ":" + page.port() + " in its namespace"
                 : "localhost:" + page.port() + " after `kubectl -n " + namespace + " port-forward deployment/aion-avis "
                         + page.port() + "`";
         return prefix + address + ". For other machines, give it a port such as `nodePort: 30810`";
@@ -31,22 +31,22 @@ public record EndpointDescriber(String namespace, String node) {
      * AION exposes automatically. The declared ports are then omitted, because only other microservices use them.
      */
     public Stream<String> describe(Microservice service) {
-        String name = ObjectNames.service(service.name(), 1);
+        String serviceName = ObjectNames.service(service.name(), 1);
         if (InstanceServices.isNodePort(service)) {
             return service.ports().stream()
                     .map(port -> service.name() + ", port " + port.port() + ": "
                             + (port.nodePort() == 0
-                                    ? "see `kubectl -n " + namespace + " get service " + name + "`"
-                                    : onNode(port.nodePort())));
+                                    ? "see `kubectl -n " + namespace + " get service " + serviceName + "`"
+                                    : nodeEndpoint(port.nodePort())));
         }
-        return InstanceServices.ports(service).stream()
+        return InstanceServices.exposedPorts(service).stream()
                 .filter(port -> !service.ports().contains(port))
-                .map(port -> service.name() + ": " + name + "." + namespace + ":" + port.port()
+                .map(port -> service.name() + ": " + serviceName + "." + namespace + ":" + port.port()
                         + " in the cluster. For other machines, add `network: NodePort` and `ports: [{port: "
                         + port.port() + ", nodePort: 30820}]`");
     }
 
-    private String onNode(int port) {
-        return (node.contains(":") ? "[" + node + "]" : node) + ":" + port;
+    private String nodeEndpoint(int port) {
+        return (nodeAddress.contains(":") ? "[" + nodeAddress + "]" : nodeAddress) + ":" + port;
     }
 }

@@ -23,7 +23,7 @@ final class Fingerprint {
 
     /** Returns the digest of a pod and its secrets. It is keyed, so that the secrets cannot be guessed from it. */
     static String of(byte[] key, boolean alwaysOn, PodTemplateSpec template, Map<String, String> secretData) {
-        PodTemplateSpec compared = new PodTemplateSpecBuilder(template)
+        PodTemplateSpec relevantTemplate = new PodTemplateSpecBuilder(template)
                 .editSpec()
                 .withHostAliases()
                 .editFirstContainer()
@@ -33,11 +33,11 @@ final class Fingerprint {
                 .build();
         Mac mac = Hmac.sha256(key);
         // "kept" and "runs" are arbitrary markers for the flag. Changing them would replace every pod.
-        add(mac, alwaysOn ? "kept" : "runs");
-        add(mac, Serialization.asJson(compared));
+        addField(mac, alwaysOn ? "kept" : "runs");
+        addField(mac, Serialization.asJson(relevantTemplate));
         new TreeMap<>(secretData).forEach((name, value) -> {
-            add(mac, name);
-            add(mac, value);
+            addField(mac, name);
+            addField(mac, value);
         });
         // The first 16 bytes of the HMAC.
         return HexFormat.of().formatHex(mac.doFinal(), 0, 16);
@@ -48,7 +48,7 @@ final class Fingerprint {
         return ContentHash.shortHash(Serialization.asJson(object).getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void add(Mac mac, String text) {
+    private static void addField(Mac mac, String text) {
         mac.update((text + '\0').getBytes(StandardCharsets.UTF_8));
     }
 }

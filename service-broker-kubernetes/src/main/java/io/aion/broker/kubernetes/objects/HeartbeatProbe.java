@@ -35,7 +35,7 @@ final class HeartbeatProbe {
 
     private HeartbeatProbe() {}
 
-    static Probe probe() {
+    static Probe build() {
         return new ProbeBuilder()
                 .withNewExec()
                 .withCommand("sh", "-c", SCRIPT)

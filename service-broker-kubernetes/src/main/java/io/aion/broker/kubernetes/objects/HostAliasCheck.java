@@ -22,16 +22,16 @@ public final class HostAliasCheck {
      *
      * @param hosts the current host names by IP address
      */
-    public static ObservedRun check(ObservedRun observed, Map<String, List<String>> hosts) {
+    public static ObservedRun markIfOutdated(ObservedRun observed, Map<String, List<String>> hosts) {
         return observed.run().isAlive()
                         && aliases(observed.object()).stream()
                                 .anyMatch(alias -> alias.getHostnames().stream()
-                                        .anyMatch(name -> hasMoved(name, alias.getIp(), hosts)))
+                                        .anyMatch(name -> hasAddressChanged(name, alias.getIp(), hosts)))
                 ? new ObservedRun(observed.run().asOutdated(), observed.object())
                 : observed;
     }
 
-    private static boolean hasMoved(String name, String address, Map<String, List<String>> hosts) {
+    private static boolean hasAddressChanged(String name, String address, Map<String, List<String>> hosts) {
         return !hosts.getOrDefault(address, List.of()).contains(name)
                 && hosts.values().stream().anyMatch(names -> names.contains(name));
     }

@@ -27,7 +27,7 @@ final class InstanceServices {
     private InstanceServices() {}
 
     /** Returns an error message if a port name is invalid on Kubernetes. */
-    static Optional<String> fault(Microservice service) {
+    static Optional<String> findError(Microservice service) {
         return service.ports().stream()
                 .map(Port::name)
                 .filter(name -> !name.isEmpty() && !PORT_NAME.matcher(name).matches())
@@ -45,17 +45,17 @@ final class InstanceServices {
     }
 
     /**
-     * Returns the ports to expose, which are normally the declared {@code ports}. A built-in connector without any
+     * Returns the ports to expose, which are normally the declared {@code exposedPorts}. A built-in connector without any
      * exposes its {@code listen} port, provided that it listens on all interfaces and its Service name is valid (at
      * most 63 characters, starting with a letter).
      */
-    static List<Port> ports(Microservice service) {
+    static List<Port> exposedPorts(Microservice service) {
         Map<String, Object> settings =
                 service.readyMade().map(ReadyMade::settings).orElse(Map.of());
         if (service.ports().isEmpty()
                 && settings.get("listen") instanceof Number port
                 && settings.get("address") instanceof String address
-                && isAnyAddress(address)
+                && isWildcardAddress(address)
                 && ObjectNames.service(service.name(), 1).matches("[a-z].{0,62}")) {
             return List.of(new Port("", "TCP", port.intValue(), 0));
         }
@@ -63,14 +63,14 @@ final class InstanceServices {
     }
 
     /**
-     * Returns whether the Service is of type NodePort. Only ports declared in {@code ports} are opened on the nodes.
+     * Returns whether the Service is of type NodePort. Only ports declared in {@code exposedPorts} are opened on the nodes.
      */
     static boolean isNodePort(Microservice service) {
         return service.network() == Network.NODE_PORT && !service.ports().isEmpty();
     }
 
     /** Returns whether the address is a wildcard, {@code 0.0.0.0} or {@code ::}. */
-    static boolean isAnyAddress(String address) {
+    static boolean isWildcardAddress(String address) {
         return address.matches("[0.:]+");
     }
 
@@ -78,34 +78,34 @@ final class InstanceServices {
      * Builds the Service, or returns empty if the microservice exposes no ports. An annotation holds the Service's
      * hash, so that changes can be detected.
      */
-    static Optional<Service> build(Microservice service, int number, String namespace) {
-        if (ports(service).isEmpty()) {
+    static Optional<Service> build(Microservice service, int instanceNumber, String namespace) {
+        if (exposedPorts(service).isEmpty()) {
             return Optional.empty();
         }
-        Map<String, String> labels = Labels.of(new InstanceNumber(service.name(), number));
-        boolean nodePorts = isNodePort(service);
-        Service built = new ServiceBuilder()
+        Map<String, String> labels = Labels.of(new InstanceNumber(service.name(), instanceNumber));
+        boolean usesNodePorts = isNodePort(service);
+        Service withoutHash = new ServiceBuilder()
                 .withNewMetadata()
-                .withName(ObjectNames.service(service.name(), number))
+                .withName(ObjectNames.service(service.name(), instanceNumber))
                 .withNamespace(namespace)
                 .withLabels(labels)
                 .endMetadata()
                 .withNewSpec()
-                .withType(nodePorts ? "NodePort" : "ClusterIP")
+                .withType(usesNodePorts ? "NodePort" : "ClusterIP")
                 .withSelector(labels)
-                .withPorts(ports(service).stream()
-                        .map(port -> port(port, nodePorts))
+                .withPorts(exposedPorts(service).stream()
+                        .map(port -> servicePort(port, usesNodePorts))
                         .toList())
                 .endSpec()
                 .build();
-        return Optional.of(new ServiceBuilder(built)
+        return Optional.of(new ServiceBuilder(withoutHash)
                 .editMetadata()
-                .addToAnnotations(Labels.FINGERPRINT, Fingerprint.of(built))
+                .addToAnnotations(Labels.FINGERPRINT, Fingerprint.of(withoutHash))
                 .endMetadata()
                 .build());
     }
 
-    private static ServicePort port(Port port, boolean nodePorts) {
+    private static ServicePort servicePort(Port port, boolean usesNodePorts) {
         return new ServicePortBuilder()
                 // Kubernetes requires port names if a Service has several ports.
                 .withName(
@@ -115,7 +115,7 @@ final class InstanceServices {
                 .withProtocol(port.protocol())
                 .withPort(port.port())
                 .withTargetPort(new IntOrString(port.port()))
-                .withNodePort(nodePorts && port.nodePort() != 0 ? port.nodePort() : null)
+                .withNodePort(usesNodePorts && port.nodePort() != 0 ? port.nodePort() : null)
                 .build();
     }
 }

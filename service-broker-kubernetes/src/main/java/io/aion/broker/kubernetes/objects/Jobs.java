@@ -16,52 +16,52 @@ public final class Jobs {
     private Jobs() {}
 
     /** Returns the number of the next run. */
-    public static int nextRun(Collection<Job> jobs, InstanceNumber key) {
-        return nextNumber(jobs.stream()
-                .filter(job -> belongsTo(job, key))
-                .map(job -> runNumber(job, key))
-                .max(Jobs::compare)
+    public static int nextRunNumber(Collection<Job> jobs, InstanceNumber instance) {
+        return incrementRunNumber(jobs.stream()
+                .filter(job -> belongsTo(job, instance))
+                .map(job -> runNumber(job, instance))
+                .max(Jobs::compareRunNumbers)
                 .orElse(0));
     }
 
     /** Returns the run number after the given one, wrapping around to 1. */
-    public static int nextNumber(int run) {
-        return run >= ObjectNames.MAX_RUN ? 1 : run + 1;
+    public static int incrementRunNumber(int runNumber) {
+        return runNumber >= ObjectNames.MAX_RUN_NUMBER ? 1 : runNumber + 1;
     }
 
     /**
      * Compares run numbers, allowing for wraparound: if they are more than half the range apart, the smaller number is
      * the later run. Timestamps are not used, because the clock may be set back.
      */
-    static int compare(int one, int other) {
-        return Math.abs(one - other) > ObjectNames.MAX_RUN / 2
-                ? Integer.compare(other, one)
-                : Integer.compare(one, other);
+    static int compareRunNumbers(int first, int second) {
+        return Math.abs(first - second) > ObjectNames.MAX_RUN_NUMBER / 2
+                ? Integer.compare(second, first)
+                : Integer.compare(first, second);
     }
 
-    /** Returns the finished Jobs of an instance, except the newest {@code keep}. */
-    public static List<Job> surplus(Collection<Job> jobs, InstanceNumber key, int keep) {
+    /** Returns the finished Jobs of an instance, except the newest {@code keepCount}. */
+    public static List<Job> finishedExceptNewest(Collection<Job> jobs, InstanceNumber instance, int keepCount) {
         return jobs.stream()
-                .filter(job -> belongsTo(job, key) && ended(job))
-                .sorted(Comparator.comparing((Job job) -> runNumber(job, key), Jobs::compare)
+                .filter(job -> belongsTo(job, instance) && ended(job))
+                .sorted(Comparator.comparing((Job job) -> runNumber(job, instance), Jobs::compareRunNumbers)
                         .reversed())
-                .skip(Math.max(0, keep))
+                .skip(Math.max(0, keepCount))
                 .toList();
     }
 
     /** Returns the finished Jobs of an instance. */
     public static List<Job> ended(Collection<Job> jobs, InstanceId id) {
         return jobs.stream()
-                .filter(job -> Labels.instance(job.getMetadata().getLabels()).equals(Optional.of(id)) && ended(job))
+                .filter(job -> Labels.instanceIdOf(job.getMetadata().getLabels()).equals(Optional.of(id)) && ended(job))
                 .toList();
     }
 
-    private static boolean belongsTo(Job job, InstanceNumber key) {
-        return Labels.number(job.getMetadata().getLabels()).equals(Optional.of(key));
+    private static boolean belongsTo(Job job, InstanceNumber instance) {
+        return Labels.instanceNumberOf(job.getMetadata().getLabels()).equals(Optional.of(instance));
     }
 
-    private static int runNumber(Job job, InstanceNumber key) {
-        return ObjectNames.runNumber(job.getMetadata().getName(), key.service(), key.number());
+    private static int runNumber(Job job, InstanceNumber instance) {
+        return ObjectNames.runNumber(job.getMetadata().getName(), instance.service(), instance.number());
     }
 
     /**

@@ -13,11 +13,11 @@ import java.util.Set;
  * The Services to apply and to delete. The Service of an instance that was removed from services.yml stays until the
  * instance ends.
  */
-public record KubernetesServicePlan(List<Service> apply, List<Service> delete) {
+public record KubernetesServicePlan(List<Service> toApply, List<Service> toDelete) {
 
     /** Returns whether there is nothing to do. */
     public boolean isEmpty() {
-        return apply.isEmpty() && delete.isEmpty();
+        return toApply.isEmpty() && toDelete.isEmpty();
     }
 
     /** Compares the desired Services with the existing ones. */
@@ -25,19 +25,19 @@ public record KubernetesServicePlan(List<Service> apply, List<Service> delete) {
             Collection<Service> desired, Collection<Service> existing, Set<InstanceNumber> running) {
         Map<String, Service> byName = new HashMap<>();
         existing.forEach(service -> byName.put(service.getMetadata().getName(), service));
-        List<Service> apply = new ArrayList<>();
+        List<Service> toApply = new ArrayList<>();
         for (Service service : desired) {
             Service current = byName.remove(service.getMetadata().getName());
             if (current == null || !fingerprint(current).equals(fingerprint(service))) {
-                apply.add(service);
+                toApply.add(service);
             }
         }
-        List<Service> delete = byName.values().stream()
-                .filter(service -> Labels.number(service.getMetadata().getLabels())
-                        .filter(key -> !running.contains(key))
+        List<Service> toDelete = byName.values().stream()
+                .filter(service -> Labels.instanceNumberOf(service.getMetadata().getLabels())
+                        .filter(instance -> !running.contains(instance))
                         .isPresent())
                 .toList();
-        return new KubernetesServicePlan(apply, delete);
+        return new KubernetesServicePlan(toApply, toDelete);
     }
 
     private static String fingerprint(Service service) {

@@ -25,10 +25,10 @@ public final class Labels {
     public static final String QUEUE = "aion.io/queue";
 
     /** The annotation with the number of kanban that were waiting when the instance was started. */
-    public static final String WAITING = "aion.io/waiting";
+    public static final String WAITING_AT_START = "aion.io/waiting";
 
     /** The annotation that identifies the request that created a Job, so that a retry recognizes the Job. */
-    public static final String REQUEST = "aion.io/order";
+    public static final String REQUEST_ID = "aion.io/order";
 
     /** The annotation with the fingerprint of a definition that was rolled back because no pod became ready. */
     static final String ROLLED_BACK = "aion.io/refused";
@@ -37,18 +37,18 @@ public final class Labels {
     static final String ROLLBACK_REASON = "aion.io/refused-because";
 
     static final String SERVICE = "aion.io/service";
-    static final String NUMBER = "aion.io/number";
+    static final String INSTANCE_NUMBER = "aion.io/number";
     /** The label that numbers the copies of one instance, from 1. Only {@code multiple} microservices have several. */
     static final String COPY = "aion.io/copy";
 
     private Labels() {}
 
     /** Returns the labels shared by all copies of a numbered instance. */
-    static Map<String, String> of(InstanceNumber key) {
+    static Map<String, String> of(InstanceNumber instance) {
         Map<String, String> labels = new LinkedHashMap<>();
         labels.put(MANAGED_BY, AION);
-        labels.put(SERVICE, key.service());
-        labels.put(NUMBER, Integer.toString(key.number()));
+        labels.put(SERVICE, instance.service());
+        labels.put(INSTANCE_NUMBER, Integer.toString(instance.number()));
         return labels;
     }
 
@@ -60,20 +60,20 @@ public final class Labels {
     }
 
     /** Returns the instance that the labels identify, if any. */
-    public static Optional<InstanceId> instance(Map<String, String> labels) {
+    public static Optional<InstanceId> instanceIdOf(Map<String, String> labels) {
         try {
-            return number(labels)
-                    .map(key -> new InstanceId(
-                            key.service(), key.number(), Integer.parseInt(labels.getOrDefault(COPY, "1"))));
+            return instanceNumberOf(labels)
+                    .map(instance -> new InstanceId(
+                            instance.service(), instance.number(), Integer.parseInt(labels.getOrDefault(COPY, "1"))));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
     /** Returns the microservice and instance number that the labels identify, if any. */
-    public static Optional<InstanceNumber> number(Map<String, String> labels) {
+    public static Optional<InstanceNumber> instanceNumberOf(Map<String, String> labels) {
         String service = labels.get(SERVICE);
-        String number = labels.get(NUMBER);
+        String number = labels.get(INSTANCE_NUMBER);
         if (!AION.equals(labels.get(MANAGED_BY)) || service == null || number == null) {
             return Optional.empty();
         }

@@ -13,19 +13,19 @@ import java.util.regex.Pattern;
 public final class ObjectNames {
 
     /** The highest run number. Numbering then restarts at 1, long after those Jobs were deleted. */
-    public static final int MAX_RUN = 99_999;
+    public static final int MAX_RUN_NUMBER = 99_999;
 
     /** The name of the Secret that all microservices share. */
     public static final String SECRET = "aion-microservices";
 
     private static final String SERVICE_SUFFIX = "-srv";
     /** The DNS-1123 length limit for host names, which also applies to labels, containers and Jobs. */
-    private static final int MAX_LABEL = 63;
+    private static final int MAX_NAME_LENGTH = 63;
 
     /** The length of an instance suffix such as {@code -001}. */
-    private static final int NUMBER_LENGTH = 4;
+    private static final int INSTANCE_SUFFIX_LENGTH = 4;
 
-    private static final int RUN_LENGTH = 1 + Integer.toString(MAX_RUN).length();
+    private static final int RUN_SUFFIX_LENGTH = 1 + Integer.toString(MAX_RUN_NUMBER).length();
     private static final Pattern DNS_1123 = Pattern.compile("[a-z0-9]([a-z0-9-]*[a-z0-9])?");
 
     private ObjectNames() {}
@@ -36,8 +36,8 @@ public final class ObjectNames {
     }
 
     /** Returns the name of the Job for one run. */
-    public static String job(String service, int number, int run) {
-        return instance(service, number) + "-" + run;
+    public static String job(String service, int number, int runNumber) {
+        return instance(service, number) + "-" + runNumber;
     }
 
     /** Returns the name of an instance's Service. */
@@ -46,17 +46,17 @@ public final class ObjectNames {
     }
 
     /** Returns the run number at the end of a Job's name, or 0 if the Job does not belong to the instance. */
-    public static int runNumber(String job, String service, int number) {
+    public static int runNumber(String jobName, String service, int number) {
         String prefix = instance(service, number) + "-";
         try {
-            return job.startsWith(prefix) ? Integer.parseInt(job.substring(prefix.length())) : 0;
+            return jobName.startsWith(prefix) ? Integer.parseInt(jobName.substring(prefix.length())) : 0;
         } catch (NumberFormatException e) {
             return 0;
         }
     }
 
     /** Returns why the name of a microservice is invalid on Kubernetes, or empty if it is valid. */
-    static Optional<String> fault(Microservice service) {
+    static Optional<String> findError(Microservice service) {
         String name = service.name();
         if (!DNS_1123.matcher(name).matches()) {
             return Optional.of("the name '" + name
@@ -64,15 +64,15 @@ public final class ObjectNames {
         }
         // Jobs are used for microservices that are not kept running, and for the additional copies of `multiple`.
         if (!service.always() || service.multiple()) {
-            int maxLength = MAX_LABEL - NUMBER_LENGTH - RUN_LENGTH;
+            int maxLength = MAX_NAME_LENGTH - INSTANCE_SUFFIX_LENGTH - RUN_SUFFIX_LENGTH;
             if (name.length() > maxLength) {
-                return Optional.of(tooLong(name, maxLength, "its Jobs are called " + name + "-001-" + MAX_RUN));
+                return Optional.of(tooLongMessage(name, maxLength, "its Jobs are called " + name + "-001-" + MAX_RUN_NUMBER));
             }
         }
         if (!service.ports().isEmpty()) {
-            int maxLength = MAX_LABEL - NUMBER_LENGTH - SERVICE_SUFFIX.length();
+            int maxLength = MAX_NAME_LENGTH - INSTANCE_SUFFIX_LENGTH - SERVICE_SUFFIX.length();
             if (name.length() > maxLength) {
-                return Optional.of(tooLong(
+                return Optional.of(tooLongMessage(
                         name,
                         maxLength,
                         "it has ports, and their Service is called " + name + "-001" + SERVICE_SUFFIX));
@@ -86,7 +86,7 @@ public final class ObjectNames {
         return Optional.empty();
     }
 
-    private static String tooLong(String name, int maxLength, String reason) {
+    private static String tooLongMessage(String name, int maxLength, String reason) {
         return "the name '" + name + "' has " + name.length() + " characters, but Kubernetes allows " + maxLength
                 + ", because " + reason + "; use a shorter one";
     }

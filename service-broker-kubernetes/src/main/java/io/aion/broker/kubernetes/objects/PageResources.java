@@ -19,37 +19,37 @@ import java.util.Map;
 public final class PageResources {
 
     /** The name of the policy. AION's Role permits only this name. */
-    public static final String POLICY = "aion-user-pages";
+    public static final String POLICY_NAME = "aion-user-pages";
 
     /** The labels of the policy and of each Service. */
     public static final Map<String, String> LABELS = Map.of(Labels.MANAGED_BY, Labels.AION, "aion.io/serves", "pages");
 
     /** Selects the pods of Avis, AION's web server, which serves the pages. */
-    private static final Map<String, String> AVIS = Map.of("app.kubernetes.io/name", "aion-avis");
+    private static final Map<String, String> AVIS_SELECTOR = Map.of("app.kubernetes.io/name", "aion-avis");
 
     private PageResources() {}
 
     /** Returns the pages that need a Service. */
-    public static List<UserPage> served(ServicesFile file) {
+    public static List<UserPage> pagesWithService(ServicesFile file) {
         return file.pages().values().stream()
-                .filter(page -> page.nodePort() != 0 || InstanceServices.isAnyAddress(page.listen()))
+                .filter(page -> page.nodePort() != 0 || InstanceServices.isWildcardAddress(page.listen()))
                 .toList();
     }
 
     /** Returns the name of a page's Service. It uses the port, because the page's name may be invalid on Kubernetes. */
-    public static String name(UserPage page) {
+    public static String serviceName(UserPage page) {
         return "aion-page-" + page.port();
     }
 
     public static Service service(UserPage page) {
         return new ServiceBuilder()
                 .withNewMetadata()
-                .withName(name(page))
+                .withName(serviceName(page))
                 .withLabels(LABELS)
                 .endMetadata()
                 .withNewSpec()
                 .withType(page.nodePort() == 0 ? "ClusterIP" : "NodePort")
-                .withSelector(AVIS)
+                .withSelector(AVIS_SELECTOR)
                 .addNewPort()
                 .withProtocol("TCP")
                 .withPort(page.port())
@@ -62,21 +62,21 @@ public final class PageResources {
     public static NetworkPolicy policy(List<UserPage> pages) {
         return new NetworkPolicyBuilder()
                 .withNewMetadata()
-                .withName(POLICY)
+                .withName(POLICY_NAME)
                 .withLabels(LABELS)
                 .endMetadata()
                 .withNewSpec()
                 .withNewPodSelector()
-                .withMatchLabels(AVIS)
+                .withMatchLabels(AVIS_SELECTOR)
                 .endPodSelector()
                 .withPolicyTypes("Ingress")
-                .withIngress(pages.stream().map(PageResources::rule).toList())
+                .withIngress(pages.stream().map(PageResources::ingressRule).toList())
                 .endSpec()
                 .build();
     }
 
     /** Opens a page's port to all pods of the namespace or, if it has a node port, to everyone. */
-    private static NetworkPolicyIngressRule rule(UserPage page) {
+    private static NetworkPolicyIngressRule ingressRule(UserPage page) {
         NetworkPolicyIngressRuleBuilder rule = new NetworkPolicyIngressRuleBuilder()
                 .addNewPort()
                 .withProtocol("TCP")

@@ -8,28 +8,28 @@ import java.util.OptionalInt;
 /**
  * A request to Kubernetes whose effect is not visible yet. Each instance has at most one.
  *
- * @param what the kind of request
+ * @param kind the kind of request
  * @param id the instance
  * @param epoch an increasing sequence number; results of superseded requests are ignored
  * @param runId the planner's ID of the run to replace, change or stop
  * @param launch the desired pod; for a stop, present only if the object was created but is not visible yet
- * @param waiting the number of kanban that were waiting at a start
+ * @param waitingAtStart the number of kanban that were waiting at a start
  * @param uid the UID of the object; for a start or change, empty until the request is accepted
- * @param at when the request was made or, once accepted, when it was accepted
- * @param taken whether Kubernetes has accepted the request
- * @param trouble why the last attempt failed, or empty
+ * @param time when the request was made or, once accepted, when it was accepted
+ * @param accepted whether Kubernetes has accepted the request
+ * @param lastError why the last attempt failed, or empty
  */
 public record PendingRequest(
-        RequestKind what,
+        RequestKind kind,
         InstanceId id,
         long epoch,
         String runId,
         Optional<PodLaunch> launch,
-        OptionalInt waiting,
+        OptionalInt waitingAtStart,
         String uid,
-        ClockReading at,
-        boolean taken,
-        String trouble) {
+        ClockReading time,
+        boolean accepted,
+        String lastError) {
 
     /** The kind of request. */
     public enum RequestKind {
@@ -40,25 +40,25 @@ public record PendingRequest(
 
     /** Creates a start or change request. */
     public static PendingRequest of(
-            RequestKind what,
+            RequestKind kind,
             InstanceId id,
             long epoch,
             String runId,
             PodLaunch launch,
-            OptionalInt waiting,
-            ClockReading at) {
-        return new PendingRequest(what, id, epoch, runId, Optional.of(launch), waiting, "", at, false, "");
+            OptionalInt waitingAtStart,
+            ClockReading time) {
+        return new PendingRequest(kind, id, epoch, runId, Optional.of(launch), waitingAtStart, "", time, false, "");
     }
 
     /** Creates a request to stop an observed run. */
-    public static PendingRequest stop(InstanceId id, long epoch, String runId, String uid, ClockReading at) {
+    public static PendingRequest stop(InstanceId id, long epoch, String runId, String uid, ClockReading time) {
         return new PendingRequest(
-                RequestKind.STOP, id, epoch, runId, Optional.empty(), OptionalInt.empty(), uid, at, false, "");
+                RequestKind.STOP, id, epoch, runId, Optional.empty(), OptionalInt.empty(), uid, time, false, "");
     }
 
     /** Returns a request to stop the object that this request created, although it is not visible yet. */
-    public PendingRequest toStop(long newEpoch, ClockReading time) {
-        return new PendingRequest(RequestKind.STOP, id, newEpoch, runId, launch, waiting, uid, time, false, "");
+    public PendingRequest toStop(long newEpoch, ClockReading now) {
+        return new PendingRequest(RequestKind.STOP, id, newEpoch, runId, launch, waitingAtStart, uid, now, false, "");
     }
 
     /** Returns the placeholder run ID that is reported until the object is visible. */
@@ -67,12 +67,12 @@ public record PendingRequest(
     }
 
     /** Returns a copy that is marked as accepted. */
-    public PendingRequest taken(String objectUid, ClockReading time) {
-        return new PendingRequest(what, id, epoch, runId, launch, waiting, objectUid, time, true, "");
+    public PendingRequest asAccepted(String objectUid, ClockReading now) {
+        return new PendingRequest(kind, id, epoch, runId, launch, waitingAtStart, objectUid, now, true, "");
     }
 
     /** Returns a copy that records a failed attempt. */
-    public PendingRequest failed(String reason) {
-        return new PendingRequest(what, id, epoch, runId, launch, waiting, uid, at, false, reason);
+    public PendingRequest withError(String reason) {
+        return new PendingRequest(kind, id, epoch, runId, launch, waitingAtStart, uid, time, false, reason);
     }
 }

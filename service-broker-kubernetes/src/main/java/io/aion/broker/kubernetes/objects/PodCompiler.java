@@ -33,80 +33,80 @@ import java.util.TreeSet;
  */
 public final class PodCompiler {
 
-    private static final String READY_MADE_RUN = "/aion/microservices/run";
+    private static final String READY_MADE_LAUNCHER = "/aion/microservices/run";
     /**
      * The default CPU request of a built-in connector. Without one, its pod would starve while AION's pods work off a
      * backlog or make a backup.
      */
-    private static final String READY_MADE_CPU = "20m";
+    private static final String READY_MADE_CPU_REQUEST = "20m";
 
     /** The ID of the user that owns AION's folders. */
     private static final long USER_ID = 10010;
 
     /** The group {@code video}, which owns the GPU's device files on JetPack. */
-    private static final long VIDEO_GROUP = 44;
+    private static final long VIDEO_GROUP_ID = 44;
 
     private final PodSettings settings;
-    private final byte[] key;
+    private final byte[] fingerprintKey;
 
     /**
      * Creates a compiler.
      *
-     * @param key the HMAC key for fingerprints. They need a key because they cover secrets, and anyone who can read a
+     * @param fingerprintKey the HMAC key for fingerprints. They need a key because they cover secrets, and anyone who can read a
      *     Deployment can see them
      */
-    public PodCompiler(PodSettings settings, byte[] key) {
+    public PodCompiler(PodSettings settings, byte[] fingerprintKey) {
         this.settings = settings;
-        this.key = key.clone();
+        this.fingerprintKey = fingerprintKey.clone();
     }
 
     /** Returns why a microservice can't run on Kubernetes, or empty if it can. */
-    public static Optional<String> fault(Microservice service) {
+    public static Optional<String> findError(Microservice service) {
         if (service.fromFolder()
                 && service.command().isEmpty()
                 && service.readyMade().isEmpty()) {
             return Optional.of("'fromFolder' needs a command, as in: command: [./" + service.name() + "/run]");
         }
-        return ObjectNames.fault(service).or(() -> InstanceServices.fault(service));
+        return ObjectNames.findError(service).or(() -> InstanceServices.findError(service));
     }
 
     /**
-     * Builds the pod template, Service and secrets of one instance. The microservice must have passed {@link #fault}.
+     * Builds the pod template, Service and secrets of one instance. The microservice must have passed {@link #findError}.
      */
-    public PodLaunch compile(Microservice service, int number, Variables variables) {
+    public PodLaunch compile(Microservice service, int instanceNumber, Variables variables) {
         // Node.js programs may need a preload script, which lets aion-core's client connect to RabbitMQ 4.1 and newer.
-        boolean preloads = NodePreload.isNeeded(service);
+        boolean needsPreload = NodePreload.isNeeded(service);
         PodEnvironment environment = PodEnvironment.of(
-                service, number, preloads ? NodePreload.withPreloadOption(variables, PodStorage.PRELOAD_FOLDER) : variables);
+                service, instanceNumber, needsPreload ? NodePreload.withPreloadOption(variables, PodStorage.PRELOAD_FOLDER) : variables);
         PodTemplateSpec template = new PodTemplateSpecBuilder()
                 .withNewMetadata()
-                .withLabels(Labels.of(new InstanceNumber(service.name(), number)))
+                .withLabels(Labels.of(new InstanceNumber(service.name(), instanceNumber)))
                 .addToLabels(new PodStorage(settings, service).labels())
-                .addToAnnotations(preloads ? Map.of(PodStorage.PRELOAD_ANNOTATION, NodePreload.SCRIPT) : Map.of())
+                .addToAnnotations(needsPreload ? Map.of(PodStorage.PRELOAD_ANNOTATION, NodePreload.SCRIPT) : Map.of())
                 .endMetadata()
-                .withSpec(pod(service, number, environment))
+                .withSpec(podSpec(service, instanceNumber, environment))
                 .build();
         boolean alwaysOn = service.always();
         return new PodLaunch(
                 service.name(),
-                number,
+                instanceNumber,
                 alwaysOn,
                 template,
-                InstanceServices.build(service, number, settings.namespace()),
+                InstanceServices.build(service, instanceNumber, settings.namespace()),
                 environment.secretData(),
                 variables.secrets(),
-                Variables.inputQueue(service, number),
-                Fingerprint.of(key, alwaysOn, template, environment.secretData()));
+                Variables.inputQueue(service, instanceNumber),
+                Fingerprint.of(fingerprintKey, alwaysOn, template, environment.secretData()));
     }
 
-    private PodSpec pod(Microservice service, int number, PodEnvironment environment) {
+    private PodSpec podSpec(Microservice service, int instanceNumber, PodEnvironment environment) {
         PodStorage storage = new PodStorage(settings, service);
         var groups = new TreeSet<>(service.supplementalGroups());
         if (service.gpu() > 0 || service.runtimeClass().equals("nvidia")) {
-            groups.add(VIDEO_GROUP);
+            groups.add(VIDEO_GROUP_ID);
         }
         return new PodSpecBuilder()
-                .withHostname(ObjectNames.instance(service.name(), number))
+                .withHostname(ObjectNames.instance(service.name(), instanceNumber))
                 // Service links would set variables such as AION_STATUSKANBAN_PORT=tcp://...
                 .withEnableServiceLinks(false)
                 .withShareProcessNamespace(true)
@@ -129,9 +129,9 @@ public final class PodCompiler {
                         toleration("node.kubernetes.io/unreachable", "NoExecute"),
                         toleration("node.kubernetes.io/not-ready", "NoExecute"),
                         toleration("node-role.kubernetes.io/control-plane", "NoSchedule"))
-                .withHostAliases(hosts())
-                .withTerminationGracePeriodSeconds(settings.stopSeconds())
-                .withContainers(container(service, number, environment))
+                .withHostAliases(hostAliases())
+                .withTerminationGracePeriodSeconds(settings.stopTimeoutSeconds())
+                .withContainers(container(service, instanceNumber, environment))
                 .withVolumes(storage.volumes())
                 .build();
     }
@@ -144,25 +144,25 @@ public final class PodCompiler {
                 .build();
     }
 
-    private List<HostAlias> hosts() {
-        return new TreeMap<>(settings.hosts())
+    private List<HostAlias> hostAliases() {
+        return new TreeMap<>(settings.hostAliases())
                 .entrySet().stream()
                         .map(host -> new HostAlias(host.getValue(), host.getKey()))
                         .toList();
     }
 
-    private Container container(Microservice service, int number, PodEnvironment environment) {
-        boolean readyMade = service.builtInConnector().isPresent();
+    private Container container(Microservice service, int instanceNumber, PodEnvironment environment) {
+        boolean isReadyMade = service.builtInConnector().isPresent();
         String image = image(service);
         ContainerBuilder container = new ContainerBuilder()
-                .withName(ObjectNames.instance(service.name(), number))
+                .withName(ObjectNames.instance(service.name(), instanceNumber))
                 .withImage(image)
                 // Never pull the built-in connectors' image if it has the default prefix. On Docker Hub, that prefix
                 // belongs to someone else.
                 .withImagePullPolicy(
                         image.startsWith("latonaio/" + ServiceImages.READY_MADE_IMAGE + ":") ? "Never" : "IfNotPresent")
-                .withCommand(command(service, number))
-                .withLivenessProbe(readyMade ? HeartbeatProbe.probe() : null)
+                .withCommand(command(service, instanceNumber))
+                .withLivenessProbe(isReadyMade ? HeartbeatProbe.build() : null)
                 .withEnv(environment.variables())
                 .withPorts(service.ports().stream()
                         .map(InstanceServices::containerPort)
@@ -176,9 +176,9 @@ public final class PodCompiler {
                 .endResources();
         if (service.privileged()) {
             container.withNewSecurityContext().withPrivileged(true).endSecurityContext();
-        } else if (settings.restricted() || (readyMade && service.tag().equals("latest"))) {
+        } else if (settings.restricted() || (isReadyMade && service.tag().equals("latest"))) {
             // Other images are not restricted by default, because they may need root or a forbidden system call.
-            container.withSecurityContext(restricted());
+            container.withSecurityContext(restrictedSecurityContext());
         }
         return container.build();
     }
@@ -189,17 +189,17 @@ public final class PodCompiler {
      * built with this AION, unless another prefix is configured.
      */
     private String image(Microservice service) {
-        boolean shared = service.builtInConnector().isPresent() || service.fromFolder();
-        if (shared
+        boolean usesSharedImage = service.builtInConnector().isPresent() || service.fromFolder();
+        if (usesSharedImage
                 && service.tag().equals("latest")
                 && settings.readyMadeImage().startsWith(settings.repositoryPrefix() + "/")) {
             return settings.readyMadeImage();
         }
-        return settings.repositoryPrefix() + "/" + (shared ? ServiceImages.READY_MADE_IMAGE : service.name()) + ":"
+        return settings.repositoryPrefix() + "/" + (usesSharedImage ? ServiceImages.READY_MADE_IMAGE : service.name()) + ":"
                 + service.tag();
     }
 
-    private static SecurityContext restricted() {
+    private static SecurityContext restrictedSecurityContext() {
         return new SecurityContextBuilder()
                 .withRunAsNonRoot(true)
                 .withRunAsUser(USER_ID)
@@ -216,9 +216,9 @@ public final class PodCompiler {
      * Returns the container's command. Kubernetes expands {@code $(NAME)} itself, so no secret appears in the pod
      * definition.
      */
-    private static List<String> command(Microservice service, int number) {
+    private static List<String> command(Microservice service, int instanceNumber) {
         if (service.builtInConnector().isPresent()) {
-            return List.of(READY_MADE_RUN, service.builtInConnector().get());
+            return List.of(READY_MADE_LAUNCHER, service.builtInConnector().get());
         }
         if (!service.fromFolder()) {
             return service.command();
@@ -231,17 +231,17 @@ public final class PodCompiler {
         }
         // Create and enter the working directory in a shell. With workingDir, a missing directory would be created with
         // root as its owner.
-        String directory = PodSettings.HOME + "/Data/" + service.name() + "_" + number;
+        String directory = PodSettings.HOME + "/Data/" + service.name() + "_" + instanceNumber;
         command.addAll(0, List.of("sh", "-c", "mkdir -p \"$0\" && cd \"$0\" && exec \"$@\"", directory));
         return command;
     }
 
     private static Map<String, Quantity> requests(Microservice service) {
         Map<String, Quantity> requests = quantities(service.resources().requests());
-        requests.keySet().removeIf(PodCompiler::isDevice);
+        requests.keySet().removeIf(PodCompiler::isDeviceResource);
         if (service.builtInConnector().isPresent()
                 && !service.resources().limits().containsKey("cpu")) {
-            requests.putIfAbsent("cpu", new Quantity(READY_MADE_CPU));
+            requests.putIfAbsent("cpu", new Quantity(READY_MADE_CPU_REQUEST));
         }
         return requests;
     }
@@ -249,7 +249,7 @@ public final class PodCompiler {
     /** Returns the resource limits. Kubernetes requires a limit for a device, and uses it as the request too. */
     private Map<String, Quantity> limits(Microservice service) {
         Map<String, Quantity> limits = quantities(service.resources().requests());
-        limits.keySet().removeIf(resource -> !isDevice(resource));
+        limits.keySet().removeIf(resource -> !isDeviceResource(resource));
         limits.putAll(quantities(service.resources().limits()));
         if (service.gpu() > 0) {
             limits.put(settings.gpuResource(), new Quantity(Integer.toString(service.gpu())));
@@ -258,13 +258,13 @@ public final class PodCompiler {
     }
 
     /** Returns whether a resource is provided by a device plugin. */
-    static boolean isDevice(String resource) {
+    static boolean isDeviceResource(String resource) {
         return resource.contains("/");
     }
 
-    private static Map<String, Quantity> quantities(Map<String, String> given) {
+    private static Map<String, Quantity> quantities(Map<String, String> amountTexts) {
         Map<String, Quantity> amounts = new LinkedHashMap<>();
-        given.forEach((resource, amount) -> amounts.put(resource, new Quantity(amount)));
+        amountTexts.forEach((resource, amount) -> amounts.put(resource, new Quantity(amount)));
         return amounts;
     }
 }

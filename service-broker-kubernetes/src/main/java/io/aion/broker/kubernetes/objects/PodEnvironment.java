@@ -21,30 +21,30 @@ record PodEnvironment(List<EnvVar> variables, Map<String, String> secretData) {
     /**
      * The variable with the RabbitMQ URL. It is the same for all microservices, so they share one key of the Secret.
      */
-    private static final String URL = "AION_AMQP_URL";
+    private static final String URL_VARIABLE = "AION_AMQP_URL";
 
-    private static final String URL_KEY = "url";
+    private static final String SHARED_URL_KEY = "url";
 
-    static PodEnvironment of(Microservice service, int number, Variables source) {
+    static PodEnvironment of(Microservice service, int instanceNumber, Variables source) {
         List<EnvVar> variables = new ArrayList<>();
-        Map<String, String> data = new LinkedHashMap<>();
+        Map<String, String> secretData = new LinkedHashMap<>();
         // Comes first, so that other variables can refer to it.
-        variables.add(podField("AION_INSTANCE", "metadata.uid"));
+        variables.add(variableFromPodField("AION_INSTANCE", "metadata.uid"));
         if (service.readyMade()
                 .filter(connector -> connector.name().equals("opcua-server"))
                 .isPresent()) {
             // The server's certificate must contain the address that clients outside the cluster connect to.
-            variables.add(podField("AION_NODE_IP", "status.hostIP"));
+            variables.add(variableFromPodField("AION_NODE_IP", "status.hostIP"));
         }
         // Sorted, so that the same definition always yields the same pod.
         new TreeMap<>(source.values()).forEach((name, value) -> {
             if (source.confidentialNames().contains(name)) {
                 // The RabbitMQ URL that AION provides uses the shared key. Any other value gets the key INSTANCE.NAME.
                 String key = service.env().containsKey(name)
-                                || !value.equals(source.values().get(URL))
-                        ? ObjectNames.instance(service.name(), number) + "." + name
-                        : URL_KEY;
-                data.put(key, value);
+                                || !value.equals(source.values().get(URL_VARIABLE))
+                        ? ObjectNames.instance(service.name(), instanceNumber) + "." + name
+                        : SHARED_URL_KEY;
+                secretData.put(key, value);
                 variables.add(new EnvVarBuilder()
                         .withName(name)
                         .withNewValueFrom()
@@ -57,10 +57,10 @@ record PodEnvironment(List<EnvVar> variables, Map<String, String> secretData) {
                 variables.add(new EnvVar(name, value.replace("$", "$$"), null));
             }
         });
-        return new PodEnvironment(variables, data);
+        return new PodEnvironment(variables, secretData);
     }
 
-    private static EnvVar podField(String name, String path) {
+    private static EnvVar variableFromPodField(String name, String path) {
         return new EnvVarBuilder()
                 .withName(name)
                 .withNewValueFrom()

@@ -8,30 +8,30 @@ import java.util.Map;
  *
  * @param namespace the namespace of the pods
  * @param node the {@code kubernetes.io/hostname} label of AION's node, or empty to let Kubernetes choose
- * @param home AION's folder on the node
- * @param claim the volume claim that holds AION's folder instead, so that pods are not bound to a node; empty for none
+ * @param nodeHome AION's folder on the node
+ * @param volumeClaim the volume claim that holds AION's folder instead, so that pods are not bound to a node; empty for none
  * @param restricted whether user programs also run under the Pod Security level {@code restricted}
  * @param repositoryPrefix the prefix of image names ({@code REPOSITORY_PREFIX})
  * @param readyMadeImage the image of this build that replaces {@code aion-ready-made:latest}; empty for none
  * @param registrySecret the image pull Secret ({@code REGISTRY_SECRET}); empty for none
  * @param gpuResource the Kubernetes resource name of a GPU
- * @param stopSeconds the termination grace period
- * @param readySeconds how long a changed Deployment may take to become ready before it is rolled back
- * @param hosts host names by IP address for {@code /etc/hosts}, so that pods do not depend on the master's DNS
+ * @param stopTimeoutSeconds the termination grace period
+ * @param readyTimeoutSeconds how long a changed Deployment may take to become ready before it is rolled back
+ * @param hostAliases host names by IP address for {@code /etc/hosts}, so that pods do not depend on the master's DNS
  */
 public record PodSettings(
         String namespace,
         String node,
-        String home,
-        String claim,
+        String nodeHome,
+        String volumeClaim,
         boolean restricted,
         String repositoryPrefix,
         String readyMadeImage,
         String registrySecret,
         String gpuResource,
-        long stopSeconds,
-        int readySeconds,
-        Map<String, List<String>> hosts) {
+        long stopTimeoutSeconds,
+        int readyTimeoutSeconds,
+        Map<String, List<String>> hostAliases) {
 
     /** AION's home directory inside every pod. */
     public static final String HOME = "/var/lib/aion";
@@ -40,6 +40,6 @@ public record PodSettings(
     public static final String SERVICES_DIR = HOME + "/config";
 
     public PodSettings {
-        hosts = Map.copyOf(hosts);
+        hostAliases = Map.copyOf(hostAliases);
     }
 }

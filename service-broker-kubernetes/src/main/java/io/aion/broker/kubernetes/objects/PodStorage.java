@@ -32,24 +32,24 @@ record PodStorage(PodSettings settings, Microservice service) {
 
     static final String PRELOAD_FOLDER = "/var/lib/aion-preload";
 
-    private static final String PRELOAD = "aion-preload";
-    private static final String HOSTNAME = "kubernetes.io/hostname";
-    private static final String DATA = "aion-data";
-    private static final String CONFIG = "aion-config";
+    private static final String PRELOAD_VOLUME = "aion-preload";
+    private static final String HOSTNAME_LABEL = "kubernetes.io/hostname";
+    private static final String DATA_VOLUME = "aion-data";
+    private static final String CONFIG_VOLUME = "aion-config";
 
     /** The built-in connectors that create files or folders beside services.yml. */
-    private static final Set<String> WRITERS = Set.of("sql", "folder");
+    private static final Set<String> WRITING_CONNECTORS = Set.of("sql", "folder");
 
     /** The label of all pods that share the volume claim. k8s/components/volume-claim adds it to AION's own pods. */
     private static final String CLAIM_LABEL = "aion.io/claim";
 
     Map<String, String> labels() {
-        return usesClaim() ? Map.of(CLAIM_LABEL, settings.claim()) : Map.of();
+        return usesClaim() ? Map.of(CLAIM_LABEL, settings.volumeClaim()) : Map.of();
     }
 
     Map<String, String> nodeSelector() {
         String node = service.targetNode().isEmpty() ? settings.node() : service.targetNode();
-        return node.isEmpty() || usesClaim() ? Map.of() : Map.of(HOSTNAME, node);
+        return node.isEmpty() || usesClaim() ? Map.of() : Map.of(HOSTNAME_LABEL, node);
     }
 
     /**
@@ -63,7 +63,7 @@ record PodStorage(PodSettings settings, Microservice service) {
                 : new AffinityBuilder()
                         .withNewPodAffinity()
                         .addNewRequiredDuringSchedulingIgnoredDuringExecution()
-                        .withTopologyKey(HOSTNAME)
+                        .withTopologyKey(HOSTNAME_LABEL)
                         .withNewLabelSelector()
                         .withMatchLabels(labels())
                         .endLabelSelector()
@@ -74,24 +74,24 @@ record PodStorage(PodSettings settings, Microservice service) {
 
     List<VolumeMount> mounts() {
         List<VolumeMount> mounts =
-                new ArrayList<>(List.of(homeMount(DATA, "Data").build()));
-        if (hasServicesDir()) {
+                new ArrayList<>(List.of(homeMount(DATA_VOLUME, "Data").build()));
+        if (shouldMountServicesDir()) {
             // A user's own program may always write to the config folder.
-            boolean writes = service.builtInConnector().map(WRITERS::contains).orElse(true);
-            mounts.add(homeMount(CONFIG, "config").withReadOnly(!writes).build());
+            boolean isWritable = service.builtInConnector().map(WRITING_CONNECTORS::contains).orElse(true);
+            mounts.add(homeMount(CONFIG_VOLUME, "config").withReadOnly(!isWritable).build());
         }
-        List<Microservice.VolumeMount> custom = service.volumeMountPathList();
-        for (int i = 0; i < custom.size(); i++) {
-            String propagation = custom.get(i).propagation();
+        List<Microservice.VolumeMount> customMounts = service.volumeMountPathList();
+        for (int i = 0; i < customMounts.size(); i++) {
+            String propagation = customMounts.get(i).propagation();
             mounts.add(new VolumeMountBuilder()
                     .withName("data-" + i)
-                    .withMountPath(custom.get(i).container())
+                    .withMountPath(customMounts.get(i).container())
                     .withMountPropagation(propagation.isEmpty() ? null : propagation)
                     .build());
         }
         if (NodePreload.isNeeded(service)) {
             mounts.add(new VolumeMountBuilder()
-                    .withName(PRELOAD)
+                    .withName(PRELOAD_VOLUME)
                     .withMountPath(PRELOAD_FOLDER)
                     .build());
         }
@@ -102,28 +102,28 @@ record PodStorage(PodSettings settings, Microservice service) {
         List<Volume> volumes = new ArrayList<>();
         if (usesClaim()) {
             volumes.add(new VolumeBuilder()
-                    .withName(DATA)
-                    .withNewPersistentVolumeClaim(settings.claim(), false)
+                    .withName(DATA_VOLUME)
+                    .withNewPersistentVolumeClaim(settings.volumeClaim(), false)
                     .build());
         } else {
             // On AION's node, `make directories` has created the folder with the right owner. On other nodes it may be
             // missing.
             String type = hasSeparateStorage() ? "DirectoryOrCreate" : "Directory";
-            volumes.add(hostPath(DATA, settings.home() + "/Data", type));
-            if (hasServicesDir()) {
-                volumes.add(hostPath(CONFIG, settings.home() + "/config", type));
+            volumes.add(hostPath(DATA_VOLUME, settings.nodeHome() + "/Data", type));
+            if (shouldMountServicesDir()) {
+                volumes.add(hostPath(CONFIG_VOLUME, settings.nodeHome() + "/config", type));
             }
         }
-        List<Microservice.VolumeMount> custom = service.volumeMountPathList();
-        for (int i = 0; i < custom.size(); i++) {
+        List<Microservice.VolumeMount> customMounts = service.volumeMountPathList();
+        for (int i = 0; i < customMounts.size(); i++) {
             // No type, because services.yml does not say whether the path is a folder, a file or a device.
-            volumes.add(hostPath("data-" + i, custom.get(i).host(), ""));
+            volumes.add(hostPath("data-" + i, customMounts.get(i).host(), ""));
         }
         if (NodePreload.isNeeded(service)) {
             var annotation = new ObjectFieldSelector("v1", "metadata.annotations['" + PRELOAD_ANNOTATION + "']");
             var script = new DownwardAPIVolumeFile(annotation, null, NodePreload.SCRIPT_FILE_NAME, null);
             volumes.add(new VolumeBuilder()
-                    .withName(PRELOAD)
+                    .withName(PRELOAD_VOLUME)
                     .withNewDownwardAPI()
                     .withItems(script)
                     .endDownwardAPI()
@@ -140,18 +140,18 @@ record PodStorage(PodSettings settings, Microservice service) {
     boolean hasSeparateStorage() {
         return !service.targetNode().isEmpty()
                 && (!service.targetNode().equals(settings.node())
-                        || !settings.claim().isEmpty());
+                        || !settings.volumeClaim().isEmpty());
     }
 
     private boolean usesClaim() {
-        return !settings.claim().isEmpty() && !hasSeparateStorage();
+        return !settings.volumeClaim().isEmpty() && !hasSeparateStorage();
     }
 
     /** Returns whether to mount the folder of services.yml. A user's own mount at that path takes precedence. */
-    private boolean hasServicesDir() {
+    private boolean shouldMountServicesDir() {
         return NamedFiles.isMountNeeded(service)
                 && service.volumeMountPathList().stream()
-                        .noneMatch(custom -> custom.container().equals(PodSettings.SERVICES_DIR));
+                        .noneMatch(mount -> mount.container().equals(PodSettings.SERVICES_DIR));
     }
 
     /**
@@ -160,7 +160,7 @@ record PodStorage(PodSettings settings, Microservice service) {
      */
     private VolumeMountBuilder homeMount(String volume, String folder) {
         return new VolumeMountBuilder()
-                .withName(usesClaim() ? DATA : volume)
+                .withName(usesClaim() ? DATA_VOLUME : volume)
                 .withSubPath(usesClaim() ? folder : null)
                 .withMountPath(PodSettings.HOME + "/" + folder);
     }

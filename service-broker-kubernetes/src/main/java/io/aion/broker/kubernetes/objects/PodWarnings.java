@@ -21,10 +21,10 @@ import java.util.stream.Stream;
  */
 public final class PodWarnings {
 
-    private static final String LOOPBACK = "(?:localhost|127(?:\\.[0-9]+){3}|\\[?::1]?)";
+    private static final String LOOPBACK_HOST = "(?:localhost|127(?:\\.[0-9]+){3}|\\[?::1]?)";
     /** Matches a loopback host, alone or in a URL: {@code localhost:8080} or {@code amqp://user@127.0.0.1/x}. */
-    private static final Pattern CALLS_LOOPBACK =
-            Pattern.compile("(?i)(?:[^/]*://(?:[^/]*@)?)?" + LOOPBACK + "(?:[:/?].*)?");
+    private static final Pattern LOOPBACK_ADDRESS =
+            Pattern.compile("(?i)(?:[^/]*://(?:[^/]*@)?)?" + LOOPBACK_HOST + "(?:[:/?].*)?");
 
     /** The settings of built-in connectors that may contain a file path. */
     private static final List<String> PATH_SETTINGS = List.of("path", "folder", "read", "serial", "url");
@@ -41,11 +41,11 @@ public final class PodWarnings {
         PodWarnings warnings = new PodWarnings(service);
         // A rule runs inside AION and has no pod.
         if (!service.isRule()) {
-            Map<String, String> values =
+            Map<String, String> connectorSettings =
                     service.readyMade().map(ReadyMade::scalarValues).orElse(Map.of());
-            PodCompiler.fault(service).ifPresent(why -> warnings.add("can't be a pod: " + why, ""));
-            warnings.checkAddresses(file, values);
-            warnings.checkFiles(settings, values);
+            PodCompiler.findError(service).ifPresent(reason -> warnings.add("can't be a pod: " + reason, ""));
+            warnings.checkAddresses(file, connectorSettings);
+            warnings.checkFiles(settings, connectorSettings);
             warnings.checkPriority();
         }
         return warnings.faults;
@@ -55,13 +55,13 @@ public final class PodWarnings {
      * Returns the warnings for the part of services.yml that a worker (a device that this one manages) runs. The worker
      * is assumed to run pods only if it addresses this device by its Kubernetes Service name.
      */
-    public static List<Fault> ofWorker(ServicesFile part, PodSettings settings) {
-        String master = "aion-sendanything." + settings.namespace();
-        if (part.devices().values().stream().noneMatch(device -> device.addr().startsWith(master))) {
+    public static List<Fault> ofWorker(ServicesFile workerFile, PodSettings settings) {
+        String masterServiceName = "aion-sendanything." + settings.namespace();
+        if (workerFile.devices().values().stream().noneMatch(device -> device.addr().startsWith(masterServiceName))) {
             return List.of();
         }
-        return part.microservices().values().stream()
-                .flatMap(service -> of(part, service, settings).stream())
+        return workerFile.microservices().values().stream()
+                .flatMap(service -> of(workerFile, service, settings).stream())
                 .toList();
     }
 
@@ -70,25 +70,25 @@ public final class PodWarnings {
         return Fault.warning(service.line(), "'" + service.name() + "' " + text, hint);
     }
 
-    private void checkAddresses(ServicesFile file, Map<String, String> settings) {
-        Map<String, String> targets = new LinkedHashMap<>(settings);
-        targets.keySet().removeIf(key -> !key.matches("(?i).*(host|url)"));
-        targets.putAll(service.env());
+    private void checkAddresses(ServicesFile file, Map<String, String> connectorSettings) {
+        Map<String, String> possibleAddresses = new LinkedHashMap<>(connectorSettings);
+        possibleAddresses.keySet().removeIf(key -> !key.matches("(?i).*(host|url)"));
+        possibleAddresses.putAll(service.env());
         service.command().stream()
-                .filter(CALLS_LOOPBACK.asMatchPredicate())
-                .forEach(word -> targets.put("command", word));
-        targets.forEach((key, value) -> {
-            if (CALLS_LOOPBACK.matcher(value).matches()) {
+                .filter(LOOPBACK_ADDRESS.asMatchPredicate())
+                .forEach(word -> possibleAddresses.put("command", word));
+        possibleAddresses.forEach((key, value) -> {
+            if (LOOPBACK_ADDRESS.matcher(value).matches()) {
                 add(
                         "names localhost in '" + key + "', which in a pod is only that pod",
                         "for a microservice NAME with 'ports', write $(AION_HOST_NAME); for the node, write its address");
             }
         });
-        if (settings.containsKey("listen") && !InstanceServices.isAnyAddress(settings.getOrDefault("address", ""))) {
+        if (connectorSettings.containsKey("listen") && !InstanceServices.isWildcardAddress(connectorSettings.getOrDefault("address", ""))) {
             add("listens on an address that nobody outside its pod reaches", "set 'address: 0.0.0.0'");
         }
         for (Microservice other : HostVariables.referencedBy(file, service)) {
-            if (InstanceServices.ports(other).isEmpty()) {
+            if (InstanceServices.exposedPorts(other).isEmpty()) {
                 add(
                         "calls '" + other.name() + "', which has no Service",
                         "give that one its ports, as in: ports: [{port: 8080}]");
@@ -96,10 +96,10 @@ public final class PodWarnings {
         }
     }
 
-    private void checkFiles(PodSettings pods, Map<String, String> settings) {
+    private void checkFiles(PodSettings podSettings, Map<String, String> connectorSettings) {
         for (String key : service.builtInConnector().isPresent() ? PATH_SETTINGS : List.<String>of()) {
-            String path = settings.getOrDefault(key, "").replaceFirst("^sqlite:", "");
-            if (path.startsWith("/") && !isVisibleInPod(pods, path)) {
+            String path = connectorSettings.getOrDefault(key, "").replaceFirst("^sqlite:", "");
+            if (path.startsWith("/") && !isVisibleInPod(podSettings, path)) {
                 add(
                         "names a path in '" + key + "' that its pod does not share with the node",
                         path.startsWith("/dev/")
@@ -107,7 +107,7 @@ public final class PodWarnings {
                                 : "write $(AION_SERVICES_DIR)/..., or add it to 'volumeMountPathList'");
             }
         }
-        if (NamedFiles.isMountNeeded(service) && new PodStorage(pods, service).hasSeparateStorage()) {
+        if (NamedFiles.isMountNeeded(service) && new PodStorage(podSettings, service).hasSeparateStorage()) {
             add(
                     "needs files beside services.yml, but its targetNode has folders of its own",
                     "remove 'targetNode', or make that node a worker");
@@ -133,13 +133,13 @@ public final class PodWarnings {
         }
     }
 
-    private boolean isVisibleInPod(PodSettings pods, String path) {
+    private boolean isVisibleInPod(PodSettings podSettings, String path) {
         boolean hasDevices = service.privileged()
                 || Stream.of(service.resources().requests(), service.resources().limits())
                         .flatMap(amounts -> amounts.keySet().stream())
-                        .anyMatch(PodCompiler::isDevice);
+                        .anyMatch(PodCompiler::isDeviceResource);
         return (hasDevices && path.startsWith("/dev/"))
-                || new PodStorage(pods, service)
+                || new PodStorage(podSettings, service)
                         .mounts().stream().anyMatch(mount -> Path.of(path).startsWith(mount.getMountPath()));
     }
 

@@ -16,16 +16,16 @@ import java.util.stream.Collectors;
  * values do not fit are left out. Only those instances fail to start.
  *
  * @param data the entries of the Secret
- * @param refused the instances that were left out, with the reason
+ * @param rejected the instances that were left out, with the reason
  */
-public record SecretPlan(Map<String, String> data, Map<InstanceNumber, String> refused) {
+public record SecretPlan(Map<String, String> data, Map<InstanceNumber, String> rejected) {
 
     /** The maximum total size of all values before Base64 encoding. */
     static final int MAX_BYTES = 1024 * 1024;
 
     public SecretPlan {
         data = Map.copyOf(data);
-        refused = Map.copyOf(refused);
+        rejected = Map.copyOf(rejected);
     }
 
     /**
@@ -39,28 +39,28 @@ public record SecretPlan(Map<String, String> data, Map<InstanceNumber, String> r
     public static SecretPlan of(
             Map<String, String> current, Set<InstanceNumber> running, Collection<PodLaunch> desired) {
         Map<String, String> data = new HashMap<>(entriesInUse(current, running));
-        long bytes = data.values().stream().mapToLong(SecretPlan::bytes).sum();
-        Map<InstanceNumber, String> refused = new HashMap<>();
+        long totalBytes = data.values().stream().mapToLong(SecretPlan::utf8Length).sum();
+        Map<InstanceNumber, String> rejected = new HashMap<>();
         for (PodLaunch launch : existingFirst(desired, current)) {
-            long growth = launch.secretData().entrySet().stream()
-                    .mapToLong(entry -> bytes(entry.getValue()) - bytes(data.getOrDefault(entry.getKey(), "")))
+            long addedBytes = launch.secretData().entrySet().stream()
+                    .mapToLong(entry -> utf8Length(entry.getValue()) - utf8Length(data.getOrDefault(entry.getKey(), "")))
                     .sum();
-            if (bytes + growth <= MAX_BYTES || growth <= 0) {
+            if (totalBytes + addedBytes <= MAX_BYTES || addedBytes <= 0) {
                 data.putAll(launch.secretData());
-                bytes += growth;
+                totalBytes += addedBytes;
             } else {
-                refused.put(
+                rejected.put(
                         new InstanceNumber(launch.service(), launch.number()),
                         "its confidential values do not fit: the Secret " + ObjectNames.SECRET + " would have "
-                                + (bytes + growth) + " bytes, and Kubernetes takes " + MAX_BYTES
+                                + (totalBytes + addedBytes) + " bytes, and Kubernetes takes " + MAX_BYTES
                                 + "; give it large ones as a file (volumeMountPathList)");
             }
         }
-        return new SecretPlan(data, refused);
+        return new SecretPlan(data, rejected);
     }
 
     /** Returns whether a pod can't start because the Secret or one of its keys is missing. */
-    public static boolean isMissedByPod(Collection<Pod> pods) {
+    public static boolean isAnyPodMissingSecret(Collection<Pod> pods) {
         return pods.stream()
                 .filter(pod -> pod.getStatus() != null)
                 .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
@@ -76,13 +76,13 @@ public record SecretPlan(Map<String, String> data, Map<InstanceNumber, String> r
      * is shared, and stays while any instance runs.
      */
     private static Map<String, String> entriesInUse(Map<String, String> current, Set<InstanceNumber> running) {
-        Set<String> names = running.stream()
-                .map(key -> ObjectNames.instance(key.service(), key.number()))
+        Set<String> instanceNames = running.stream()
+                .map(instance -> ObjectNames.instance(instance.service(), instance.number()))
                 .collect(Collectors.toSet());
         Map<String, String> kept = new HashMap<>();
         current.forEach((key, value) -> {
             int dot = key.indexOf('.');
-            if (dot < 0 ? !names.isEmpty() : names.contains(key.substring(0, dot))) {
+            if (dot < 0 ? !instanceNames.isEmpty() : instanceNames.contains(key.substring(0, dot))) {
                 kept.put(key, value);
             }
         });
@@ -99,7 +99,7 @@ public record SecretPlan(Map<String, String> data, Map<InstanceNumber, String> r
                 .toList();
     }
 
-    private static long bytes(String value) {
+    private static long utf8Length(String value) {
         return value.getBytes(StandardCharsets.UTF_8).length;
     }
 }

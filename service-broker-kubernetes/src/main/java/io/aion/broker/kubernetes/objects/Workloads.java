@@ -42,7 +42,7 @@ public final class Workloads {
                 .withReplicas(1)
                 // One earlier revision is needed for a rollback.
                 .withRevisionHistoryLimit(1)
-                .withProgressDeadlineSeconds(settings.readySeconds())
+                .withProgressDeadlineSeconds(settings.readyTimeoutSeconds())
                 // A pod that exits right after its start must not count as ready.
                 .withMinReadySeconds(MIN_READY_SECONDS)
                 .withNewSelector()
@@ -51,7 +51,7 @@ public final class Workloads {
                 .withNewStrategy()
                 .withType("Recreate")
                 .endStrategy()
-                .withTemplate(new PodTemplateSpecBuilder(labelled(launch.template(), labels))
+                .withTemplate(new PodTemplateSpecBuilder(withLabels(launch.template(), labels))
                         .editMetadata()
                         // Kubernetes replaces pods only if the template changes. The fingerprint is a hash that covers
                         // the secrets, so a changed secret replaces the pod too.
@@ -66,15 +66,15 @@ public final class Workloads {
      * Builds the Job for one run. Kubernetes never retries the Job: the service broker decides on a retry, based on the
      * instance's queue.
      *
-     * @param run the run number, which is part of the name, so that two service brokers can't both create the same run
-     * @param waiting the number of kanban in the instance's queue at the start, if known
+     * @param runNumber the run number, which is part of the name, so that two service brokers can't both create the same run
+     * @param waitingAtStart the number of kanban in the instance's queue at the start, if known
      */
-    public static Job job(PodLaunch launch, InstanceId id, int run, OptionalInt waiting, String namespace) {
+    public static Job job(PodLaunch launch, InstanceId id, int runNumber, OptionalInt waitingAtStart, String namespace) {
         return new JobBuilder()
-                .withMetadata(metadata(ObjectNames.job(id.service(), id.number(), run), namespace, launch, id, waiting))
+                .withMetadata(metadata(ObjectNames.job(id.service(), id.number(), runNumber), namespace, launch, id, waitingAtStart))
                 .withNewSpec()
                 .withBackoffLimit(0)
-                .withTemplate(new PodTemplateSpecBuilder(labelled(launch.template(), Labels.of(id)))
+                .withTemplate(new PodTemplateSpecBuilder(withLabels(launch.template(), Labels.of(id)))
                         .editSpec()
                         .withRestartPolicy("Never")
                         .endSpec()
@@ -100,7 +100,7 @@ public final class Workloads {
                 .build();
     }
 
-    private static PodTemplateSpec labelled(PodTemplateSpec template, Map<String, String> labels) {
+    private static PodTemplateSpec withLabels(PodTemplateSpec template, Map<String, String> labels) {
         return new PodTemplateSpecBuilder(template)
                 .editMetadata()
                 .addToLabels(labels)
@@ -109,13 +109,13 @@ public final class Workloads {
     }
 
     private static ObjectMeta metadata(
-            String name, String namespace, PodLaunch launch, InstanceId id, OptionalInt waiting) {
+            String name, String namespace, PodLaunch launch, InstanceId id, OptionalInt waitingAtStart) {
         Map<String, String> annotations = new LinkedHashMap<>();
         annotations.put(Labels.FINGERPRINT, launch.fingerprint());
         if (!launch.queue().isEmpty()) {
             annotations.put(Labels.QUEUE, launch.queue());
         }
-        waiting.ifPresent(count -> annotations.put(Labels.WAITING, Integer.toString(count)));
+        waitingAtStart.ifPresent(count -> annotations.put(Labels.WAITING_AT_START, Integer.toString(count)));
         return new ObjectMetaBuilder()
                 .withName(name)
                 .withNamespace(namespace)

@@ -23,7 +23,7 @@ class StartErrorsTest {
         for (String message : List.of(
                 "exec /app/run: no such file or directory",
                 "standard_init_linux.go:228: exec user process caused: no such file or directory")) {
-            assertThat(StartErrors.execError("camera-001", message)).get().satisfies(cause -> {
+            assertThat(StartErrors.diagnoseExecError("camera-001", message)).get().satisfies(cause -> {
                 assertThat(cause.code()).isEqualTo(CauseCode.COMMAND_NOT_FOUND);
                 assertThat(cause.problem()).contains("interpreter");
                 assertThat(cause.advice()).contains("Windows line ends");
@@ -34,12 +34,12 @@ class StartErrorsTest {
     /** What a program prints of programs that it starts itself is its own affair. */
     @Test
     void whatAProgramPrintsItselfIsNoStartError() {
-        assertThat(StartErrors.execError("camera-001", "exec: \"ffmpeg\": executable file not found in $PATH"))
+        assertThat(StartErrors.diagnoseExecError("camera-001", "exec: \"ffmpeg\": executable file not found in $PATH"))
                 .isEmpty();
     }
 
     private static String format(String message) {
-        Optional<Cause> cause = StartErrors.execError("camera-001", message);
+        Optional<Cause> cause = StartErrors.diagnoseExecError("camera-001", message);
         assertThat(cause).get().extracting(Cause::code).isEqualTo(CauseCode.COMMAND_NOT_EXECUTABLE);
         return cause.orElseThrow().problem();
     }

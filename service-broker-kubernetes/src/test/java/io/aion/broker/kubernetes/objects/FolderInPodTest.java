@@ -77,7 +77,7 @@ class FolderInPodTest {
 
     @Test
     void onlyANodePortOpensTheNodes() {
-        List<UserPage> pages = PageResources.served(ServicesParser.parse("""
+        List<UserPage> pages = PageResources.pagesWithService(ServicesParser.parse("""
                 microservices: {}
                 pages: {own: {port: 8100}, inside: {port: 8101, listen: 0.0.0.0}, hall: {port: 8102, nodePort: 30810}}
                 """.getBytes(StandardCharsets.UTF_8), "")

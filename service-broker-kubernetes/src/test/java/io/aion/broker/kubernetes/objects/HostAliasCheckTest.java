@@ -28,20 +28,20 @@ class HostAliasCheckTest {
 
     @Test
     void aRunThatHasEndedStaysWhatItWas() {
-        ObservedRun ended = Observation.of(
+        ObservedRun ended = RunObservation.of(
                         List.of(), List.of(Told.ended(Told.job("j", 1, "startup: yes"), "Complete")), List.of())
                 .getFirst();
-        assertThat(HostAliasCheck.check(ended, Map.of("10.96.0.9", List.of("rabbitmq"))))
+        assertThat(HostAliasCheck.markIfOutdated(ended, Map.of("10.96.0.9", List.of("rabbitmq"))))
                 .isEqualTo(ended);
     }
 
     private static String after(Map<String, List<String>> hosts) {
         ContainerStatus running = Told.running(0);
-        ObservedRun seen = Observation.of(
+        ObservedRun seen = RunObservation.of(
                         List.of(Told.deployment("d", "always: yes")),
                         List.of(),
                         List.of(Told.pod("p", "ReplicaSet", "rs", MADE, running)))
                 .getFirst();
-        return HostAliasCheck.check(seen, hosts).run().fingerprint();
+        return HostAliasCheck.markIfOutdated(seen, hosts).run().fingerprint();
     }
 }

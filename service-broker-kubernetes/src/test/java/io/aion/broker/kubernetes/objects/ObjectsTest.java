@@ -70,17 +70,17 @@ class ObjectsTest {
 
     @Test
     void whatAnObjectBelongsToIsInItsLabels() {
-        assertThat(Labels.instance(Compiled.job(Compiled.launch("scale: 1"), 1)
+        assertThat(Labels.instanceIdOf(Compiled.job(Compiled.launch("scale: 1"), 1)
                         .getMetadata()
                         .getLabels()))
                 .contains(InstanceId.firstCopy("camera", 1));
-        assertThat(Labels.instance(Map.of("aion.io/service", "camera", "aion.io/number", "1")))
+        assertThat(Labels.instanceIdOf(Map.of("aion.io/service", "camera", "aion.io/number", "1")))
                 .as("not made by AION")
                 .isEmpty();
-        assertThat(Labels.instance(
+        assertThat(Labels.instanceIdOf(
                         Map.of(Labels.MANAGED_BY, Labels.AION, "aion.io/service", "camera", "aion.io/number", "one")))
                 .isEmpty();
-        assertThat(Labels.instance(
+        assertThat(Labels.instanceIdOf(
                         Map.of(Labels.MANAGED_BY, Labels.AION, "aion.io/service", "camera", "aion.io/number", "0")))
                 .isEmpty();
     }
@@ -104,7 +104,7 @@ class ObjectsTest {
             eeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeee     | always: yes, ports: [{port: 80}] | allows 55
             """)
     void whatKubernetesDoesNotTakeIsSaidBefore(String name, String keys, String why) {
-        assertThat(PodCompiler.fault(
+        assertThat(PodCompiler.findError(
                         Compiled.file(name, keys).microservice(name).orElseThrow()))
                 .hasValueSatisfying(fault -> assertThat(fault).contains(why));
     }
@@ -117,10 +117,10 @@ class ObjectsTest {
             camera  | ports: [{name: http, port: 80}]
             """)
     void theLongestNamesFit(String name, String keys) {
-        assertThat(PodCompiler.fault(
+        assertThat(PodCompiler.findError(
                         Compiled.file(name, keys).microservice(name).orElseThrow()))
                 .isEmpty();
-        assertThat(ObjectNames.job(name, 999, ObjectNames.MAX_RUN).length())
+        assertThat(ObjectNames.job(name, 999, ObjectNames.MAX_RUN_NUMBER).length())
                 .isLessThanOrEqualTo(keys.contains("always") ? 253 : 63);
     }
 

@@ -20,15 +20,15 @@ class SecretPlanTest {
     void whatDoesNotFitIntoTheSecretKeepsNoOtherFromStarting() {
         SecretPlan plan = SecretPlan.of(Map.of(), Set.of(), launches("camera", 40));
         assertThat(bytes(plan)).isBetween(SecretPlan.MAX_BYTES - VALUE, SecretPlan.MAX_BYTES);
-        assertThat(plan.refused().keySet())
+        assertThat(plan.rejected().keySet())
                 .containsExactlyInAnyOrder(IntStream.rangeClosed(35, 40)
                         .mapToObj(number -> new InstanceNumber("camera", number))
                         .toArray(InstanceNumber[]::new));
-        assertThat(plan.refused().values()).allMatch(why -> why.contains("Kubernetes takes 1048576"));
+        assertThat(plan.rejected().values()).allMatch(why -> why.contains("Kubernetes takes 1048576"));
 
         List<PodLaunch> more = new ArrayList<>(launches("camera", 34));
         more.addAll(launches("alert", 1));
-        assertThat(SecretPlan.of(plan.data(), Set.of(), more).refused().keySet())
+        assertThat(SecretPlan.of(plan.data(), Set.of(), more).rejected().keySet())
                 .as("those that are there stay")
                 .containsExactly(new InstanceNumber("alert", 1));
     }

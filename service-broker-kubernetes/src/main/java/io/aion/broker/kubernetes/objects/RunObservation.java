@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
  * run is one execution of an instance: a Job (kind {@code POD}), or the current container of a Deployment (kind
  * {@code KEPT_POD}).
  */
-public final class Observation {
+public final class RunObservation {
 
-    private final Map<String, Pod> podsByOwner = new HashMap<>();
+    private final Map<String, Pod> podsByJobUid = new HashMap<>();
     private final Map<InstanceId, Pod> deploymentPods = new HashMap<>();
     private final Map<InstanceId, ObservedRun> runs = new LinkedHashMap<>();
 
-    private Observation(Collection<Pod> pods) {
+    private RunObservation(Collection<Pod> pods) {
         for (Pod pod : pods) {
             // A terminating pod no longer represents the instance. Its successor starts once it is gone.
             if (!pod.isMarkedForDeletion()) {
@@ -44,10 +44,10 @@ public final class Observation {
 
     /** Returns all runs. Objects without AION's labels are ignored. */
     public static List<ObservedRun> of(Collection<Deployment> deployments, Collection<Job> jobs, Collection<Pod> pods) {
-        Observation observation = new Observation(pods);
-        jobs.forEach(job -> instance(job).ifPresent(id -> observation.add(observation.fromJob(id, job))));
+        RunObservation observation = new RunObservation(pods);
+        jobs.forEach(job -> instanceIdOf(job).ifPresent(id -> observation.add(observation.fromJob(id, job))));
         deployments.forEach(deployment ->
-                instance(deployment).ifPresent(id -> observation.add(observation.fromDeployment(id, deployment))));
+                instanceIdOf(deployment).ifPresent(id -> observation.add(observation.fromDeployment(id, deployment))));
         return List.copyOf(observation.runs.values());
     }
 
@@ -69,27 +69,27 @@ public final class Observation {
     /** Returns the newest pod of an instance, whether running or terminated. */
     public static Optional<Pod> newestPod(Collection<Pod> pods, InstanceId id) {
         return pods.stream()
-                .filter(pod -> Labels.instance(pod.getMetadata().getLabels()).equals(Optional.of(id)))
-                .max(Comparator.comparing(Containers::created));
+                .filter(pod -> Labels.instanceIdOf(pod.getMetadata().getLabels()).equals(Optional.of(id)))
+                .max(Comparator.comparing(Containers::creationTime));
     }
 
-    private static Optional<InstanceId> instance(HasMetadata object) {
+    private static Optional<InstanceId> instanceIdOf(HasMetadata object) {
         Map<String, String> labels = object.getMetadata().getLabels();
-        return labels == null ? Optional.empty() : Labels.instance(labels);
+        return labels == null ? Optional.empty() : Labels.instanceIdOf(labels);
     }
 
     private void add(Pod pod) {
         for (OwnerReference owner : pod.getMetadata().getOwnerReferences()) {
             if (owner.getKind().equals("Job")) {
-                podsByOwner.merge(owner.getUid(), pod, Observation::newer);
+                podsByJobUid.merge(owner.getUid(), pod, RunObservation::newer);
             } else {
-                instance(pod).ifPresent(id -> deploymentPods.merge(id, pod, Observation::newer));
+                instanceIdOf(pod).ifPresent(id -> deploymentPods.merge(id, pod, RunObservation::newer));
             }
         }
     }
 
-    private static Pod newer(Pod one, Pod other) {
-        return Containers.created(one).isBefore(Containers.created(other)) ? other : one;
+    private static Pod newer(Pod first, Pod second) {
+        return Containers.creationTime(first).isBefore(Containers.creationTime(second)) ? second : first;
     }
 
     /**
@@ -97,14 +97,14 @@ public final class Observation {
      * Job, and then the newer run to the older.
      */
     private void add(ObservedRun observed) {
-        runs.merge(observed.run().id(), observed, (before, after) -> {
+        runs.merge(observed.run().id(), observed, (existing, candidate) -> {
             Comparator<ObservedRun> preference = Comparator.<ObservedRun, Boolean>comparing(
-                            each -> each.run().isAlive())
-                    .thenComparing(each -> each.run().kind() == Run.Kind.KEPT_POD)
-                    .thenComparing(Observation::runNumber, Jobs::compare)
-                    .thenComparing(each -> each.run().startedAt())
-                    .thenComparing(each -> each.run().runId());
-            return preference.compare(before, after) >= 0 ? before : after;
+                            entry -> entry.run().isAlive())
+                    .thenComparing(entry -> entry.run().kind() == Run.Kind.KEPT_POD)
+                    .thenComparing(RunObservation::runNumber, Jobs::compareRunNumbers)
+                    .thenComparing(entry -> entry.run().startedAt())
+                    .thenComparing(entry -> entry.run().runId());
+            return preference.compare(existing, candidate) >= 0 ? existing : candidate;
         });
     }
 
@@ -130,13 +130,13 @@ public final class Observation {
     }
 
     private ObservedRun fromJob(InstanceId id, Job job) {
-        @Nullable Pod pod = podsByOwner.get(job.getMetadata().getUid());
+        @Nullable Pod pod = podsByJobUid.get(job.getMetadata().getUid());
         Optional<ContainerStatus> container = Containers.statusOf(pod);
         boolean stopping = job.isMarkedForDeletion();
         Optional<Exit> exit = container.flatMap(Containers::exitOf).or(() -> exitOf(job));
         Optional<String> pendingReason = exit.isPresent()
                 ? Optional.empty()
-                : pod == null ? Optional.of(Containers.NO_POD) : Containers.pendingReason(pod, container);
+                : pod == null ? Optional.of(Containers.NO_POD_REASON) : Containers.pendingReason(pod, container);
         return toRun(
                 id,
                 job,
@@ -167,21 +167,21 @@ public final class Observation {
                         // again.
                         annotations.getOrDefault(Labels.ROLLED_BACK, annotations.getOrDefault(Labels.FINGERPRINT, "")),
                         annotations.getOrDefault(Labels.QUEUE, ""),
-                        waiting(annotations),
-                        Containers.startedAt(pod).orElseGet(() -> Containers.created(object)),
+                        waitingAtStart(annotations),
+                        Containers.startedAt(pod).orElseGet(() -> Containers.creationTime(object)),
                         kind,
                         OptionalLong.empty(),
                         pendingReason,
-                        Rollback.note(annotations),
+                        DeploymentRollback.note(annotations),
                         stopping,
                         exit),
                 object);
     }
 
     /** Returns how many kanban were waiting when the run was started, if that was recorded. */
-    private static OptionalInt waiting(Map<String, String> annotations) {
+    private static OptionalInt waitingAtStart(Map<String, String> annotations) {
         try {
-            String waiting = annotations.get(Labels.WAITING);
+            String waiting = annotations.get(Labels.WAITING_AT_START);
             return waiting == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(waiting));
         } catch (NumberFormatException e) {
             return OptionalInt.empty();
@@ -194,7 +194,7 @@ public final class Observation {
                 .map(condition -> new Exit(
                         condition.getType().equals("Complete") ? OptionalInt.of(0) : OptionalInt.empty(),
                         Containers.parseTime(condition.getLastTransitionTime())
-                                .orElseGet(() -> Containers.created(job)),
+                                .orElseGet(() -> Containers.creationTime(job)),
                         // Not stopped at AION's request.
                         false,
                         describeFailure(condition)));

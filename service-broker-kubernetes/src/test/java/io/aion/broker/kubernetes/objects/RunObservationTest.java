@@ -21,7 +21,7 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 /** What Kubernetes tells, as runs. */
-class ObservationTest {
+class RunObservationTest {
 
     private static final Deployment KEPT = Told.deployment("d", "always: yes");
 
@@ -171,25 +171,25 @@ class ObservationTest {
     @Test
     void theNextRunHasTheNextNumberAndOldOnesGo() {
         InstanceNumber key = CAMERA.withoutCopy();
-        assertThat(Jobs.nextRun(List.of(), key)).isEqualTo(1);
+        assertThat(Jobs.nextRunNumber(List.of(), key)).isEqualTo(1);
         Job one = Told.ended(Told.job("j1", 1, "scale: 1"), "Complete");
         Job two = Told.ended(Told.job("j2", 2, "scale: 1"), "Complete");
         Job three = Told.ended(Told.job("j3", 3, "scale: 1"), "Complete");
         Job living = Told.job("j4", 4, "scale: 1");
         List<Job> all = List.of(two, living, one, three);
-        assertThat(Jobs.nextRun(all, key)).isEqualTo(5);
-        assertThat(Jobs.surplus(all, key, 2)).containsExactly(one);
-        assertThat(Jobs.surplus(all, key, 0)).containsExactly(three, two, one);
+        assertThat(Jobs.nextRunNumber(all, key)).isEqualTo(5);
+        assertThat(Jobs.finishedExceptNewest(all, key, 2)).containsExactly(one);
+        assertThat(Jobs.finishedExceptNewest(all, key, 0)).containsExactly(three, two, one);
         assertThat(Jobs.ended(all, CAMERA)).containsExactlyInAnyOrder(one, two, three);
         Job last = new JobBuilder(living)
                 .editMetadata()
-                .withName("camera-001-" + ObjectNames.MAX_RUN)
+                .withName("camera-001-" + ObjectNames.MAX_RUN_NUMBER)
                 .endMetadata()
                 .build();
-        assertThat(Jobs.nextRun(List.of(last), key))
+        assertThat(Jobs.nextRunNumber(List.of(last), key))
                 .as("and from the first again")
                 .isEqualTo(1);
-        assertThat(Jobs.nextRun(all, new InstanceNumber("camera", 2))).isEqualTo(1);
+        assertThat(Jobs.nextRunNumber(all, new InstanceNumber("camera", 2))).isEqualTo(1);
     }
 
     @Test
@@ -201,10 +201,10 @@ class ObservationTest {
                 .endMetadata()
                 .build();
         List<Job> all = List.of(after, before);
-        assertThat(Jobs.nextRun(all, CAMERA.withoutCopy())).isEqualTo(9);
-        assertThat(Jobs.surplus(all, CAMERA.withoutCopy(), 1)).containsExactly(before);
+        assertThat(Jobs.nextRunNumber(all, CAMERA.withoutCopy())).isEqualTo(9);
+        assertThat(Jobs.finishedExceptNewest(all, CAMERA.withoutCopy(), 1)).containsExactly(before);
         assertThat(only(List.of(), all, List.of()).runId()).isEqualTo("j8");
-        assertThat(Jobs.compare(ObjectNames.MAX_RUN, 1)).as("begins again").isNegative();
+        assertThat(Jobs.compareRunNumbers(ObjectNames.MAX_RUN_NUMBER, 1)).as("begins again").isNegative();
     }
 
     @Test
@@ -225,7 +225,7 @@ class ObservationTest {
     }
 
     private static Run only(List<Deployment> deployments, List<Job> jobs, List<Pod> pods) {
-        List<ObservedRun> seen = Observation.of(deployments, jobs, pods);
+        List<ObservedRun> seen = RunObservation.of(deployments, jobs, pods);
         assertThat(seen).hasSize(1);
         return seen.getFirst().run();
     }

@@ -24,77 +24,77 @@ import org.jspecify.annotations.Nullable;
  * run is up to date if its fingerprint equals the requested one.
  *
  * @param runs the runs for the planner
- * @param settled the requests that have taken effect or have timed out
+ * @param completedRequests the requests that have taken effect or have timed out
  */
-public record Overlay(List<Run> runs, List<PendingRequest> settled) {
+public record PendingRequestOverlay(List<Run> runs, List<PendingRequest> completedRequests) {
 
     /**
      * Applies the pending requests to the observed runs.
      *
      * @param timeout how long an accepted request may take to become visible
      */
-    public static Overlay of(
+    public static PendingRequestOverlay of(
             List<ObservedRun> observed, Collection<PendingRequest> requests, ClockReading now, Duration timeout) {
         Map<InstanceId, Run> runs = new LinkedHashMap<>();
-        Map<InstanceId, ObservedRun> objects = new LinkedHashMap<>();
-        observed.forEach(entry -> {
-            runs.put(entry.run().id(), entry.run());
-            objects.put(entry.run().id(), entry);
+        Map<InstanceId, ObservedRun> observedById = new LinkedHashMap<>();
+        observed.forEach(observedRun -> {
+            runs.put(observedRun.run().id(), observedRun.run());
+            observedById.put(observedRun.run().id(), observedRun);
         });
-        List<PendingRequest> settled = new ArrayList<>();
+        List<PendingRequest> completed = new ArrayList<>();
         for (PendingRequest request : requests) {
-            @Nullable ObservedRun entry = objects.get(request.id());
-            Optional<Run> pending = pendingRun(request, entry);
-            boolean timedOut = now.monotonicSince(request.at()).compareTo(timeout) > 0;
-            if (pending.isEmpty() || (timedOut && mayTimeOut(request, entry))) {
-                settled.add(request);
+            @Nullable ObservedRun observedRun = observedById.get(request.id());
+            Optional<Run> pendingRun = pendingRun(request, observedRun);
+            boolean timedOut = now.monotonicSince(request.time()).compareTo(timeout) > 0;
+            if (pendingRun.isEmpty() || (timedOut && mayTimeOut(request, observedRun))) {
+                completed.add(request);
             } else {
-                runs.put(request.id(), pending.get());
+                runs.put(request.id(), pendingRun.get());
             }
         }
-        return new Overlay(List.copyOf(runs.values()), settled);
+        return new PendingRequestOverlay(List.copyOf(runs.values()), completed);
     }
 
     /** Returns the run to report while the request is pending, or empty if the request has taken effect. */
     private static Optional<Run> pendingRun(PendingRequest request, @Nullable ObservedRun observed) {
-        return switch (request.what()) {
-            case START -> start(request, observed);
+        return switch (request.kind()) {
+            case START -> runWhileStarting(request, observed);
             case CHANGE ->
                 observed == null || isUpToDate(request, observed.run())
                         ? Optional.empty()
-                        : Optional.of(withStatus(observed.run(), request, "it is changing to its new definition"));
-            case STOP -> stop(request, observed);
+                        : Optional.of(asStarting(observed.run(), request, "it is changing to its new definition"));
+            case STOP -> runWhileStopping(request, observed);
         };
     }
 
     /** Returns whether the request only waits for its effect to become visible, and may therefore time out. */
     private static boolean mayTimeOut(PendingRequest request, @Nullable ObservedRun observed) {
-        boolean sameObject = observed != null && observed.uid().equals(request.uid());
-        return switch (request.what()) {
-            case START -> request.taken() && (observed == null || !sameObject || !isUpToDate(request, observed.run()));
-            case CHANGE -> request.taken();
-            case STOP -> request.taken() || !sameObject;
+        boolean isSameObject = observed != null && observed.uid().equals(request.uid());
+        return switch (request.kind()) {
+            case START -> request.accepted() && (observed == null || !isSameObject || !isUpToDate(request, observed.run()));
+            case CHANGE -> request.accepted();
+            case STOP -> request.accepted() || !isSameObject;
         };
     }
 
-    private static Optional<Run> stop(PendingRequest request, @Nullable ObservedRun observed) {
+    private static Optional<Run> runWhileStopping(PendingRequest request, @Nullable ObservedRun observed) {
         if (observed == null || !observed.uid().equals(request.uid())) {
             // A stop request carries a launch (pod definition) only if its object was created but was not visible yet.
             // Such a request stays pending. For any other stop, a missing object means that it has been deleted.
-            return request.launch().map(launch -> stopping(placeholder(request)));
+            return request.launch().map(launch -> asStopping(placeholderRun(request)));
         }
-        return observed.run().isStopping() ? Optional.empty() : Optional.of(stopping(observed.run()));
+        return observed.run().isStopping() ? Optional.empty() : Optional.of(asStopping(observed.run()));
     }
 
-    private static Optional<Run> start(PendingRequest request, @Nullable ObservedRun observed) {
-        boolean sameObject =
-                observed != null && request.taken() && observed.uid().equals(request.uid());
-        if (!sameObject || observed == null || !isUpToDate(request, observed.run())) {
-            return Optional.of(placeholder(request));
+    private static Optional<Run> runWhileStarting(PendingRequest request, @Nullable ObservedRun observed) {
+        boolean isSameObject =
+                observed != null && request.accepted() && observed.uid().equals(request.uid());
+        if (!isSameObject || observed == null || !isUpToDate(request, observed.run())) {
+            return Optional.of(placeholderRun(request));
         }
         // The Deployment is up to date but its container has exited. Kubernetes restarts it after its own backoff.
         return !observed.run().isAlive() && observed.run().runId().equals(request.runId())
-                ? Optional.of(withStatus(
+                ? Optional.of(asStarting(
                         observed.run(),
                         request,
                         "Kubernetes is restarting it; it "
@@ -115,25 +115,25 @@ public record Overlay(List<Run> runs, List<PendingRequest> settled) {
      * Builds a starting run for an object that Kubernetes has not reported yet. It shows the request's last error, if
      * any.
      */
-    private static Run placeholder(PendingRequest request) {
+    private static Run placeholderRun(PendingRequest request) {
         PodLaunch launch = request.launch().orElseThrow();
         return new Run(
                 request.id(),
                 request.placeholderRunId(),
                 launch.fingerprint(),
                 launch.queue(),
-                request.waiting(),
-                request.at().wallTime(),
+                request.waitingAtStart(),
+                request.time().wallTime(),
                 launch.isDeployment(request.id()) ? Run.Kind.KEPT_POD : Run.Kind.POD,
                 OptionalLong.empty(),
-                Optional.of(request.trouble().isEmpty() ? "AION is asking Kubernetes for it" : request.trouble()),
+                Optional.of(request.lastError().isEmpty() ? "AION is asking Kubernetes for it" : request.lastError()),
                 "",
                 false,
                 Optional.empty());
     }
 
     /** Marks a run as starting with the requested definition. The request's last error, if any, replaces the status. */
-    private static Run withStatus(Run run, PendingRequest request, String status) {
+    private static Run asStarting(Run run, PendingRequest request, String status) {
         return new Run(
                 run.id(),
                 run.runId(),
@@ -143,14 +143,14 @@ public record Overlay(List<Run> runs, List<PendingRequest> settled) {
                 run.startedAt(),
                 run.kind(),
                 run.pid(),
-                Optional.of(request.trouble().isEmpty() ? status : request.trouble()),
+                Optional.of(request.lastError().isEmpty() ? status : request.lastError()),
                 "",
                 false,
                 Optional.empty());
     }
 
     /** Marks a run as stopping. It counts as alive until its object is gone, even if its container has exited. */
-    private static Run stopping(Run run) {
+    private static Run asStopping(Run run) {
         return run.withState(run.startingReason(), true, Optional.empty());
     }
 }

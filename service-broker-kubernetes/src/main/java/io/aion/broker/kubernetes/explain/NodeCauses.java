@@ -7,17 +7,17 @@ import io.fabric8.kubernetes.api.model.NodeCondition;
 import java.util.Optional;
 
 /** Helpers for diagnosing problems with nodes. */
-final class Nodes {
+final class NodeCauses {
 
-    private Nodes() {}
+    private NodeCauses() {}
 
     static boolean offline(Node node) {
-        return ready(node)
+        return readyCondition(node)
                 .filter(condition -> condition.getStatus().equals("True"))
                 .isEmpty();
     }
 
-    private static Optional<NodeCondition> ready(Node node) {
+    private static Optional<NodeCondition> readyCondition(Node node) {
         return node.getStatus() == null
                 ? Optional.empty()
                 : node.getStatus().getConditions().stream()
@@ -50,14 +50,14 @@ final class Nodes {
     }
 
     /** Returns the cause for an instance whose node is offline. */
-    static Cause offline(String name, String node, Optional<Node> details) {
-        String since = details.flatMap(Nodes::ready)
+    static Cause offline(String instanceName, String node, Optional<Node> details) {
+        String since = details.flatMap(NodeCauses::readyCondition)
                 .map(condition -> " since " + condition.getLastTransitionTime() + ": "
                         + KubernetesMessages.oneLine(condition.getMessage()))
                 .orElse("");
         return new Cause(
                 CauseCode.NODE_OFFLINE,
-                name + ": its node " + node + " does not answer" + since,
+                instanceName + ": its node " + node + " does not answer" + since,
                 "Check its power, network and kubelet. Its pods may still be running. AION continues by itself when"
                         + " the node is back.");
     }

@@ -16,12 +16,12 @@ import java.util.Optional;
  * Rolls a Deployment back to its previous ReplicaSet if the new pods do not become ready in time. The failed definition
  * is recorded in an annotation and is not retried automatically.
  */
-public final class Rollback {
+public final class DeploymentRollback {
 
-    private static final String HASH = "pod-template-hash";
-    private static final String REVISION = "deployment.kubernetes.io/revision";
+    private static final String TEMPLATE_HASH_LABEL = "pod-template-hash";
+    private static final String REVISION_ANNOTATION = "deployment.kubernetes.io/revision";
 
-    private Rollback() {}
+    private DeploymentRollback() {}
 
     /** Returns whether the Deployment has exceeded its progress deadline and has not been rolled back yet. */
     public static boolean isDue(Deployment deployment) {
@@ -45,20 +45,20 @@ public final class Rollback {
      */
     public static Optional<Deployment> toPrevious(
             Deployment deployment, Collection<ReplicaSet> replicaSets, String reason) {
-        String failed = annotations(deployment).getOrDefault(Labels.FINGERPRINT, "");
+        String failedFingerprint = annotations(deployment).getOrDefault(Labels.FINGERPRINT, "");
         return replicaSets.stream()
                 .filter(replicaSet -> replicaSet.hasOwnerReferenceFor(deployment))
                 .filter(replicaSet -> !annotations(replicaSet)
-                        .getOrDefault(Labels.FINGERPRINT, failed)
-                        .equals(failed))
-                .max(Comparator.comparingLong(Rollback::revision))
-                .map(previous -> withTemplateOf(deployment, previous, failed, reason));
+                        .getOrDefault(Labels.FINGERPRINT, failedFingerprint)
+                        .equals(failedFingerprint))
+                .max(Comparator.comparingLong(DeploymentRollback::revision))
+                .map(previous -> withTemplateOf(deployment, previous, failedFingerprint, reason));
     }
 
-    private static Deployment withTemplateOf(Deployment deployment, ReplicaSet previous, String failed, String reason) {
+    private static Deployment withTemplateOf(Deployment deployment, ReplicaSet previous, String failedFingerprint, String reason) {
         Map<String, String> annotations = new HashMap<>();
         annotations.put(Labels.FINGERPRINT, annotations(previous).getOrDefault(Labels.FINGERPRINT, ""));
-        annotations.put(Labels.ROLLED_BACK, failed);
+        annotations.put(Labels.ROLLED_BACK, failedFingerprint);
         annotations.put(Labels.ROLLBACK_REASON, reason);
         Optional.ofNullable(annotations(previous).get(Labels.QUEUE))
                 .ifPresent(queue -> annotations.put(Labels.QUEUE, queue));
@@ -72,7 +72,7 @@ public final class Rollback {
                 .withNewSpecLike(deployment.getSpec())
                 .withTemplate(new PodTemplateSpecBuilder(previous.getSpec().getTemplate())
                         .editMetadata()
-                        .removeFromLabels(HASH)
+                        .removeFromLabels(TEMPLATE_HASH_LABEL)
                         .endMetadata()
                         .editSpec()
                         // The old host aliases may be outdated.
@@ -99,7 +99,7 @@ public final class Rollback {
 
     private static long revision(ReplicaSet replicaSet) {
         try {
-            return Long.parseLong(annotations(replicaSet).getOrDefault(REVISION, "0"));
+            return Long.parseLong(annotations(replicaSet).getOrDefault(REVISION_ANNOTATION, "0"));
         } catch (NumberFormatException e) {
             return 0;
         }

@@ -17,7 +17,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Orders that can't be seen yet. */
-class OverlayTest {
+class PendingRequestOverlayTest {
 
     private static final ClockReading NOW = new ClockReading(0, Instant.parse("2026-01-01T12:00:00Z"));
     private static final Duration WITHIN = Duration.ofSeconds(30);
@@ -29,20 +29,20 @@ class OverlayTest {
         assertThat(run.isAlive()).isTrue();
         assertThat(run.isUp()).isFalse();
         assertThat(run.waitingAtStart()).isEqualTo(OptionalInt.of(2));
-        assertThat(only(overlay(List.of(), order.failed("Kubernetes can't be reached")))
+        assertThat(only(overlay(List.of(), order.withError("Kubernetes can't be reached")))
                         .startingReason())
                 .contains("Kubernetes can't be reached");
     }
 
     @Test
     void whatIsTakenIsTheSameRunOnceItIsSeen() {
-        PendingRequest taken = start("scale: 1", "").taken("j1", NOW);
-        List<ObservedRun> seen = Observation.of(List.of(), List.of(Told.job("j1", 1, "scale: 1")), List.of());
-        Overlay overlay = overlay(seen, taken);
-        assertThat(overlay.settled()).containsExactly(taken);
+        PendingRequest taken = start("scale: 1", "").asAccepted("j1", NOW);
+        List<ObservedRun> seen = RunObservation.of(List.of(), List.of(Told.job("j1", 1, "scale: 1")), List.of());
+        PendingRequestOverlay overlay = overlay(seen, taken);
+        assertThat(overlay.completedRequests()).containsExactly(taken);
         assertThat(only(overlay).runId()).isEqualTo("j1");
         List<ObservedRun> before =
-                Observation.of(List.of(), List.of(Told.ended(Told.job("j0", 0, "scale: 1"), "Complete")), List.of());
+                RunObservation.of(List.of(), List.of(Told.ended(Told.job("j0", 0, "scale: 1"), "Complete")), List.of());
         assertThat(only(overlay(before, taken)).isAlive())
                 .as("an ended run does not stand for the new one")
                 .isTrue();
@@ -50,14 +50,14 @@ class OverlayTest {
 
     @Test
     void whatIsNeverSeenCountsAsGone() {
-        PendingRequest taken = start("scale: 1", "").taken("j1", NOW);
-        assertThat(Overlay.of(List.of(), List.of(taken), later(30), WITHIN).settled())
+        PendingRequest taken = start("scale: 1", "").asAccepted("j1", NOW);
+        assertThat(PendingRequestOverlay.of(List.of(), List.of(taken), later(30), WITHIN).completedRequests())
                 .isEmpty();
-        Overlay late = Overlay.of(List.of(), List.of(taken), later(31), WITHIN);
-        assertThat(late.settled()).containsExactly(taken);
+        PendingRequestOverlay late = PendingRequestOverlay.of(List.of(), List.of(taken), later(31), WITHIN);
+        assertThat(late.completedRequests()).containsExactly(taken);
         assertThat(late.runs()).isEmpty();
-        assertThat(Overlay.of(List.of(), List.of(start("scale: 1", "")), later(999), WITHIN)
-                        .settled())
+        assertThat(PendingRequestOverlay.of(List.of(), List.of(start("scale: 1", "")), later(999), WITHIN)
+                        .completedRequests())
                 .as("what was not taken is asked for until it is")
                 .isEmpty();
     }
@@ -65,19 +65,19 @@ class OverlayTest {
     @Test
     void whatIsKeptAndHasEndedIsLeftToKubernetes() {
         ObservedRun crashed = seen("always: yes", Told.crashLoop(0, 1, "no camera"));
-        PendingRequest again = start("always: yes", crashed.run().runId()).taken("d", NOW);
-        Overlay overlay = overlay(List.of(crashed), again);
+        PendingRequest again = start("always: yes", crashed.run().runId()).asAccepted("d", NOW);
+        PendingRequestOverlay overlay = overlay(List.of(crashed), again);
         assertThat(only(overlay).isAlive()).isTrue();
         assertThat(only(overlay).startingReason().orElseThrow()).contains("is restarting it", "exited 1", "no camera");
-        assertThat(overlay.settled()).isEmpty();
-        assertThat(Overlay.of(List.of(crashed), List.of(again), later(200), WITHIN)
-                        .settled())
+        assertThat(overlay.completedRequests()).isEmpty();
+        assertThat(PendingRequestOverlay.of(List.of(crashed), List.of(again), later(200), WITHIN)
+                        .completedRequests())
                 .as("its pause may be minutes")
                 .isEmpty();
-        Overlay next = overlay(List.of(seen("always: yes", Told.running(1))), again);
-        assertThat(next.settled()).containsExactly(again);
+        PendingRequestOverlay next = overlay(List.of(seen("always: yes", Told.running(1))), again);
+        assertThat(next.completedRequests()).containsExactly(again);
         assertThat(only(next).isUp()).isTrue();
-        Overlay anew = overlay(List.of(seen("always: yes", Told.crashLoop(1, 1, "no camera"))), again);
+        PendingRequestOverlay anew = overlay(List.of(seen("always: yes", Told.crashLoop(1, 1, "no camera"))), again);
         assertThat(only(anew).isAlive()).as("its next life has ended").isFalse();
     }
 
@@ -95,10 +95,10 @@ class OverlayTest {
         assertThat(only(overlay(List.of(old), change)).fingerprint())
                 .as("so that it is not ordered twice")
                 .isEqualTo(Compiled.launch("always: yes, tag: '2'").fingerprint());
-        assertThat(overlay(List.of(old), change).settled()).isEmpty();
-        PendingRequest taken = change.taken("d", NOW);
+        assertThat(overlay(List.of(old), change).completedRequests()).isEmpty();
+        PendingRequest taken = change.asAccepted("d", NOW);
         assertThat(overlay(List.of(seen("always: yes, tag: '2'", Told.running(0))), taken)
-                        .settled())
+                        .completedRequests())
                 .containsExactly(taken);
     }
 
@@ -112,34 +112,34 @@ class OverlayTest {
                 .withDeletionTimestamp(MADE)
                 .endMetadata()
                 .build();
-        assertThat(overlay(Observation.of(List.of(going), List.of(), List.of()), stop)
-                        .settled())
+        assertThat(overlay(RunObservation.of(List.of(going), List.of(), List.of()), stop)
+                        .completedRequests())
                 .containsExactly(stop);
-        assertThat(overlay(List.of(), stop).settled()).containsExactly(stop);
+        assertThat(overlay(List.of(), stop).completedRequests()).containsExactly(stop);
         assertThat(overlay(
-                                Observation.of(
+                                RunObservation.of(
                                         List.of(Told.deployment("another", "always: yes")), List.of(), List.of()),
                                 stop)
-                        .settled())
+                        .completedRequests())
                 .as("one of the same name that came after it")
                 .containsExactly(stop);
     }
 
     @Test
     void whatIsEndedBeforeItIsSeenLivesUntilItIs() {
-        PendingRequest stop = start("scale: 1", "").taken("j1", NOW).toStop(2, NOW);
+        PendingRequest stop = start("scale: 1", "").asAccepted("j1", NOW).toStop(2, NOW);
         assertThat(only(overlay(List.of(), stop)).isStopping()).isTrue();
-        List<ObservedRun> seen = Observation.of(List.of(), List.of(Told.job("j1", 1, "scale: 1")), List.of());
+        List<ObservedRun> seen = RunObservation.of(List.of(), List.of(Told.job("j1", 1, "scale: 1")), List.of());
         assertThat(only(overlay(seen, stop)).runId()).isEqualTo("j1");
         assertThat(only(overlay(seen, stop)).isStopping()).isTrue();
-        assertThat(Overlay.of(List.of(), List.of(stop), later(31), WITHIN).settled())
+        assertThat(PendingRequestOverlay.of(List.of(), List.of(stop), later(31), WITHIN).completedRequests())
                 .containsExactly(stop);
     }
 
     @Test
     void whatHasEndedAndIsForgottenGoesWithoutBeingForgottenTwice() {
         List<ObservedRun> seen =
-                Observation.of(List.of(), List.of(Told.ended(Told.job("j1", 1, "scale: 1"), "Complete")), List.of());
+                RunObservation.of(List.of(), List.of(Told.ended(Told.job("j1", 1, "scale: 1"), "Complete")), List.of());
         Run run = only(overlay(seen, PendingRequest.stop(CAMERA, 1, "j1", "j1", NOW)));
         assertThat(run.isAlive()).isTrue();
         assertThat(run.isStopping()).isTrue();
@@ -150,16 +150,16 @@ class OverlayTest {
         Service wanted = Compiled.launch("ports: [{port: 80}]").front().orElseThrow();
         Service other = Compiled.launch("ports: [{port: 81}]").front().orElseThrow();
         assertThat(KubernetesServicePlan.plan(List.of(wanted), List.of(), Set.of())
-                        .apply())
+                        .toApply())
                 .containsExactly(wanted);
         assertThat(KubernetesServicePlan.plan(List.of(wanted), List.of(wanted), Set.of())
                         .isEmpty())
                 .isTrue();
         assertThat(KubernetesServicePlan.plan(List.of(wanted), List.of(other), Set.of())
-                        .apply())
+                        .toApply())
                 .containsExactly(wanted);
         assertThat(KubernetesServicePlan.plan(List.of(), List.of(wanted), Set.of())
-                        .delete())
+                        .toDelete())
                 .containsExactly(wanted);
         assertThat(KubernetesServicePlan.plan(List.of(), List.of(wanted), Set.of(CAMERA.withoutCopy()))
                         .isEmpty())
@@ -178,18 +178,18 @@ class OverlayTest {
     }
 
     private static ObservedRun seen(String keys, io.fabric8.kubernetes.api.model.ContainerStatus container) {
-        return Observation.of(
+        return RunObservation.of(
                         List.of(Told.deployment("d", keys)),
                         List.of(),
                         List.of(Told.pod("p", "ReplicaSet", "rs", MADE, container)))
                 .getFirst();
     }
 
-    private static Overlay overlay(List<ObservedRun> seen, PendingRequest order) {
-        return Overlay.of(seen, List.of(order), NOW, WITHIN);
+    private static PendingRequestOverlay overlay(List<ObservedRun> seen, PendingRequest order) {
+        return PendingRequestOverlay.of(seen, List.of(order), NOW, WITHIN);
     }
 
-    private static Run only(Overlay overlay) {
+    private static Run only(PendingRequestOverlay overlay) {
         assertThat(overlay.runs()).hasSize(1);
         return overlay.runs().getFirst();
     }

@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  * Watches and modifies the objects that AION manages in one namespace. It watches only objects with AION's label, and
  * refuses to overwrite an object without that label.
  */
-final class Cluster implements AutoCloseable {
+final class ManagedCluster implements AutoCloseable {
 
     /** The field manager for server-side apply. */
-    static final String MANAGER = "aion";
+    static final String FIELD_MANAGER = "aion";
 
     private final KubernetesClient client;
     private final String namespace;
@@ -45,32 +45,32 @@ final class Cluster implements AutoCloseable {
      * @param isLeader whether this service broker is active; checked before each modification
      * @param onChange called from any thread when a watched object changes
      */
-    Cluster(KubernetesClient client, String namespace, int pageSize, BooleanSupplier isLeader, Runnable onChange) {
+    ManagedCluster(KubernetesClient client, String namespace, int pageSize, BooleanSupplier isLeader, Runnable onChange) {
         this.client = client;
         this.isLeader = isLeader;
         this.namespace = namespace;
-        String aion = Labels.AION;
-        deployments = informer(
-                client.apps().deployments().inNamespace(namespace).withLabel(Labels.MANAGED_BY, aion),
+        String manager = Labels.AION;
+        deployments = startInformer(
+                client.apps().deployments().inNamespace(namespace).withLabel(Labels.MANAGED_BY, manager),
                 pageSize,
                 onChange);
-        jobs = informer(
-                client.batch().v1().jobs().inNamespace(namespace).withLabel(Labels.MANAGED_BY, aion),
+        jobs = startInformer(
+                client.batch().v1().jobs().inNamespace(namespace).withLabel(Labels.MANAGED_BY, manager),
                 pageSize,
                 onChange);
-        pods = informer(client.pods().inNamespace(namespace).withLabel(Labels.MANAGED_BY, aion), pageSize, onChange);
-        services = informer(
-                client.services().inNamespace(namespace).withLabel(Labels.MANAGED_BY, aion), pageSize, onChange);
+        pods = startInformer(client.pods().inNamespace(namespace).withLabel(Labels.MANAGED_BY, manager), pageSize, onChange);
+        services = startInformer(
+                client.services().inNamespace(namespace).withLabel(Labels.MANAGED_BY, manager), pageSize, onChange);
     }
 
-    private static <T extends HasMetadata> SharedIndexInformer<T> informer(
+    private static <T extends HasMetadata> SharedIndexInformer<T> startInformer(
             Informable<T> resources, int pageSize, Runnable onChange) {
         // A limit makes the API server read the initial list from etcd instead of its cache. The cache might still lack
         // objects that the previous leader created.
         SharedIndexInformer<T> informer = resources.withLimit((long) pageSize).runnableInformer(0);
         informer.addEventHandler(new ChangeListener<>(onChange));
         // Returning true makes the informer retry after any failure.
-        informer.exceptionHandler((started, problem) -> true);
+        informer.exceptionHandler((started, error) -> true);
         informer.start();
         return informer;
     }
@@ -116,7 +116,7 @@ final class Cluster implements AutoCloseable {
             }
             exists = found != null;
         }
-        var resource = client.resource(desired).inNamespace(namespace).fieldManager(MANAGER);
+        var resource = client.resource(desired).inNamespace(namespace).fieldManager(FIELD_MANAGER);
         // Overwrite manual changes to an existing object. For a new object, a conflict is an error.
         return (exists ? resource.forceConflicts() : resource).serverSideApply();
     }
@@ -140,7 +140,7 @@ final class Cluster implements AutoCloseable {
      *
      * @throws ForeignObjectException if it is not managed by AION
      */
-    Job existing(Job job) {
+    Job fetchExisting(Job job) {
         Job found = client.resource(job).inNamespace(namespace).get();
         if (found == null) {
             throw new IllegalStateException(job.getMetadata().getName() + " was there and is gone");
@@ -174,7 +174,7 @@ final class Cluster implements AutoCloseable {
     }
 
     /** Returns the Base64-encoded data of a Secret managed by AION, or an empty map if it does not exist. */
-    Map<String, String> secret(String name) {
+    Map<String, String> secretData(String name) {
         var secret = client.secrets().inNamespace(namespace).withName(name).get();
         if (secret == null || secret.getData() == null) {
             return Map.of();

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Pods of a changed definition that do not become ready. */
-class RollbackTest {
+class DeploymentRollbackTest {
 
     private static final String BEFORE = "always: yes, tag: '1'";
     private static final String CHANGED = "always: yes, tag: '2'";
@@ -23,23 +23,23 @@ class RollbackTest {
 
     @Test
     void itIsDueWhenKubernetesHasWaitedLongEnough() {
-        assertThat(Rollback.isDue(Told.deployment("d", CHANGED))).isFalse();
-        assertThat(Rollback.isDue(stuck(7, "True"))).isFalse();
-        assertThat(Rollback.isDue(stuck(6, "False"))).as("an earlier one").isFalse();
-        assertThat(Rollback.isDue(stuck(7, "False"))).isTrue();
+        assertThat(DeploymentRollback.isDue(Told.deployment("d", CHANGED))).isFalse();
+        assertThat(DeploymentRollback.isDue(stuck(7, "True"))).isFalse();
+        assertThat(DeploymentRollback.isDue(stuck(6, "False"))).as("an earlier one").isFalse();
+        assertThat(DeploymentRollback.isDue(stuck(7, "False"))).isTrue();
     }
 
     @Test
     void thePodsOfBeforeComeBackAndTheChangedOnesAreNotTriedAgain() {
         Deployment stuck = stuck(7, "False");
-        Deployment back = Rollback.toPrevious(
+        Deployment back = DeploymentRollback.toPrevious(
                         stuck,
                         List.of(
                                 replicaSet("d", 1, "always: yes, tag: '0'"),
                                 replicaSet("d", 2, BEFORE),
                                 replicaSet("other", 9, "always: yes, tag: '9'"),
                                 replicaSet("d", 3, CHANGED)),
-                        Observation.describeFailure(stuck, PODS, id -> List.of()))
+                        RunObservation.describeFailure(stuck, PODS, id -> List.of()))
                 .orElseThrow();
         assertThat(back.getSpec()
                         .getTemplate()
@@ -49,14 +49,14 @@ class RollbackTest {
                         .getImage())
                 .isEqualTo("latonaio/camera:1");
         assertThat(back.getSpec().getTemplate().getMetadata().getLabels()).doesNotContainKey("pod-template-hash");
-        Run run = Observation.of(List.of(told(back)), List.of(), List.of())
+        Run run = RunObservation.of(List.of(told(back)), List.of(), List.of())
                 .getFirst()
                 .run();
         assertThat(run.fingerprint())
                 .as("so that a plan has nothing to change")
                 .isEqualTo(Compiled.launch(CHANGED).fingerprint());
         assertThat(run.note()).contains("runs with its previous definition", "ErrImagePull, no such image");
-        assertThat(Rollback.isDue(told(back))).isFalse();
+        assertThat(DeploymentRollback.isDue(told(back))).isFalse();
     }
 
     @Test
@@ -72,10 +72,10 @@ class RollbackTest {
                 .build();
         List<Pod> pods =
                 List.of(Told.pod("p", "ReplicaSet", "rs", MADE, Told.crashLoop(0, 1, "no way in with tiger-42")));
-        Deployment back = Rollback.toPrevious(
+        Deployment back = DeploymentRollback.toPrevious(
                         stuck,
                         List.of(replicaSet("d", 1, BEFORE)),
-                        Observation.describeFailure(stuck, pods, id -> List.of("tiger-42")))
+                        RunObservation.describeFailure(stuck, pods, id -> List.of("tiger-42")))
                 .orElseThrow();
         assertThat(back.getMetadata().getAnnotations().get(Labels.ROLLBACK_REASON))
                 .contains("no way in with ***");
@@ -85,7 +85,7 @@ class RollbackTest {
 
     @Test
     void whereNothingWasBeforeThereIsNothingToComeBackTo() {
-        assertThat(Rollback.toPrevious(stuck(7, "False"), List.of(replicaSet("d", 1, CHANGED)), ""))
+        assertThat(DeploymentRollback.toPrevious(stuck(7, "False"), List.of(replicaSet("d", 1, CHANGED)), ""))
                 .isEmpty();
     }
 
