@@ -37,12 +37,12 @@ class BoardConfiguration {
 
     @Bean
     LiveBoard liveBoard(StatusKanbanProperties properties, ServicesView file, Clock clock) {
-        StatusKanbanProperties.Board board = properties.board();
-        LiveBoard live = new LiveBoard(
-                new Board.Limits(Board.Limits.DEFAULT.instances(), board.ids(), board.expected(), board.grace()),
+        StatusKanbanProperties.Board boardProperties = properties.board();
+        LiveBoard liveBoard = new LiveBoard(
+                new Board.MemoryLimits(Board.MemoryLimits.DEFAULT.maxUnlistedInstances(), boardProperties.ids(), boardProperties.expected(), boardProperties.grace()),
                 clock);
-        file.onChange(live::updateRoutes);
-        return live;
+        file.onChange(liveBoard::updateRoutes);
+        return liveBoard;
     }
 
     @Bean
@@ -104,16 +104,16 @@ class BoardConfiguration {
             BrokerAddress address,
             AionHome home,
             StatusKanbanProperties properties) {
-        StatusKanbanProperties.Board board = properties.board();
+        StatusKanbanProperties.Board boardProperties = properties.board();
         return new DepthWatch(
                 log,
                 live,
                 aion.rabbitmq().managementUrl(),
                 address,
                 home,
-                board.depthsEvery(),
-                board.countsEvery(),
-                board.maxQueues());
+                boardProperties.depthsEvery(),
+                boardProperties.countsEvery(),
+                boardProperties.maxQueues());
     }
 
     @Bean(destroyMethod = "")

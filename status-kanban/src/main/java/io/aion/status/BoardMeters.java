@@ -25,7 +25,7 @@ final class BoardMeters implements MeterSource {
 
     private final LiveBoard board;
     private final MeterRegistry registry;
-    private final BoundedMeters<Instance> instances;
+    private final BoundedMeters<Instance> instanceMeters;
     private volatile Map<Instance, Line> lines = Map.of();
     private volatile Totals totals;
 
@@ -33,7 +33,7 @@ final class BoardMeters implements MeterSource {
         this.board = board;
         this.registry = registry;
         this.totals = board.snapshot().totals();
-        this.instances = new BoundedMeters<>(registry, "board", maxInstances, this::register);
+        this.instanceMeters = new BoundedMeters<>(registry, "board", maxInstances, this::register);
         AionMeter.FINISHED.counter(registry, this, self -> self.totals.kanban());
         AionMeter.REPEATED.counter(registry, this, self -> self.totals.repeated());
         AionMeter.REORDERED.counter(registry, this, self -> self.totals.reordered());
@@ -42,8 +42,8 @@ final class BoardMeters implements MeterSource {
                 registry, () -> totals.lost() == 0 && totals.lossUnknownSince() != null ? Double.NaN : totals.lost());
         AionMeter.DEAD.gauge(registry, () -> orNaN(totals.dead()));
         AionMeter.UNROUTED.gauge(registry, () -> orNaN(totals.unrouted()));
-        AionMeter.HOP_OVERALL.gauge(registry, () -> seconds(totals.hopP50Ms()), "0.5");
-        AionMeter.HOP_OVERALL.gauge(registry, () -> seconds(totals.hopP99Ms()), "0.99");
+        AionMeter.HOP_OVERALL.gauge(registry, () -> toSeconds(totals.hopP50Ms()), "0.5");
+        AionMeter.HOP_OVERALL.gauge(registry, () -> toSeconds(totals.hopP99Ms()), "0.99");
     }
 
     @Override
@@ -53,7 +53,7 @@ final class BoardMeters implements MeterSource {
         lines = state.services().stream()
                 .collect(Collectors.toUnmodifiableMap(
                         line -> new Instance(line.service(), line.number()), Function.identity()));
-        instances.update(state.services().stream()
+        instanceMeters.update(state.services().stream()
                 .map(line -> new Instance(line.service(), line.number()))
                 .toList());
     }
@@ -62,19 +62,19 @@ final class BoardMeters implements MeterSource {
         String service = instance.service();
         String number = Integer.toString(instance.number());
         return List.of(
-                AionMeter.IN.counter(registry, this, self -> self.value(instance, Line::in), service, number),
-                AionMeter.OUT.counter(registry, this, self -> self.value(instance, Line::out), service, number),
+                AionMeter.IN.counter(registry, this, self -> self.valueOrZero(instance, Line::in), service, number),
+                AionMeter.OUT.counter(registry, this, self -> self.valueOrZero(instance, Line::out), service, number),
                 AionMeter.WAITING.gauge(
-                        registry, () -> value(instance, line -> orNaN(line.waiting())), service, number),
+                        registry, () -> valueOrZero(instance, line -> orNaN(line.waiting())), service, number),
                 AionMeter.AGE.gauge(
-                        registry, () -> value(instance, line -> orNaN(line.ageMs()) / 1_000), service, number),
+                        registry, () -> valueOrZero(instance, line -> orNaN(line.ageMs()) / 1_000), service, number),
                 AionMeter.HOP.gauge(
-                        registry, () -> value(instance, line -> seconds(line.hopP50Ms())), service, number, "0.5"),
+                        registry, () -> valueOrZero(instance, line -> toSeconds(line.hopP50Ms())), service, number, "0.5"),
                 AionMeter.HOP.gauge(
-                        registry, () -> value(instance, line -> seconds(line.hopP99Ms())), service, number, "0.99"));
+                        registry, () -> valueOrZero(instance, line -> toSeconds(line.hopP99Ms())), service, number, "0.99"));
     }
 
-    private double value(Instance instance, ToDoubleFunction<Line> getter) {
+    private double valueOrZero(Instance instance, ToDoubleFunction<Line> getter) {
         Line line = lines.get(instance);
         return line == null ? 0 : getter.applyAsDouble(line);
     }
@@ -84,7 +84,7 @@ final class BoardMeters implements MeterSource {
         return number == null ? Double.NaN : number;
     }
 
-    private static double seconds(@Nullable Double millis) {
+    private static double toSeconds(@Nullable Double millis) {
         return millis == null ? Double.NaN : millis / 1_000;
     }
 }

@@ -2,7 +2,7 @@ package io.aion.status;
 
 import io.aion.spring.AionMeter;
 import io.aion.spring.MeterSource;
-import io.aion.status.cache.CacheUse;
+import io.aion.status.cache.CacheUsage;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -11,37 +11,37 @@ import java.util.function.ToLongFunction;
 /** Exposes the memory usage of the microservices' Redis cache as metrics. */
 final class CacheMeters implements MeterSource {
 
-    private final Supplier<Optional<CacheUse>> redis;
-    private volatile Optional<CacheUse> usage = Optional.empty();
-    private volatile long evictedBefore;
-    private volatile long evictedNow;
+    private final Supplier<Optional<CacheUsage>> usageQuery;
+    private volatile Optional<CacheUsage> usage = Optional.empty();
+    private volatile long evictedBeforeRestart;
+    private volatile long evictedSinceRestart;
 
     /**
      * Registers the meters.
      *
-     * @param redis queries the usage, and returns empty if Redis is unreachable
+     * @param usageQuery queries the usage, and returns empty if Redis is unreachable
      */
-    CacheMeters(Supplier<Optional<CacheUse>> redis, MeterRegistry registry) {
-        this.redis = redis;
-        AionMeter.CACHE_USED.gauge(registry, () -> valueOrNaN(CacheUse::bytes));
-        AionMeter.CACHE_LIMIT.gauge(registry, () -> valueOrNaN(CacheUse::limit));
-        AionMeter.CACHE_ENDLESS.gauge(registry, () -> valueOrNaN(CacheUse::endless));
-        AionMeter.CACHE_EVICTED.counter(registry, this, self -> self.evictedBefore + self.evictedNow);
+    CacheMeters(Supplier<Optional<CacheUsage>> usageQuery, MeterRegistry registry) {
+        this.usageQuery = usageQuery;
+        AionMeter.CACHE_USED.gauge(registry, () -> valueOrNaN(CacheUsage::usedBytes));
+        AionMeter.CACHE_LIMIT.gauge(registry, () -> valueOrNaN(CacheUsage::limitBytes));
+        AionMeter.CACHE_ENDLESS.gauge(registry, () -> valueOrNaN(CacheUsage::keysWithoutExpiry));
+        AionMeter.CACHE_EVICTED.counter(registry, this, self -> self.evictedBeforeRestart + self.evictedSinceRestart);
     }
 
     @Override
     public void refresh() {
-        usage = redis.get();
+        usage = usageQuery.get();
         usage.ifPresent(current -> {
-            if (current.evicted() < evictedNow) {
+            if (current.evictedKeys() < evictedSinceRestart) {
                 // Redis has restarted and counts from 0 again, but a counter must never decrease.
-                evictedBefore += evictedNow;
+                evictedBeforeRestart += evictedSinceRestart;
             }
-            evictedNow = current.evicted();
+            evictedSinceRestart = current.evictedKeys();
         });
     }
 
-    private double valueOrNaN(ToLongFunction<CacheUse> getter) {
+    private double valueOrNaN(ToLongFunction<CacheUsage> getter) {
         return usage.map(current -> (double) getter.applyAsLong(current)).orElse(Double.NaN);
     }
 }

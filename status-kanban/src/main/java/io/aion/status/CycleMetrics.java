@@ -23,20 +23,20 @@ final class CycleMetrics implements MeterSource {
 
     private final LiveBoard board;
     private final MeterRegistry registry;
-    private final BoundedMeters<Instance> instances;
+    private final BoundedMeters<Instance> instanceMeters;
     private volatile Map<Instance, CycleState> states = Map.of();
 
     CycleMetrics(LiveBoard board, MeterRegistry registry, int maxInstances) {
         this.board = board;
         this.registry = registry;
-        this.instances = new BoundedMeters<>(registry, "cycles", maxInstances, this::register);
+        this.instanceMeters = new BoundedMeters<>(registry, "cycles", maxInstances, this::register);
     }
 
     @Override
     public void refresh() {
         states = board.cycles().stream()
                 .collect(Collectors.toMap(state -> new Instance(state.service(), state.number()), state -> state));
-        instances.update(states.keySet());
+        instanceMeters.update(states.keySet());
     }
 
     private List<Meter> register(Instance instance) {
@@ -45,31 +45,31 @@ final class CycleMetrics implements MeterSource {
         // The goal is a percentage with up to three decimals, and is reported as a fraction: 99.9 becomes 0.999.
         // Rounding it first avoids floating-point noise.
         List<Meter> meters = new ArrayList<>(List.of(
-                AionMeter.CYCLE_ON_TIME.gauge(registry, () -> value(instance, CycleMetrics::onTime), service, number),
+                AionMeter.CYCLE_ON_TIME.gauge(registry, () -> valueOrNaN(instance, CycleMetrics::onTimeFraction), service, number),
                 AionMeter.CYCLE_GOAL.gauge(
                         registry,
-                        () -> value(instance, state -> Math.round(state.goal() * 1_000) / 100_000.0),
+                        () -> valueOrNaN(instance, state -> Math.round(state.goal() * 1_000) / 100_000.0),
                         service,
                         number),
                 AionMeter.CYCLE_LONGEST.gauge(
-                        registry, () -> value(instance, CycleMetrics::longest), service, number)));
+                        registry, () -> valueOrNaN(instance, CycleMetrics::longestDelaySeconds), service, number)));
         for (DelayCause cause : DelayCause.values()) {
             meters.add(AionMeter.CYCLE_LATE.gauge(
-                    registry, () -> value(instance, state -> state.lateBy(cause)), service, number, cause.word()));
+                    registry, () -> valueOrNaN(instance, state -> state.lateCount(cause)), service, number, cause.apiName()));
         }
         return meters;
     }
 
-    private double value(Instance instance, ToDoubleFunction<CycleState> getter) {
+    private double valueOrNaN(Instance instance, ToDoubleFunction<CycleState> getter) {
         CycleState state = states.get(instance);
         return state == null ? Double.NaN : getter.applyAsDouble(state);
     }
 
-    private static double onTime(CycleState state) {
+    private static double onTimeFraction(CycleState state) {
         return state.cycles() == 0 ? Double.NaN : (double) (state.cycles() - state.late()) / state.cycles();
     }
 
-    private static double longest(CycleState state) {
+    private static double longestDelaySeconds(CycleState state) {
         return state.delays() == null ? Double.NaN : state.delays().longestMs() / 1_000;
     }
 }

@@ -7,13 +7,13 @@ import io.aion.spring.AionProperties;
 import io.aion.spring.ManagementQueues;
 import io.aion.spring.ServicesView;
 import io.aion.status.api.KanbanController;
-import io.aion.status.gateway.DirectSend;
+import io.aion.status.gateway.DirectSender;
 import io.aion.status.gateway.GatewayConnections;
 import io.aion.status.gateway.GatewayInstances;
-import io.aion.status.gateway.GatewaySending;
+import io.aion.status.gateway.OutputDispatcher;
 import io.aion.status.gateway.GatewaySettings;
 import io.aion.status.gateway.GrpcServer;
-import io.aion.status.gateway.KanbanCalls;
+import io.aion.status.gateway.KanbanGrpcService;
 import io.aion.status.gateway.UnlistedSenders;
 import io.aion.status.statics.StaticStore;
 import io.aion.status.statics.StaticTopics;
@@ -73,7 +73,7 @@ class KanbanGatewayConfiguration {
             ServicesFile current = file.current();
             return current.deviceName().isEmpty() ? aion.deviceName() : current.deviceName();
         };
-        return new GatewayInstances(links, settings, deviceName, board::handled);
+        return new GatewayInstances(links, settings, deviceName, board::recordHandledWithoutOutput);
     }
 
     /** Handles the senders that services.yml does not list. */
@@ -83,8 +83,8 @@ class KanbanGatewayConfiguration {
     }
 
     @Bean(destroyMethod = "")
-    DirectSend directSend(GatewayConnections links, AionProperties aion, BrokerAddress address, ServicesView file) {
-        return new DirectSend(links, new ManagementQueues(aion.rabbitmq().managementUrl(), address), file);
+    DirectSender directSend(GatewayConnections links, AionProperties aion, BrokerAddress address, ServicesView file) {
+        return new DirectSender(links, new ManagementQueues(aion.rabbitmq().managementUrl(), address), file);
     }
 
     @Bean(destroyMethod = "")
@@ -106,7 +106,7 @@ class KanbanGatewayConfiguration {
                         grpc.permitPingsEvery(),
                         grpc.pingAfter(),
                         grpc.pingTimeout()),
-                new KanbanCalls(instances, new GatewaySending(instances, strangers, file, settings), statics, topics),
+                new KanbanGrpcService(instances, new OutputDispatcher(instances, strangers, file, settings), statics, topics),
                 List.of(new MetricCollectingServerInterceptor(registry)));
     }
 }

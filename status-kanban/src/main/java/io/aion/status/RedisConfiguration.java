@@ -34,7 +34,7 @@ class RedisConfiguration {
 
     @Bean
     MeterSource cacheMeters(StaticStore store, MeterRegistry registry) {
-        return new CacheMeters(store::usage, registry);
+        return new CacheMeters(store::memoryUsage, registry);
     }
 
     /** Reports whether Redis is available for static kanban. It does not affect readiness. */
@@ -47,7 +47,7 @@ class RedisConfiguration {
 
     @Bean
     JedisConnectionFactory redisConnectionFactory(AionProperties aion, StatusKanbanProperties properties) {
-        return RedisConnections.factory(
+        return RedisConnections.createFactory(
                 aion.redis().url(), properties.staticKanban().timeout());
     }
 
@@ -62,7 +62,7 @@ class RedisConfiguration {
         return new StaticStore(
                 redis,
                 address.virtualHost(),
-                new StaticStore.Limits(
+                new StaticStore.StorageLimits(
                         limits.maxTopics(),
                         limits.maxEntries(),
                         limits.maxBytes().toBytes()));

@@ -15,7 +15,7 @@ import io.aion.status.api.SnapshotController;
 import io.aion.status.api.TagController;
 import io.aion.status.rules.CoverageWatch;
 import io.aion.status.rules.RuleHost;
-import io.aion.status.snapshots.SnapshotKeeper;
+import io.aion.status.snapshots.SnapshotScheduler;
 import io.aion.status.snapshots.SnapshotStore;
 import io.aion.status.watch.LiveBoard;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -49,17 +49,17 @@ class RuleConfiguration {
             Environment environment,
             Clock clock) {
         CacheSettings cache = aion.redis().cacheSettings();
-        String folder = environment.getProperty("aion.service-broker.services-dir", "");
+        String servicesDir = environment.getProperty("aion.service-broker.services-dir", "");
         RuleHost host = new RuleHost(
                 new RuleHost.Settings(
-                        address, home, folder.isEmpty() ? home.config() : Path.of(folder), aion.deviceName(), cache),
+                        address, home, servicesDir.isEmpty() ? home.config() : Path.of(servicesDir), aion.deviceName(), cache),
                 file,
                 template,
-                board::oldestUnfinished,
+                board::oldestUnfinishedFlowStart,
                 clock);
         // Rules acknowledge a kanban seconds after processing it, so RabbitMQ overstates their backlog. The live status
         // therefore asks the rules how many of their unacknowledged kanban are still unprocessed.
-        board.countHeldWith(host::waiting);
+        board.setUnprocessedCounter(host::waitingCount);
         return host;
     }
 
@@ -85,7 +85,7 @@ class RuleConfiguration {
     }
 
     @Bean(initMethod = "start")
-    SnapshotKeeper snapshotKeeper(RuleHost rules, ServicesView file, SnapshotStore store, Clock clock) {
-        return new SnapshotKeeper(rules, file, store, clock);
+    SnapshotScheduler snapshotKeeper(RuleHost rules, ServicesView file, SnapshotStore store, Clock clock) {
+        return new SnapshotScheduler(rules, file, store, clock);
     }
 }

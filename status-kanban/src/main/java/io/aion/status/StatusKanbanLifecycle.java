@@ -2,7 +2,7 @@ package io.aion.status;
 
 import io.aion.spring.ServicesView;
 import io.aion.status.api.BoardFeed;
-import io.aion.status.gateway.DirectSend;
+import io.aion.status.gateway.DirectSender;
 import io.aion.status.gateway.GatewayConnections;
 import io.aion.status.gateway.GatewayInstances;
 import io.aion.status.gateway.GrpcServer;
@@ -27,46 +27,46 @@ final class StatusKanbanLifecycle implements SmartLifecycle {
 
     private final Duration pollInterval;
     private final ServicesView file;
-    private final LogWatch log;
-    private final DepthWatch depths;
+    private final LogWatch logWatch;
+    private final DepthWatch depthWatch;
     private final BoardFeed feed;
     private final BoardHistory history;
     private final StaticTopics topics;
     private final GatewayConnections connections;
     private final GatewayInstances instances;
-    private final UnlistedSenders unlisted;
-    private final DirectSend direct;
+    private final UnlistedSenders unlistedSenders;
+    private final DirectSender directSend;
     private final GrpcServer server;
     private final RuleHost rules;
-    private final ScheduledExecutorService poller = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService filePoller = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("services-file").factory());
     private volatile boolean running;
 
     StatusKanbanLifecycle(
             StatusKanbanProperties properties,
             ServicesView file,
-            LogWatch log,
-            DepthWatch depths,
+            LogWatch logWatch,
+            DepthWatch depthWatch,
             BoardFeed feed,
             BoardHistory history,
             StaticTopics topics,
             GatewayConnections connections,
             GatewayInstances instances,
-            UnlistedSenders unlisted,
-            DirectSend direct,
+            UnlistedSenders unlistedSenders,
+            DirectSender directSend,
             GrpcServer server,
             RuleHost rules) {
         pollInterval = properties.fileEvery();
         this.file = file;
-        this.log = log;
-        this.depths = depths;
+        this.logWatch = logWatch;
+        this.depthWatch = depthWatch;
         this.feed = feed;
         this.history = history;
         this.topics = topics;
         this.connections = connections;
         this.instances = instances;
-        this.unlisted = unlisted;
-        this.direct = direct;
+        this.unlistedSenders = unlistedSenders;
+        this.directSend = directSend;
         this.server = server;
         this.rules = rules;
     }
@@ -74,10 +74,10 @@ final class StatusKanbanLifecycle implements SmartLifecycle {
     @Override
     public void start() {
         file.reload();
-        poller.scheduleWithFixedDelay(
+        filePoller.scheduleWithFixedDelay(
                 file::reload, pollInterval.toMillis(), pollInterval.toMillis(), TimeUnit.MILLISECONDS);
-        log.start();
-        depths.start();
+        logWatch.start();
+        depthWatch.start();
         topics.start();
         server.start();
         rules.start();
@@ -94,13 +94,13 @@ final class StatusKanbanLifecycle implements SmartLifecycle {
         topics.close();
         instances.close();
         server.close();
-        unlisted.close();
-        direct.close();
+        unlistedSenders.close();
+        directSend.close();
         connections.close();
 
-        depths.close();
-        log.close();
-        poller.shutdownNow();
+        depthWatch.close();
+        logWatch.close();
+        filePoller.shutdownNow();
     }
 
     @Override

@@ -40,7 +40,7 @@ public record StatusKanbanProperties(
     private static final int MAX_WINDOW = 1_999;
 
     public StatusKanbanProperties {
-        positive("file-every", fileEvery);
+        requirePositive("file-every", fileEvery);
     }
 
     /**
@@ -68,11 +68,11 @@ public record StatusKanbanProperties(
             @DefaultValue("512") int maxReceivers) {
 
         public Grpc {
-            positive("grpc.max-message", maxMessage.toBytes());
-            positive("grpc.permit-pings-every", permitPingsEvery);
-            positive("grpc.ping-after", pingAfter);
-            positive("grpc.ping-timeout", pingTimeout);
-            positive("grpc.max-receivers", maxReceivers);
+            requirePositive("grpc.max-message", maxMessage.toBytes());
+            requirePositive("grpc.permit-pings-every", permitPingsEvery);
+            requirePositive("grpc.ping-after", pingAfter);
+            requirePositive("grpc.ping-timeout", pingTimeout);
+            requirePositive("grpc.max-receivers", maxReceivers);
         }
     }
 
@@ -119,14 +119,14 @@ public record StatusKanbanProperties(
                     window >= 1 && window <= MAX_WINDOW,
                     "aion.status-kanban.gateway.window must be 1 to " + MAX_WINDOW + ", not " + window
                             + ": RabbitMQ hands no more to one receiver");
-            positive("gateway.window-bytes", windowBytes.toBytes());
-            positive("gateway.handled-after", handledAfter);
-            positive("gateway.outputs", outputs);
-            positive("gateway.confirm-within", confirmWithin);
-            positive("gateway.attempts", attempts);
-            positive("gateway.remembered", remembered);
-            positive("gateway.max-instances", maxInstances);
-            positive("gateway.senders-kept-for", sendersKeptFor);
+            requirePositive("gateway.window-bytes", windowBytes.toBytes());
+            requirePositive("gateway.handled-after", handledAfter);
+            requirePositive("gateway.outputs", outputs);
+            requirePositive("gateway.confirm-within", confirmWithin);
+            requirePositive("gateway.attempts", attempts);
+            requirePositive("gateway.remembered", remembered);
+            requirePositive("gateway.max-instances", maxInstances);
+            requirePositive("gateway.senders-kept-for", sendersKeptFor);
         }
     }
 
@@ -151,12 +151,12 @@ public record StatusKanbanProperties(
             @DefaultValue("1s") Duration recheck) {
 
         public StaticKanban {
-            positive("static-kanban.max-topics", maxTopics);
-            positive("static-kanban.max-entries", maxEntries);
-            positive("static-kanban.max-bytes", maxBytes.toBytes());
-            positive("static-kanban.max-subscribers", maxSubscribers);
-            positive("static-kanban.timeout", timeout);
-            positive("static-kanban.recheck", recheck);
+            requirePositive("static-kanban.max-topics", maxTopics);
+            requirePositive("static-kanban.max-entries", maxEntries);
+            requirePositive("static-kanban.max-bytes", maxBytes.toBytes());
+            requirePositive("static-kanban.max-subscribers", maxSubscribers);
+            requirePositive("static-kanban.timeout", timeout);
+            requirePositive("static-kanban.recheck", recheck);
         }
     }
 
@@ -189,22 +189,22 @@ public record StatusKanbanProperties(
             @DefaultValue("16") int maxSubscribers) {
 
         public Board {
-            positive("board.every", every);
-            positive("board.depths-every", depthsEvery);
-            positive("board.counts-every", countsEvery);
-            positive("board.max-queues", maxQueues);
-            positive("board.ids", ids);
-            positive("board.expected", expected);
-            positive("board.grace", grace);
-            positive("board.max-subscribers", maxSubscribers);
+            requirePositive("board.every", every);
+            requirePositive("board.depths-every", depthsEvery);
+            requirePositive("board.counts-every", countsEvery);
+            requirePositive("board.max-queues", maxQueues);
+            requirePositive("board.ids", ids);
+            requirePositive("board.expected", expected);
+            requirePositive("board.grace", grace);
+            requirePositive("board.max-subscribers", maxSubscribers);
         }
     }
 
-    private static void positive(String name, Duration duration) {
-        positive(name, duration.toNanos());
+    private static void requirePositive(String name, Duration duration) {
+        requirePositive(name, duration.toNanos());
     }
 
-    private static void positive(String name, long value) {
+    private static void requirePositive(String name, long value) {
         PropertyAssert.requirePositive("aion.status-kanban." + name, value);
     }
 }

@@ -3,7 +3,7 @@ package io.aion.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.spring.AionMeter;
-import io.aion.status.cache.CacheUse;
+import io.aion.status.cache.CacheUsage;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 class CacheMetersTest {
 
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-    private Optional<CacheUse> answer = Optional.empty();
+    private Optional<CacheUsage> answer = Optional.empty();
     private final CacheMeters meters = new CacheMeters(() -> answer, registry);
 
     @Test
     void whileRedisDoesNotAnswerNothingIsClaimed() {
-        answer = Optional.of(new CacheUse(1_000, 2_000, 3, 4));
+        answer = Optional.of(new CacheUsage(1_000, 2_000, 3, 4));
         meters.refresh();
         assertThat(gauge(AionMeter.CACHE_USED)).isEqualTo(1_000);
         assertThat(gauge(AionMeter.CACHE_LIMIT)).isEqualTo(2_000);
@@ -30,7 +30,7 @@ class CacheMetersTest {
     @Test
     void aRedisThatWasStartedAnewDoesNotTurnTheCounterBack() {
         for (long evicted : new long[] {5, 8, 2, 2, 3}) {
-            answer = Optional.of(new CacheUse(1, 2, evicted, 0));
+            answer = Optional.of(new CacheUsage(1, 2, evicted, 0));
             meters.refresh();
         }
         assertThat(registry.get(AionMeter.CACHE_EVICTED.meterName()).functionCounter().count())

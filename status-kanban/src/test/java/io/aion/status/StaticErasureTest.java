@@ -27,7 +27,7 @@ class StaticErasureTest {
         StaticStore store = new StaticStore(
                 TestTemplates.of(TestRedis.get().url()),
                 UUID.randomUUID().toString(),
-                new StaticStore.Limits(3, 200, 100_000));
+                new StaticStore.StorageLimits(3, 200, 100_000));
         StaticErasureController erasure = new StaticErasureController(store);
         for (int i = 0; i < 150; i++) {
             store.add("a", Kanban.of(Map.of("person", i % 10 == 0 ? "$\"x\" *" : "other")));
@@ -43,6 +43,6 @@ class StaticErasureTest {
         assertThat(erasure.erase(new Wanted(null, span, later, List.of(), false)))
                 .isEqualTo(new Erased(1, "", List.of("/aion/Data/camera_2/a.jpg")));
         assertThat(store.topics()).containsExactly("a");
-        assertThat(store.read("a", StaticStore.BEGINNING, 1_000)).hasSize(135);
+        assertThat(store.read("a", StaticStore.START_ID, 1_000)).hasSize(135);
     }
 }

@@ -101,7 +101,7 @@ class StatusKanbanTest {
         });
         channel.shutdownNow();
         GatewayInstances instances = service.bean(GatewayInstances.class);
-        await().atMost(SOON).until(() -> instances.receivers() == 0);
+        await().atMost(SOON).until(() -> instances.receiverCount() == 0);
     }
 
     @Test

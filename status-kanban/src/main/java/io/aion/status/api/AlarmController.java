@@ -15,7 +15,7 @@ import io.aion.spring.CallerHeaders;
 import io.aion.spring.ProblemException;
 import io.aion.spring.ServicesView;
 import io.aion.spring.audit.AuditFilter;
-import io.aion.status.gateway.DirectSend;
+import io.aion.status.gateway.DirectSender;
 import io.aion.status.rules.RuleHost;
 import io.aion.status.watch.LiveBoard;
 import io.aion.topology.Names.Instance;
@@ -53,12 +53,12 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 public final class AlarmController {
 
-    private static final int MAX_TEXT = 256;
-    private static final List<String> STATES = List.of("raised", "cleared", "shelved");
+    private static final int MAX_TEXT_LENGTH = 256;
+    private static final List<String> STATES_IN_LIST_ORDER = List.of("raised", "cleared", "shelved");
 
     private final RuleHost rules;
     private final ServicesView file;
-    private final DirectSend sender;
+    private final DirectSender sender;
     private final LiveBoard board;
 
     /**
@@ -124,7 +124,7 @@ public final class AlarmController {
      */
     public record KeptEntry(int number, Map<String, Object> by, Map<String, @Nullable Object> fields, String changed) {}
 
-    public AlarmController(RuleHost rules, ServicesView file, DirectSend sender, LiveBoard board) {
+    public AlarmController(RuleHost rules, ServicesView file, DirectSender sender, LiveBoard board) {
         this.rules = rules;
         this.file = file;
         this.sender = sender;
@@ -143,7 +143,7 @@ public final class AlarmController {
                 .filter(service -> service.has(Trait.RAISES_ALARMS))
                 .flatMap(rule -> alarmsOf(rule, _ -> true))
                 .filter(alarm -> all || alarm.state().equals("raised"))
-                .sorted(Comparator.<Alarm>comparingInt(alarm -> STATES.indexOf(alarm.state()))
+                .sorted(Comparator.<Alarm>comparingInt(alarm -> STATES_IN_LIST_ORDER.indexOf(alarm.state()))
                         .thenComparing(Alarm::since)
                         .thenComparing(Alarm::service))
                 .toList();
@@ -161,28 +161,28 @@ public final class AlarmController {
             throws InterruptedException {
         Kind kind = Kind.of(action)
                 .orElseThrow(() -> ProblemException.notFound("the actions are seen, shelve, unshelve and forget"));
-        Microservice rule = rule(text("service", request.service()));
-        String user = text("user", CallerHeaders.user(http).isEmpty() ? request.user() : CallerHeaders.user(http));
-        long millis = kind == Kind.SHELVE ? shelveMillis(request) : 0;
+        Microservice rule = requireRule(checkedText("service", request.service()));
+        String user = checkedText("user", CallerHeaders.user(http).isEmpty() ? request.user() : CallerHeaders.user(http));
+        long shelveMillis = kind == Kind.SHELVE ? shelveMillis(request) : 0;
         List<String> ids = new ArrayList<>();
-        Set<String> alarms = new LinkedHashSet<>();
-        for (Map.Entry<Integer, Map<String, Object>> target : targets(rule, kind, request)) {
+        Set<String> alarmNames = new LinkedHashSet<>();
+        for (Map.Entry<Integer, Map<String, Object>> target : findTargets(rule, kind, request)) {
             OperatorAction command = new OperatorAction(
                     kind,
                     target.getValue(),
-                    text("since", request.since()),
+                    checkedText("since", request.since()),
                     user,
-                    millis,
-                    text("reason", request.reason()));
+                    shelveMillis,
+                    checkedText("reason", request.reason()));
             String id = sender.send(rule.name(), target.getKey(), command.toKanban());
             // The kanban starts a new flow, so its ID is also the flow's ID.
-            board.sentByHand(new Instance(rule.name(), target.getKey()), id, id);
+            board.recordManualSend(new Instance(rule.name(), target.getKey()), id, id);
             ids.add(id);
-            alarms.add(auditName(target.getValue()));
+            alarmNames.add(auditName(target.getValue()));
         }
         AuditFilter.describe(
                 http,
-                (rule.name() + " " + String.join("; ", alarms)).strip() + ", flow " + String.join(", ", ids),
+                (rule.name() + " " + String.join("; ", alarmNames)).strip() + ", flow " + String.join(", ", ids),
                 "sent");
         return new QueuedAction(ids);
     }
@@ -191,8 +191,8 @@ public final class AlarmController {
     @GetMapping("/api/board/kept/{service}")
     public List<KeptEntry> kept(@PathVariable String service) {
         return file.current().microservice(service).filter(Microservice::isRule).stream()
-                .flatMap(AlarmController::numbers)
-                .flatMap(number -> read(service, number, Rule::keptFields)
+                .flatMap(AlarmController::instanceNumbers)
+                .flatMap(number -> readState(service, number, Rule::keptFields)
                         .map(item -> new KeptEntry(number, item.by(), item.fields(), item.changed())))
                 .toList();
     }
@@ -202,17 +202,17 @@ public final class AlarmController {
      * data can't be erased from the audit log later.
      */
     private String auditName(Map<String, Object> by) {
-        Set<String> personal = file.current().microservices().values().stream()
+        Set<String> personalFields = file.current().microservices().values().stream()
                 .flatMap(service -> service.personalData().stream())
                 .flatMap(data -> data.metadata().stream())
                 .collect(Collectors.toSet());
         return by.entrySet().stream()
-                .filter(field -> !personal.contains(field.getKey()))
+                .filter(field -> !personalFields.contains(field.getKey()))
                 .map(field -> field.getValue().toString())
                 .collect(Collectors.joining(", "));
     }
 
-    private Microservice rule(String name) {
+    private Microservice requireRule(String name) {
         return file.current()
                 .microservice(name)
                 .filter(service -> service.isRule() && !service.has(Trait.SOURCE))
@@ -226,18 +226,18 @@ public final class AlarmController {
      * Returns the affected alarms, each as an instance number and a {@code by} map. For a listed alarm, the map is the
      * instance's own, so that its values have the types that the instance uses.
      */
-    private List<Map.Entry<Integer, Map<String, Object>>> targets(Microservice rule, Kind kind, AlarmRequest request) {
-        boolean perTag = LimitsFile.configuredPath(rule).isPresent();
+    private List<Map.Entry<Integer, Map<String, Object>>> findTargets(Microservice rule, Kind kind, AlarmRequest request) {
+        boolean hasAlarmPerTag = LimitsFile.configuredPath(rule).isPresent();
         // Unless it names a single tag, 'forget' needs no listed alarm and goes to every instance. Any other request
         // goes only to the instances that list a matching alarm.
-        boolean wholeGroup = kind == Kind.FORGET && !(perTag && namesTag(rule, request));
-        Map<String, Object> by = perTag && !wholeGroup ? Map.of() : by(rule, request);
-        Stream<Map.Entry<Integer, Map<String, Object>>> all = wholeGroup
-                ? numbers(rule).map(number -> Map.entry(number, by))
-                : alarmsOf(rule, perTag ? tagFilter(request) : group -> OperatorAction.matches(by, group))
+        boolean goesToAllInstances = kind == Kind.FORGET && !(hasAlarmPerTag && selectsSingleTag(rule, request));
+        Map<String, Object> by = hasAlarmPerTag && !goesToAllInstances ? Map.of() : requestedGroup(rule, request);
+        Stream<Map.Entry<Integer, Map<String, Object>>> candidates = goesToAllInstances
+                ? instanceNumbers(rule).map(number -> Map.entry(number, by))
+                : alarmsOf(rule, hasAlarmPerTag ? tagFilter(request) : group -> OperatorAction.matches(by, group))
                         .filter(alarm -> kind != Kind.UNSHELVE || alarm.shelved() != null)
                         .map(alarm -> Map.entry(alarm.number(), alarm.by()));
-        List<Map.Entry<Integer, Map<String, Object>>> targets = all.filter(
+        List<Map.Entry<Integer, Map<String, Object>>> targets = candidates.filter(
                         target -> request.number() == null || target.getKey().equals(request.number()))
                 .toList();
         if (targets.isEmpty()) {
@@ -249,7 +249,7 @@ public final class AlarmController {
     }
 
     /** Returns whether the request selects a single tag rather than a whole machine. */
-    private boolean namesTag(Microservice rule, AlarmRequest request) {
+    private boolean selectsSingleTag(Microservice rule, AlarmRequest request) {
         if (request.by() != null || request.value() == null) {
             return request.by() != null && request.by().containsKey("tag");
         }
@@ -257,8 +257,8 @@ public final class AlarmController {
         // as selecting tags.
         return alarmsOf(rule, tagFilter(request))
                 .map(alarm -> alarm.by().entrySet().iterator().next())
-                .anyMatch(first -> first.getKey().equals("tag")
-                        || !first.getValue().toString().equals(request.value()));
+                .anyMatch(firstField -> firstField.getKey().equals("tag")
+                        || !firstField.getValue().toString().equals(request.value()));
     }
 
     /** Returns the test that selects the requested alarms of a rule with {@code limits}, by machine, tag and level. */
@@ -277,9 +277,9 @@ public final class AlarmController {
         return group -> {
             String names = group.values().stream().map(value -> value + ", ").collect(Collectors.joining());
             String machine = group.get(LimitTable.MACHINE_FIELD) instanceof Object name ? name + ", " : "";
-            String rest = names.substring(machine.length());
-            return Stream.of(names, rest, MachineId.connectorOf(machine) + ", " + rest)
-                    .anyMatch(item -> item.startsWith(request.value() + ", "));
+            String withoutMachine = names.substring(machine.length());
+            return Stream.of(names, withoutMachine, MachineId.connectorOf(machine) + ", " + withoutMachine)
+                    .anyMatch(candidate -> candidate.startsWith(request.value() + ", "));
         };
     }
 
@@ -287,13 +287,13 @@ public final class AlarmController {
      * Pairs the rule's grouping field with the requested value. An alarm rule with {@code when} or {@code limits}
      * groups by machine unless it sets {@code by}. Returns an empty map if no grouping field applies.
      */
-    private Map<String, Object> by(Microservice rule, AlarmRequest request) {
-        boolean named =
+    private Map<String, Object> requestedGroup(Microservice rule, AlarmRequest request) {
+        boolean hasRequestedValue =
                 request.by() == null ? request.value() != null : !request.by().isEmpty();
-        boolean perMachine =
+        boolean groupsByMachine =
                 LimitsFile.configuredPath(rule).isPresent() || !rule.setting("when").isEmpty();
-        String fallback = named && perMachine ? LimitTable.MACHINE_FIELD : null;
-        if (!(rule.readyMade().orElseThrow().settings().getOrDefault("by", fallback) instanceof String field)) {
+        String defaultField = hasRequestedValue && groupsByMachine ? LimitTable.MACHINE_FIELD : null;
+        if (!(rule.readyMade().orElseThrow().settings().getOrDefault("by", defaultField) instanceof String field)) {
             if (request.value() != null) {
                 throw ProblemException.badRequest("'" + rule.name() + "' has no 'by', so it takes no value");
             }
@@ -301,7 +301,7 @@ public final class AlarmController {
         }
         Object value = request.by() == null ? request.value() : request.by().get(field);
         return switch (value) {
-            case String text -> Map.of(field, text(field, text));
+            case String text -> Map.of(field, checkedText(field, text));
             case Number _, Boolean _ -> Map.of(field, value);
             case null, default ->
                 throw ProblemException.badRequest(
@@ -310,20 +310,20 @@ public final class AlarmController {
     }
 
     private static long shelveMillis(AlarmRequest request) {
-        String text = text("duration", request.duration());
-        Duration length = TimeSpans.FORMAT.problem(text).isEmpty() ? TimeSpans.parse(text) : Duration.ZERO;
-        if (length.isZero()
-                || length.compareTo(OperatorAction.MAX_SHELVE_DURATION) > 0
-                || text("reason", request.reason()).isBlank()) {
+        String text = checkedText("duration", request.duration());
+        Duration duration = TimeSpans.FORMAT.problem(text).isEmpty() ? TimeSpans.parse(text) : Duration.ZERO;
+        if (duration.isZero()
+                || duration.compareTo(OperatorAction.MAX_SHELVE_DURATION) > 0
+                || checkedText("reason", request.reason()).isBlank()) {
             throw ProblemException.badRequest("shelving needs a 'reason', and a 'duration' such as 30m or 8h, up to "
                     + TimeSpans.format(OperatorAction.MAX_SHELVE_DURATION));
         }
-        return length.toMillis();
+        return duration.toMillis();
     }
 
-    private Stream<Alarm> alarmsOf(Microservice rule, Predicate<Map<String, @Nullable Object>> by) {
-        return numbers(rule)
-                .flatMap(number -> read(rule.name(), number, (impl, state) -> impl.alarmsOf(state, by))
+    private Stream<Alarm> alarmsOf(Microservice rule, Predicate<Map<String, @Nullable Object>> groupFilter) {
+        return instanceNumbers(rule)
+                .flatMap(number -> readState(rule.name(), number, (logic, state) -> logic.alarmsOf(state, groupFilter))
                         .map(item -> new Alarm(
                                 rule.name(),
                                 number,
@@ -339,22 +339,22 @@ public final class AlarmController {
                                 item.measured())));
     }
 
-    private <T> Stream<T> read(String service, int number, BiFunction<Rule, RuleState, List<T>> reader) {
+    private <T> Stream<T> readState(String service, int number, BiFunction<Rule, RuleState, List<T>> reader) {
         return rules
-                .read(new Instance(service, number), reader)
+                .readState(new Instance(service, number), reader)
                 .orElseThrow(() -> ProblemException.unavailable("the state of '" + service
                         + "' has not been read from Redis yet; if this lasts, check that Redis runs"))
                 .stream();
     }
 
-    private static Stream<Integer> numbers(Microservice service) {
+    private static Stream<Integer> instanceNumbers(Microservice service) {
         return IntStream.rangeClosed(1, service.scale()).boxed();
     }
 
     /** Checks the length of a request field and returns it, or an empty string if it is absent. */
-    private static String text(String name, @Nullable String value) {
-        if (value != null && value.length() > MAX_TEXT) {
-            throw ProblemException.badRequest("'" + name + "' has more than " + MAX_TEXT + " characters");
+    private static String checkedText(String name, @Nullable String value) {
+        if (value != null && value.length() > MAX_TEXT_LENGTH) {
+            throw ProblemException.badRequest("'" + name + "' has more than " + MAX_TEXT_LENGTH + " characters");
         }
         return Objects.requireNonNullElse(value, "");
     }

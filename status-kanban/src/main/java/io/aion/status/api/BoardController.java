@@ -30,10 +30,10 @@ public final class BoardController {
     private final BoardFeed feed;
     private final LiveBoard board;
     private final RuleHost rules;
-    private final CoverageWatch coverage;
+    private final CoverageWatch coverageWatch;
 
-    public BoardController(BoardFeed feed, LiveBoard board, RuleHost rules, CoverageWatch coverage) {
-        this.coverage = coverage;
+    public BoardController(BoardFeed feed, LiveBoard board, RuleHost rules, CoverageWatch coverageWatch) {
+        this.coverageWatch = coverageWatch;
         this.rules = rules;
         this.board = board;
         this.feed = feed;
@@ -43,7 +43,7 @@ public final class BoardController {
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
     @ResponseType(BoardState.class)
     public byte[] board() {
-        return feed.latest();
+        return feed.latestJson();
     }
 
     /**
@@ -61,7 +61,7 @@ public final class BoardController {
      */
     @GetMapping("/stuck")
     public List<StuckQueue> stuck() {
-        return coverage.addTo(rules.troubles(board.stuck()).asStuck());
+        return coverageWatch.withCoverageProblems(rules.troubles(board.stuckQueues()).asStuckQueues());
     }
 
     /**
@@ -76,14 +76,14 @@ public final class BoardController {
     /** Reports which limits are being checked. The absence of an alarm is meaningful only for these limits. */
     @GetMapping("/coverage")
     public List<RuleCoverage> coverage() {
-        List<RuleCoverage> all = new ArrayList<>();
-        coverage.current()
-                .forEach((rule, result) -> all.add(new RuleCoverage(
+        List<RuleCoverage> coverages = new ArrayList<>();
+        coverageWatch.current()
+                .forEach((rule, result) -> coverages.add(new RuleCoverage(
                         rule,
                         result.limits(),
                         result.checkedCount(),
                         result.blind().stream().limit(200).toList())));
-        return all;
+        return coverages;
     }
 
     /** Returns only the board's cycle statistics. It causes no extra queries to RabbitMQ. */
@@ -100,7 +100,7 @@ public final class BoardController {
         try {
             EventStream events = new EventStream(response);
             do {
-                events.send("", feed.latest());
+                events.send("", feed.latestJson());
             } while (feed.awaitNext());
         } catch (IOException e) {
             LOG.debug("a subscriber of the board is gone: {}", e.toString());

@@ -23,12 +23,12 @@ public final class BoardFactsController {
 
     private final LiveBoard board;
     private final RuleHost rules;
-    private final StaticStore redis;
+    private final StaticStore staticStore;
 
-    public BoardFactsController(LiveBoard board, RuleHost rules, StaticStore redis) {
+    public BoardFactsController(LiveBoard board, RuleHost rules, StaticStore staticStore) {
         this.board = board;
         this.rules = rules;
-        this.redis = redis;
+        this.staticStore = staticStore;
     }
 
     /** Returns the facts from which the device's health is evaluated. */
@@ -37,24 +37,24 @@ public final class BoardFactsController {
         BoardState state = board.snapshot();
         BoardState.Totals totals = state.totals();
         // Rules keep their state in Redis, so a rule without its state also means that Redis is not working.
-        boolean statesStored = rules.troubles(List.of()).own().stream()
+        boolean areRuleStatesLoaded = rules.troubles(List.of()).ownTroubles().stream()
                 .noneMatch(trouble -> trouble.cause() == RuleTrouble.Cause.NO_STATE);
         return new HealthFacts.Board(
-                state.services().stream().map(BoardFactsController::traffic).toList(),
+                state.services().stream().map(BoardFactsController::toTraffic).toList(),
                 state.cycles().stream()
                         .filter(CycleState::belowGoal)
-                        .map(BoardFactsController::missed)
+                        .map(BoardFactsController::toMissedCycle)
                         .sorted(Comparator.comparing(HealthFacts.MissedCycle::onTime))
                         .toList(),
                 totals.waiting(),
                 requireNonNullElse(totals.dead(), 0L) + requireNonNullElse(totals.unrouted(), 0L),
                 totals.lost(),
-                totals.lost() > 0 ? age(totals.lostAt(), state) : null,
-                totals.dead() == null ? age(totals.uncountedSince(), state) : null,
-                statesStored && redis.isReachable());
+                totals.lost() > 0 ? ageMillis(totals.lostAt(), state) : null,
+                totals.dead() == null ? ageMillis(totals.uncountedSince(), state) : null,
+                areRuleStatesLoaded && staticStore.isReachable());
     }
 
-    private static HealthFacts.Traffic traffic(BoardState.Line line) {
+    private static HealthFacts.Traffic toTraffic(BoardState.Line line) {
         return new HealthFacts.Traffic(
                 line.service(),
                 line.number(),
@@ -67,7 +67,7 @@ public final class BoardFactsController {
                 line.growingSince() != null);
     }
 
-    private static HealthFacts.MissedCycle missed(CycleState cycle) {
+    private static HealthFacts.MissedCycle toMissedCycle(CycleState cycle) {
         String cause = cycle.causes().isEmpty() ? "" : cycle.causes().getFirst().cause();
         return new HealthFacts.MissedCycle(
                 cycle.service(), requireNonNullElse(cycle.onTime(), 0.0), cycle.goal(), cause);
@@ -77,7 +77,7 @@ public final class BoardFactsController {
      * Returns the milliseconds between a timestamp and the snapshot, or 0 for null. The result is never negative, even
      * after the clock was set back.
      */
-    private static Long age(@Nullable String time, BoardState state) {
+    private static Long ageMillis(@Nullable String time, BoardState state) {
         return time == null ? 0 : Math.abs(Instant.parse(time).until(Instant.parse(state.at()), ChronoUnit.MILLIS));
     }
 }

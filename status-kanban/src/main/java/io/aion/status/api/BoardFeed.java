@@ -17,10 +17,10 @@ public final class BoardFeed implements AutoCloseable {
     private final LiveBoard board;
     private final Duration interval;
     private final int maxSubscribers;
-    private final Semaphore slots;
-    private final CountDownLatch stopping = new CountDownLatch(1);
-    private byte[] latest = new byte[0];
-    private long renderedAt;
+    private final Semaphore subscriberPermits;
+    private final CountDownLatch shutdownLatch = new CountDownLatch(1);
+    private byte[] latestJson = new byte[0];
+    private long serializedAtNanos;
 
     /**
      * Creates a feed.
@@ -32,39 +32,39 @@ public final class BoardFeed implements AutoCloseable {
         this.board = board;
         this.interval = interval;
         this.maxSubscribers = maxSubscribers;
-        slots = new Semaphore(maxSubscribers);
-        renderedAt = System.nanoTime() - interval.toNanos();
+        subscriberPermits = new Semaphore(maxSubscribers);
+        serializedAtNanos = System.nanoTime() - interval.toNanos();
     }
 
     /** Returns the board as JSON, at most half an update interval old. */
-    synchronized byte[] latest() {
+    synchronized byte[] latestJson() {
         long now = System.nanoTime();
-        if (now - renderedAt >= interval.toNanos() / 2) {
-            latest = JsonMapper.shared().writeValueAsBytes(board.view());
-            renderedAt = now;
+        if (now - serializedAtNanos >= interval.toNanos() / 2) {
+            latestJson = JsonMapper.shared().writeValueAsBytes(board.snapshotForViewer());
+            serializedAtNanos = now;
         }
-        return latest;
+        return latestJson;
     }
 
     void subscribe() {
-        if (!slots.tryAcquire()) {
+        if (!subscriberPermits.tryAcquire()) {
             throw ProblemException.unavailable("the board has " + maxSubscribers
                     + " subscribers, as many as aion.status-kanban.board.max-subscribers allows; close one");
         }
     }
 
     void unsubscribe() {
-        slots.release();
+        subscriberPermits.release();
     }
 
     /** Waits until the next update is due. Returns {@code false} if the service is stopping. */
     boolean awaitNext() throws InterruptedException {
-        return !stopping.await(interval.toMillis(), TimeUnit.MILLISECONDS);
+        return !shutdownLatch.await(interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Ends all subscriptions. */
     @Override
     public void close() {
-        stopping.countDown();
+        shutdownLatch.countDown();
     }
 }

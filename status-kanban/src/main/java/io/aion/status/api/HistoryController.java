@@ -1,7 +1,7 @@
 package io.aion.status.api;
 
 import io.aion.status.history.BoardHistory;
-import io.aion.status.history.KeptCycles;
+import io.aion.status.history.BestCycleStore;
 import io.aion.status.history.LastDay;
 import java.util.List;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -30,7 +30,7 @@ public final class HistoryController {
 
     /** Returns the best on-time percentage that this device has reached for each cycle length. */
     @GetMapping("/api/board/cycles/kept")
-    public List<KeptCycles.Kept> keptCycles() {
-        return history.keptCycles().all();
+    public List<BestCycleStore.Kept> keptCycles() {
+        return history.bestCycles().all();
     }
 }

@@ -7,7 +7,7 @@ import io.aion.services.Microservice;
 import io.aion.spring.ProblemException;
 import io.aion.spring.ServicesView;
 import io.aion.spring.audit.AuditFilter;
-import io.aion.status.gateway.DirectSend;
+import io.aion.status.gateway.DirectSender;
 import io.aion.status.watch.LiveBoard;
 import io.aion.topology.Names.Instance;
 import jakarta.servlet.http.HttpServletRequest;
@@ -24,11 +24,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 public final class KanbanController {
 
-    private final DirectSend sender;
+    private final DirectSender sender;
     private final ServicesView file;
     private final LiveBoard board;
 
-    public KanbanController(DirectSend sender, ServicesView file, LiveBoard board) {
+    public KanbanController(DirectSender sender, ServicesView file, LiveBoard board) {
         this.board = board;
         this.sender = sender;
         this.file = file;
@@ -49,13 +49,13 @@ public final class KanbanController {
             @RequestBody byte[] body,
             HttpServletRequest request)
             throws InterruptedException {
-        check(name, number);
+        requireInstance(name, number);
         Kanban kanban = KanbanCodec.fromJson(body);
         String id =
                 replayOf.isEmpty() ? sender.send(name, number, kanban) : sender.replay(name, number, kanban, replayOf);
         String flow = replayOf.isEmpty() ? id : replayOf;
-        AuditFilter.describe(request, name + " " + number + ", flow " + flow + auditedValues(name, kanban), "sent");
-        board.sentByHand(new Instance(name, number), id, flow);
+        AuditFilter.describe(request, name + " " + number + ", flow " + flow + auditedMetadata(name, kanban), "sent");
+        board.recordManualSend(new Instance(name, number), id, flow);
         return Map.of("id", id, "flow", flow);
     }
 
@@ -63,7 +63,7 @@ public final class KanbanController {
      * Returns the metadata to record in the audit log. Personal data can't be erased from that log later. Metadata is
      * therefore recorded only for a microservice that talks to a machine and declares no personal data.
      */
-    private String auditedValues(String name, Kanban kanban) {
+    private String auditedMetadata(String name, Kanban kanban) {
         return file.current()
                 .microservice(name)
                 .filter(service -> service.has(Trait.REACHES_MACHINE)
@@ -72,7 +72,7 @@ public final class KanbanController {
                 .orElse("");
     }
 
-    private void check(String name, int number) {
+    private void requireInstance(String name, int number) {
         file.reload();
         int scale = file.current()
                 .microservice(name)

@@ -21,7 +21,7 @@ public final class LiveVideoController {
     }
 
     /**
-     * Returns the newest frame in the format of {@link LiveFrames#next}. Responds with 204 if no new frame arrives
+     * Returns the newest frame in the format of {@link LiveFrames#awaitNextFrame}. Responds with 204 if no new frame arrives
      * within a second.
      *
      * @param seen the ID of the frame that the caller already has, or empty
@@ -34,7 +34,7 @@ public final class LiveVideoController {
             @RequestParam(defaultValue = "") String seen)
             throws InterruptedException {
 
-        return frames.next(service, number, seen)
+        return frames.awaitNextFrame(service, number, seen)
                 .map(frame -> ResponseEntity.ok()
                         .contentType(MediaType.APPLICATION_OCTET_STREAM)
                         .cacheControl(CacheControl.noStore())

@@ -5,7 +5,7 @@ import io.aion.spring.erase.Erased;
 import io.aion.spring.erase.Wanted;
 import io.aion.status.rules.RuleHost;
 import io.aion.status.rules.group.RuleTrouble;
-import io.aion.status.snapshots.SnapshotKeeper;
+import io.aion.status.snapshots.SnapshotScheduler;
 import io.aion.status.watch.LiveBoard;
 import java.util.List;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -19,9 +19,9 @@ public final class RuleController {
 
     private final RuleHost rules;
     private final LiveBoard board;
-    private final SnapshotKeeper snapshots;
+    private final SnapshotScheduler snapshots;
 
-    public RuleController(RuleHost rules, LiveBoard board, SnapshotKeeper snapshots) {
+    public RuleController(RuleHost rules, LiveBoard board, SnapshotScheduler snapshots) {
         this.rules = rules;
         this.board = board;
         this.snapshots = snapshots;
@@ -30,7 +30,7 @@ public final class RuleController {
     /** Lists the rules that currently can't evaluate their input, with the cause. These rules may miss alarms. */
     @GetMapping("/api/board/rules/trouble")
     public List<RuleTrouble> trouble() {
-        return rules.troubles(board.stuck()).all();
+        return rules.troubles(board.stuckQueues()).all();
     }
 
     /**

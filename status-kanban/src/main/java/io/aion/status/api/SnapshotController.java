@@ -29,7 +29,7 @@ public final class SnapshotController {
     @GetMapping("/api/board/snapshots/{at}")
     public List<RuleSnapshot> snapshot(@PathVariable long at) {
         return store.list().stream()
-                .filter(one -> one.at() == at)
+                .filter(summary -> summary.at() == at)
                 .findFirst()
                 .flatMap(store::read)
                 .orElseThrow(() -> ProblemException.notFound("there is no snapshot of the rules at " + at));

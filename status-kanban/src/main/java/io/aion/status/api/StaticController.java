@@ -38,8 +38,8 @@ public final class StaticController {
 
     private static final Logger LOG = LoggerFactory.getLogger(StaticController.class);
     private static final int MAX_TOPIC_BYTES = 255;
-    private static final int MAX_PAGE = 1_000;
-    private static final Duration HEARTBEAT = Duration.ofSeconds(10);
+    private static final int MAX_PAGE_SIZE = 1_000;
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(10);
 
     private final StaticStore store;
     private final StaticTopics topics;
@@ -57,10 +57,10 @@ public final class StaticController {
     @ResponseType(Map[].class)
     public byte[] list(
             @PathVariable String topic,
-            @RequestParam(defaultValue = StaticStore.BEGINNING) String after,
+            @RequestParam(defaultValue = StaticStore.START_ID) String after,
             @RequestParam(defaultValue = "100") int limit) {
-        return store.read(checkTopic(topic), checkId(after), Math.clamp(limit, 1, MAX_PAGE)).stream()
-                .map(StaticController::json)
+        return store.read(checkTopic(topic), checkId(after), Math.clamp(limit, 1, MAX_PAGE_SIZE)).stream()
+                .map(StaticController::toJson)
                 .collect(Collectors.joining(",", "[", "]"))
                 .getBytes(StandardCharsets.UTF_8);
     }
@@ -89,18 +89,18 @@ public final class StaticController {
     @ResponseType(mediaType = "text/event-stream")
     public void events(
             @PathVariable String topic,
-            @RequestHeader(name = "Last-Event-ID", defaultValue = StaticStore.BEGINNING) String after,
+            @RequestHeader(name = "Last-Event-ID", defaultValue = StaticStore.START_ID) String after,
             HttpServletResponse response)
             throws InterruptedException {
         try (StaticTopics.Subscription subscription = topics.subscribe(checkTopic(topic), checkId(after))) {
             // Read once before the response starts, so that an unreachable Redis still yields an error status.
-            List<StaticEntry> entries = subscription.next(Duration.ZERO);
+            List<StaticEntry> entries = subscription.poll(Duration.ZERO);
             EventStream events = new EventStream(response);
             while (!subscription.isClosed()) {
                 for (StaticEntry entry : entries) {
-                    events.send(entry.id(), json(entry).getBytes(StandardCharsets.UTF_8));
+                    events.send(entry.id(), toJson(entry).getBytes(StandardCharsets.UTF_8));
                 }
-                entries = subscription.next(HEARTBEAT);
+                entries = subscription.poll(HEARTBEAT_INTERVAL);
                 if (entries.isEmpty()) {
                     events.sendKeepAlive();
                 }
@@ -110,8 +110,8 @@ public final class StaticController {
         }
     }
 
-    private static String json(StaticEntry entry) {
-        return "{\"id\":\"" + entry.id() + "\",\"kanban\":" + StaticStore.json(entry.kanban()) + "}";
+    private static String toJson(StaticEntry entry) {
+        return "{\"id\":\"" + entry.id() + "\",\"kanban\":" + StaticStore.toJson(entry.kanban()) + "}";
     }
 
     private static String checkTopic(String topic) {

@@ -24,12 +24,12 @@ public final class StaticErasureController {
 
     private static final int PAGE_SIZE = 100;
     /** The maximum number of kanban that one call erases. The next call continues with the rest. */
-    private static final int MAX_ERASED = 1_000;
+    private static final int MAX_ERASED_PER_CALL = 1_000;
     /**
      * Matches an instance's data directory, {@code Data/SERVICE_NUMBER}. That path is the only indication of which
      * microservice owns a static kanban.
      */
-    private static final Pattern OWNER = Pattern.compile("(?:^|/)Data/([^/]+)_[0-9]+(?:/|$)");
+    private static final Pattern DATA_DIRECTORY = Pattern.compile("(?:^|/)Data/([^/]+)_[0-9]+(?:/|$)");
 
     private final StaticStore store;
 
@@ -45,27 +45,27 @@ public final class StaticErasureController {
     public Erased erase(@RequestBody Wanted wanted) {
         Wanted.ItemMatcher matcher = wanted.new ItemMatcher();
         List<String> files = new ArrayList<>();
-        long found = 0;
+        long matchCount = 0;
         for (String topic : store.topics().stream().sorted().toList()) {
-            List<StaticEntry> entries = store.read(topic, StaticStore.BEGINNING, PAGE_SIZE);
+            List<StaticEntry> entries = store.read(topic, StaticStore.START_ID, PAGE_SIZE);
             while (!entries.isEmpty()) {
                 for (StaticEntry entry : entries) {
                     // A dry run counts all matches, but lists only the files of the kanban that one call would erase. A
                     // real run counts only the kanban that it has deleted.
-                    if ((wanted.dryRun() || found < MAX_ERASED) && matches(matcher, entry)) {
-                        found += wanted.dryRun() || store.delete(topic, entry.id()) ? 1 : 0;
-                        if (found <= MAX_ERASED) {
-                            files.addAll(files(entry.kanban()));
+                    if ((wanted.dryRun() || matchCount < MAX_ERASED_PER_CALL) && matches(matcher, entry)) {
+                        matchCount += wanted.dryRun() || store.delete(topic, entry.id()) ? 1 : 0;
+                        if (matchCount <= MAX_ERASED_PER_CALL) {
+                            files.addAll(filePaths(entry.kanban()));
                         }
                     }
                 }
                 entries = store.read(topic, entries.getLast().id(), PAGE_SIZE);
             }
         }
-        return new Erased(found, "", files);
+        return new Erased(matchCount, "", files);
     }
 
-    private static List<String> files(Kanban kanban) {
+    private static List<String> filePaths(Kanban kanban) {
         String folder = kanban.dataPath();
         return kanban.fileList().stream()
                 .flatMap(name -> {
@@ -81,17 +81,17 @@ public final class StaticErasureController {
     private static boolean matches(Wanted.ItemMatcher matcher, StaticEntry entry) {
         Kanban kanban = entry.kanban();
         // A Redis stream ID is <milliseconds>-<sequence>.
-        Instant at = Instant.ofEpochMilli(
+        Instant storedAt = Instant.ofEpochMilli(
                 Long.parseLong(entry.id().substring(0, entry.id().indexOf('-'))));
         // Test the kanban for each microservice that owns one of its paths, and once without an owner ("").
         return Stream.concat(Stream.of("", kanban.dataPath()), kanban.fileList().stream())
-                .map(StaticErasureController::owner)
+                .map(StaticErasureController::ownerOf)
                 .distinct()
-                .anyMatch(service -> matcher.matchesKanban(kanban.metadata(), service, at));
+                .anyMatch(service -> matcher.matchesKanban(kanban.metadata(), service, storedAt));
     }
 
-    private static String owner(String path) {
-        Matcher owner = OWNER.matcher(path);
-        return owner.find() ? owner.group(1) : "";
+    private static String ownerOf(String path) {
+        Matcher matcher = DATA_DIRECTORY.matcher(path);
+        return matcher.find() ? matcher.group(1) : "";
     }
 }

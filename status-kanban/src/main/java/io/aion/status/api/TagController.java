@@ -25,9 +25,9 @@ import org.springframework.web.bind.annotation.RestController;
 public final class TagController {
 
     /** A connector's default interval between full readings, in seconds. */
-    private static final long DEFAULT_FULL_EVERY = 60;
+    private static final long DEFAULT_FULL_EVERY_SECONDS = 60;
 
-    private static final Duration MAX_HOLD = Duration.ofDays(7);
+    private static final Duration MAX_SILENCE = Duration.ofDays(7);
 
     private final RuleHost rules;
     private final ServicesView file;
@@ -61,61 +61,61 @@ public final class TagController {
         if (!(current.microservice(service).orElse(null) instanceof Microservice source)) {
             return new TagFacts(List.of(), Map.of(), 0);
         }
-        List<TagLimit> limits = targets(source)
+        List<TagLimit> limits = receiverNames(source)
                 .flatMap(name -> current.microservice(name).stream())
                 .filter(rule -> rule.has(Trait.RAISES_ALARMS))
-                .flatMap(rule -> limits(rule, machine))
+                .flatMap(rule -> limitsOf(rule, machine))
                 .toList();
         // Only the microservice's own tag list counts. A rule does not inherit the units of its senders, because it may
         // have converted the values.
         Map<String, String> units = source.readyMade()
-                .map(reader -> TagList.readUnits(rules.servicesDir(), reader))
+                .map(connector -> TagList.readUnits(rules.servicesDir(), connector))
                 .orElse(Map.of());
         // A rule is driven by its input, so it may be silent for as long as its senders. The exception is a window
         // rule, which sends by the clock.
-        long hold = current.microservices().values().stream()
+        long maxSilenceMillis = current.microservices().values().stream()
                 .filter(other -> other.equals(source)
                         || (source.isRule()
                                 && !source.isWindow()
-                                && targets(other).anyMatch(service::equals)))
-                .mapToLong(TagController::hold)
+                                && receiverNames(other).anyMatch(service::equals)))
+                .mapToLong(TagController::maxSilenceMillis)
                 .max()
                 .orElse(0);
-        return new TagFacts(limits, units, hold);
+        return new TagFacts(limits, units, maxSilenceMillis);
     }
 
     /** Returns the ranges in an alarm rule's limit list, and the comparisons in its {@code when} condition. */
-    private Stream<TagLimit> limits(Microservice rule, String machine) {
+    private Stream<TagLimit> limitsOf(Microservice rule, String machine) {
         return Stream.concat(
                         rules.limits(rule.name()).limitsOf(machine).stream()
                                 .filter(limit -> !limit.terms().isDiscrete()),
                         TagValues.limitsInCondition(rule.setting("when")).stream())
-                .map(limit -> new TagLimit(rule.name(), limit.field(), finite(limit.low()), finite(limit.high())));
+                .map(limit -> new TagLimit(rule.name(), limit.field(), finiteOrNull(limit.low()), finiteOrNull(limit.high())));
     }
 
     /**
      * Returns how long a source with {@code onlyChanges} may be silent, in milliseconds, or 0 for any other source.
      * With a deadband, the source sends a full reading every {@code fullEvery} seconds, and twice that time is allowed.
-     * Without a deadband, it is silent until a value changes, so {@link #MAX_HOLD} is allowed.
+     * Without a deadband, it is silent until a value changes, so {@link #MAX_SILENCE} is allowed.
      */
-    private static long hold(Microservice source) {
+    private static long maxSilenceMillis(Microservice source) {
         if (!source.setting("onlyChanges").equals("true")) {
             return 0;
         }
         String fullEvery = source.setting("fullEvery");
         return source.setting("deadband").isEmpty()
-                ? MAX_HOLD.toMillis()
-                : 2_000 * (fullEvery.isEmpty() ? DEFAULT_FULL_EVERY : Long.parseLong(fullEvery));
+                ? MAX_SILENCE.toMillis()
+                : 2_000 * (fullEvery.isEmpty() ? DEFAULT_FULL_EVERY_SECONDS : Long.parseLong(fullEvery));
     }
 
-    private static Stream<String> targets(Microservice source) {
+    private static Stream<String> receiverNames(Microservice source) {
         return source.nextService().values().stream()
                 .flatMap(List::stream)
                 .map(Microservice.Next::name)
                 .distinct();
     }
 
-    private static @Nullable Double finite(double limit) {
+    private static @Nullable Double finiteOrNull(double limit) {
         return Double.isFinite(limit) ? limit : null;
     }
 }

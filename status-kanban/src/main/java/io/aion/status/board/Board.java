@@ -37,33 +37,33 @@ public final class Board {
     /**
      * The limits on what the board keeps in memory.
      *
-     * @param instances the maximum number of rows for instances that are not in {@code services.yml}
-     * @param ids the number of recent kanban IDs, which are kept to detect duplicates and to measure hops
-     * @param expected the maximum number of kanban expected at one instance
-     * @param grace how long a kanban may be in transit before it is missing; must exceed the age of queue counts
+     * @param maxUnlistedInstances the maximum number of rows for instances that are not in {@code services.yml}
+     * @param maxRecentIds the number of recent kanban IDs, which are kept to detect duplicates and to measure hops
+     * @param maxExpected the maximum number of kanban expected at one instance
+     * @param gracePeriod how long a kanban may be in transit before it is missing; must exceed the age of queue counts
      */
-    public record Limits(int instances, int ids, int expected, Duration grace) {
+    public record MemoryLimits(int maxUnlistedInstances, int maxRecentIds, int maxExpected, Duration gracePeriod) {
 
         /** 20,000 IDs cover 100 s at 200 kanban/s and take 0.6 MB. Queue counts can be 10 s old. */
-        public static final Limits DEFAULT = new Limits(1_000, 20_000, 10_000, Duration.ofSeconds(15));
+        public static final MemoryLimits DEFAULT = new MemoryLimits(1_000, 20_000, 10_000, Duration.ofSeconds(15));
     }
 
     private static final InstanceLine EMPTY_LINE = new InstanceLine();
-    private static final Comparator<Instance> ORDER =
+    private static final Comparator<Instance> INSTANCE_ORDER =
             Comparator.comparing(Instance::service).thenComparingInt(Instance::number);
     private static final int MAX_HOPS = 4_096;
     private static final int MAX_EDGES = 5_000;
 
-    private final Limits limits;
+    private final MemoryLimits limits;
     private final Map<Instance, InstanceLine> lines = new HashMap<>();
     private final Map<Instance, QueueHealth> queues = new HashMap<>();
-    private final SentKanban sent;
+    private final RecentKanbanIndex recentKanban;
     /** The send time of the last kanban on each edge, to detect reordering. */
-    private final BoundedMap<Edge, Long> lastOnEdge = new BoundedMap<>(MAX_EDGES);
-    private final BoundedMap<Edge, List<Destination>> targetsOfEdge = new BoundedMap<>(MAX_EDGES);
-    private final Hops hops = new Hops(MAX_HOPS);
-    private final LossDetector expected;
-    private final UnloggedCounter unlogged;
+    private final BoundedMap<OutputEdge, Long> lastSentAtByEdge = new BoundedMap<>(MAX_EDGES);
+    private final BoundedMap<OutputEdge, List<Destination>> targetsByEdge = new BoundedMap<>(MAX_EDGES);
+    private final HopTimes hops = new HopTimes(MAX_HOPS);
+    private final LossDetector lossDetector;
+    private final UnloggedCounter unloggedCounter;
     private final CycleBoard cycles = new CycleBoard();
 
     private InstanceRoutes routes = InstanceRoutes.of(ServicesFile.empty());
@@ -72,9 +72,9 @@ public final class Board {
     private final List<InstanceRoutes> formerRoutes = new ArrayList<>();
 
     /** The instances in {@code services.yml} that receive or send kanban. */
-    private Set<Instance> known = Set.of();
+    private Set<Instance> listedInstances = Set.of();
 
-    private Set<Instance> queued = Set.of();
+    private Set<Instance> queuedInstances = Set.of();
     /**
      * The rules, and the microservices with a next service. When one of them handles a kanban without sending an
      * output, that does not count as an output.
@@ -83,19 +83,19 @@ public final class Board {
 
     private long routesChangedAt;
     /** The latest queue depths, or null while RabbitMQ does not report them. */
-    private @Nullable Depths depths;
+    private @Nullable ReportedDepths depths;
 
-    private long countedAt;
-    private final TakenKanban taken = new TakenKanban();
+    private long depthsUpdatedAt;
+    private final DequeueCounter dequeueCounter = new DequeueCounter();
     private long finishedCount;
-    private long reordered;
-    private long repeated;
+    private long reorderedCount;
+    private long duplicateCount;
 
-    public Board(Limits limits) {
+    public Board(MemoryLimits limits) {
         this.limits = limits;
-        this.sent = new SentKanban(limits.ids());
-        this.expected = new LossDetector(limits.expected(), micros(limits.grace()));
-        this.unlogged = new UnloggedCounter(limits.expected(), micros(limits.grace()));
+        this.recentKanban = new RecentKanbanIndex(limits.maxRecentIds());
+        this.lossDetector = new LossDetector(limits.maxExpected(), toMicros(limits.gracePeriod()));
+        this.unloggedCounter = new UnloggedCounter(limits.maxExpected(), toMicros(limits.gracePeriod()));
     }
 
     /**
@@ -103,41 +103,41 @@ public final class Board {
      * period, a kanban is expected only at targets that the old and new routes share.
      */
     public void updateRoutes(ServicesFile file, long now) {
-        InstanceRoutes before = routes;
+        InstanceRoutes previousRoutes = routes;
         routes = InstanceRoutes.of(file);
-        forgetFormerRoutes(now);
-        if (!known.isEmpty()) {
-            formerRoutes.add(before);
+        expireFormerRoutes(now);
+        if (!listedInstances.isEmpty()) {
+            formerRoutes.add(previousRoutes);
         }
         // Stop expecting kanban at the target of a removed edge. The service broker holds kanban back while it changes
         // routes, and then sends them along the new edges.
         Set<InstanceRoutes.Edge> edges = Set.copyOf(routes.edges());
-        before.edges().stream().filter(edge -> !edges.contains(edge)).forEach(edge -> expected.forget(edge.target()));
-        targetsOfEdge.clear();
+        previousRoutes.edges().stream().filter(edge -> !edges.contains(edge)).forEach(edge -> lossDetector.forget(edge.target()));
+        targetsByEdge.clear();
         routesChangedAt = now;
-        countedAt = countedAt == 0 ? now : countedAt;
-        Set<Instance> all = new HashSet<>();
+        depthsUpdatedAt = depthsUpdatedAt == 0 ? now : depthsUpdatedAt;
+        Set<Instance> publishing = new HashSet<>();
         Set<Instance> withQueue = new HashSet<>();
         for (Microservice service : file.microservices().values()) {
             for (int number = 1; number <= service.scale(); number++) {
                 Instance instance = new Instance(service.name(), number);
                 if (InstanceRoutes.publishes(service)) {
-                    all.add(instance);
+                    publishing.add(instance);
                 }
                 if (service.hasQueue()) {
                     withQueue.add(instance);
                 }
             }
         }
-        known = Set.copyOf(all);
+        listedInstances = Set.copyOf(publishing);
         forwarders = file.microservices().values().stream()
                 .filter(service -> service.isRule() || !service.nextService().isEmpty())
                 .map(Microservice::name)
                 .collect(Collectors.toSet());
-        queued = Set.copyOf(withQueue);
-        queued.forEach(instance -> queues.computeIfAbsent(instance, _ -> new QueueHealth()));
-        expected.retain(known::contains);
-        unlogged.watch(file.microservices().values().stream()
+        queuedInstances = Set.copyOf(withQueue);
+        queuedInstances.forEach(instance -> queues.computeIfAbsent(instance, _ -> new QueueHealth()));
+        lossDetector.retainInstances(listedInstances::contains);
+        unloggedCounter.trackServices(file.microservices().values().stream()
                 .filter(Microservice::inMemory)
                 .map(Microservice::name)
                 .collect(Collectors.toSet()));
@@ -151,77 +151,77 @@ public final class Board {
 
     /** Returns the instances that have a queue according to {@code services.yml}. */
     public Set<Instance> queuedInstances() {
-        return queued;
+        return queuedInstances;
     }
 
     /** Records a finished kanban from the log. */
-    public void finished(FinishedKanban record, long now) {
+    public void recordFinished(FinishedKanban kanban, long now) {
         // A time of 0, like an empty ID, means that the client did not set it.
-        if (record.sent() == 0 && line(record.instance()) instanceof InstanceLine source) {
+        if (kanban.sentAt() == 0 && lineFor(kanban.instance()) instanceof InstanceLine source) {
             source.recordUndated(now);
         }
-        if (!record.id().isEmpty() && sent.find(record.id()) != null) {
-            repeated++;
+        if (!kanban.id().isEmpty() && recentKanban.find(kanban.id()) != null) {
+            duplicateCount++;
             return;
         }
         finishedCount++;
-        countOrder(record);
-        cycles.finished(record.instance(), record.parents(), record.sent(), record.entered(), record.left(), now);
-        InstanceLine line = line(record.instance());
+        countReordering(kanban);
+        cycles.recordFinished(kanban.instance(), kanban.parents(), kanban.sentAt(), kanban.handlerStartedAt(), kanban.handlerEndedAt(), now);
+        InstanceLine line = lineFor(kanban.instance());
         if (line != null) {
             // An empty key marks a receipt: the input was handled without an output.
-            line.recordOut(record, !record.key().isEmpty() || !forwarders.contains(record.service()));
+            line.recordOut(kanban, !kanban.key().isEmpty() || !forwarders.contains(kanban.service()));
         }
-        if (record.entered() > 0 && queues.get(record.instance()) instanceof QueueHealth queue) {
-            queue.activity.recordWork(record.left() - record.entered());
+        if (kanban.handlerStartedAt() > 0 && queues.get(kanban.instance()) instanceof QueueHealth queue) {
+            queue.activity.recordWork(kanban.handlerEndedAt() - kanban.handlerStartedAt());
         }
         // The parents are the inputs from which this kanban was produced, so they have arrived at the instance.
         boolean hasNewInput = false;
-        for (String parent : record.parents()) {
-            expected.checkCatchingUp(record.instance(), parent, now);
-            if (arrived(record.instance(), line, parent, record.flow(), record.entered())) {
+        for (String parent : kanban.parents()) {
+            lossDetector.markIfCatchingUp(kanban.instance(), parent, now);
+            if (recordArrival(kanban.instance(), line, parent, kanban.flow(), kanban.handlerStartedAt())) {
                 hasNewInput = true;
-                unlogged.handled(record.service(), parent, now);
+                unloggedCounter.recordHandled(kanban.service(), parent, now);
             }
         }
         // All outputs of one handler call report the same duration, so count it once.
-        if (hasNewInput && line != null && record.entered() > 0) {
-            line.recordWork(record.left() - record.entered());
+        if (hasNewInput && line != null && kanban.handlerStartedAt() > 0) {
+            line.recordWork(kanban.handlerEndedAt() - kanban.handlerStartedAt());
         }
-        if (!record.id().isEmpty()) {
-            sent.add(record.id(), record.sent(), record.flow());
-            expect(record, now);
+        if (!kanban.id().isEmpty()) {
+            recentKanban.add(kanban.id(), kanban.sentAt(), kanban.flow());
+            expect(kanban, now);
         }
     }
 
     /**
-     * Records that a {@link #finished} kanban was sent in a batch, which RabbitMQ counts as one message. The kanban of
+     * Records that a {@link #recordFinished} kanban was sent in a batch, which RabbitMQ counts as one message. The kanban of
      * a batch have the same offset in the log.
      */
-    public void batched(FinishedKanban record, long offset, long now) {
-        for (Destination target : targetsOfEdge.getOrDefault(new Edge(record.instance(), record.key()), List.of())) {
-            queue(new Instance(target.service(), target.instanceNumber()))
-                    .ifPresent(queue -> queue.batches.sent(offset, record.id(), now));
+    public void recordBatched(FinishedKanban kanban, long offset, long now) {
+        for (Destination target : targetsByEdge.getOrDefault(new OutputEdge(kanban.instance(), kanban.key()), List.of())) {
+            queueOf(new Instance(target.service(), target.instanceNumber()))
+                    .ifPresent(queue -> queue.batches.recordSent(offset, kanban.id(), now));
         }
     }
 
     /** Records a kanban that the gRPC gateway considers handled although the microservice sent no output. */
-    public void handled(Instance instance, String id, String flow, long entered) {
-        arrived(instance, line(instance), id, flow, entered);
-        cycles.unanswered(instance, id);
+    public void recordHandled(Instance instance, String id, String flow, long handlerStartedAt) {
+        recordArrival(instance, lineFor(instance), id, flow, handlerStartedAt);
+        cycles.recordNoOutput(instance, id);
     }
 
     /**
      * Records a kanban that an operator sent to this instance. The caller must report it, because the log does not
      * contain the instance number.
      */
-    public void sentByHand(Instance instance, String id, String flow) {
-        queue(instance).ifPresent(queue -> queue.sent(id, flow));
+    public void recordManualSend(Instance instance, String id, String flow) {
+        queueOf(instance).ifPresent(queue -> queue.recordSent(id, flow));
     }
 
     /** Records a logged kanban that was sent directly to this microservice, by an operator or from another device. */
-    public void sentDirectly(String service, String id) {
-        unlogged.logged(service, id);
+    public void recordDirectSend(String service, String id) {
+        unloggedCounter.recordLogged(service, id);
     }
 
     /**
@@ -230,181 +230,181 @@ public final class Board {
      *
      * @param instance the instance that dead-lettered the kanban and now receives it; unnamed for an unrouted kanban
      */
-    public void sentAgain(Instance instance, String id, String flow, long at) {
-        if (sent.find(id) != null) {
-            sent.add(id, at, flow);
+    public void recordResend(Instance instance, String id, String flow, long resentAt) {
+        if (recentKanban.find(id) != null) {
+            recentKanban.add(id, resentAt, flow);
         }
-        sentByHand(instance, id, flow);
+        recordManualSend(instance, id, flow);
     }
 
     /** Records an instance's report of its progress or of an outage of its remote system. */
-    public void progress(ProgressReport report) {
+    public void recordProgress(ProgressReport report) {
         if (report.id().equals(Progress.OUTAGE)) {
-            queue(report.instance()).ifPresent(queue -> queue.outage(report.text(), report.at()));
+            queueOf(report.instance()).ifPresent(queue -> queue.recordOutage(report.text(), report.readAt()));
             return;
         }
-        InstanceLine line = line(report.instance());
+        InstanceLine line = lineFor(report.instance());
         if (line != null) {
             line.recordProgress(report);
         }
-        queue(report.instance()).ifPresent(queue -> queue.activity.markActive());
+        queueOf(report.instance()).ifPresent(queue -> queue.activity.markActive());
     }
 
     /** Records that an operator dropped or set aside a microservice's backlog, so that it is not counted as lost. */
-    public void emptied(String service) {
-        expected.forget(service);
+    public void recordBacklogRemoved(String service) {
+        lossDetector.forget(service);
     }
 
     /** Records that an operator dropped a dead-lettered kanban, possibly before RabbitMQ counted it. */
-    public void dropped(Instance instance, String id) {
-        expected.forget(instance, id);
+    public void recordDropped(Instance instance, String id) {
+        lossDetector.forget(instance, id);
     }
 
     /** Suspends loss detection while kanban wait in a temporary queue, where they would look lost. */
     public void suspendLossDetection() {
-        expected.depthsUnknown();
+        lossDetector.markDepthsUnknown();
     }
 
     /** Records new queue depths from RabbitMQ. */
-    public void updateDepths(Depths messages, long now) {
-        Depths newest = messages.withBatches(queues, now);
+    public void updateDepths(ReportedDepths messageDepths, long now) {
+        ReportedDepths kanbanDepths = messageDepths.withBatchesExpanded(queues, now);
         // If RabbitMQ was unreachable until now, restart the grace period: no route change can have been applied during
         // the outage.
         routesChangedAt = depths == null ? now : routesChangedAt;
-        taken.update(newest);
-        depths = newest;
-        countedAt = now;
+        dequeueCounter.update(kanbanDepths);
+        depths = kanbanDepths;
+        depthsUpdatedAt = now;
         queues.keySet()
-                .removeIf(one -> !queued.contains(one) && !newest.counted().containsKey(one));
-        newest.counted()
+                .removeIf(instance -> !queuedInstances.contains(instance) && !kanbanDepths.apiCounts().containsKey(instance));
+        kanbanDepths.apiCounts()
                 .forEach((instance, count) ->
                         queues.computeIfAbsent(instance, _ -> new QueueHealth()).recordCount(count, now));
-        expected.updateDepths(newest, now);
+        lossDetector.updateDepths(kanbanDepths, now);
     }
 
     /** Marks the queue depths as unknown because RabbitMQ is unreachable. */
-    public void depthsUnknown() {
-        taken.resetRates();
+    public void markDepthsUnknown() {
+        dequeueCounter.resetRates();
         depths = null;
-        expected.depthsUnknown();
+        lossDetector.markDepthsUnknown();
     }
 
     /** Returns the queues whose instance has been idle too long despite waiting kanban, or reports an outage. */
-    public List<StuckQueue> stuck(long now) {
+    public List<StuckQueue> stuckQueues(long now) {
         return queues.entrySet().stream()
-                .flatMap(queue -> queue.getValue().stuck(queue.getKey(), now, routes, queues).stream())
+                .flatMap(queue -> queue.getValue().describeIfStuck(queue.getKey(), now, routes, queues).stream())
                 .toList();
     }
 
     /** Returns when an instance's oldest unfinished flow began (epoch milliseconds), or {@link Long#MAX_VALUE}. */
     public long oldestUnfinished(Instance instance) {
-        return queue(instance)
+        return queueOf(instance)
                 .flatMap(QueueHealth::oldestFlow)
                 .map(flow -> KanbanId.timestampMillis(flow).orElse(Long.MAX_VALUE))
                 .orElse(Long.MAX_VALUE);
     }
 
     /** Returns a snapshot of the board. */
-    public BoardState state(long now) {
-        Set<Instance> shown = new TreeSet<>(ORDER);
-        shown.addAll(known);
-        shown.addAll(lines.keySet());
+    public BoardState snapshot(long now) {
+        Set<Instance> shownInstances = new TreeSet<>(INSTANCE_ORDER);
+        shownInstances.addAll(listedInstances);
+        shownInstances.addAll(lines.keySet());
         if (depths != null) {
             depths.waiting().entrySet().stream()
                     .filter(queue -> queue.getValue() > 0)
-                    .forEach(queue -> shown.add(queue.getKey()));
+                    .forEach(queue -> shownInstances.add(queue.getKey()));
         }
-        List<BoardState.Line> services = new ArrayList<>(shown.size());
-        long waiting = 0;
-        for (Instance instance : shown) {
+        List<BoardState.Line> services = new ArrayList<>(shownInstances.size());
+        long totalWaiting = 0;
+        for (Instance instance : shownInstances) {
             Long depth = depths == null ? null : depths.waiting().get(instance);
-            waiting += depth == null ? 0 : depth;
+            totalWaiting += depth == null ? 0 : depth;
             services.add(lines.getOrDefault(instance, EMPTY_LINE)
-                    .line(instance, depth, queue(instance).flatMap(queue -> queue.growth(now)), taken, now));
+                    .toLine(instance, depth, queueOf(instance).flatMap(queue -> queue.growth(now)), dequeueCounter, now));
         }
-        List<@Nullable Double> hop = hops.millis(0.5, 0.99);
-        long lost = expected.lost(now);
+        List<@Nullable Double> hopQuantiles = hops.quantilesMillis(0.5, 0.99);
+        long lost = lossDetector.updateLostCount(now);
         return new BoardState(
-                IsoTimes.micros(now),
+                IsoTimes.formatMicros(now),
                 services,
                 new BoardState.Totals(
                         finishedCount,
                         lost,
-                        expected.increasedAt() == 0 ? null : IsoTimes.micros(expected.increasedAt()),
-                        expected.unknownSince(),
-                        waiting,
-                        depths == null && countedAt > 0 ? IsoTimes.micros(countedAt) : null,
+                        lossDetector.lastIncreaseAt() == 0 ? null : IsoTimes.formatMicros(lossDetector.lastIncreaseAt()),
+                        lossDetector.lossUnknownSince(),
+                        totalWaiting,
+                        depths == null && depthsUpdatedAt > 0 ? IsoTimes.formatMicros(depthsUpdatedAt) : null,
                         depths == null ? null : depths.dead(),
                         depths == null ? null : depths.unrouted(),
-                        hop.get(0),
-                        hop.get(1),
-                        hops.areStarts(),
-                        reordered,
-                        repeated,
-                        unlogged.count(now)),
+                        hopQuantiles.get(0),
+                        hopQuantiles.get(1),
+                        hops.measuresStartup(),
+                        reorderedCount,
+                        duplicateCount,
+                        unloggedCounter.count(now)),
                 cycles.states());
     }
 
     /** Records that an instance received a kanban, and returns whether this was the first time. */
-    private boolean arrived(Instance instance, @Nullable InstanceLine line, String parent, String flow, long entered) {
-        SentKanban.Sent origin = sent.find(parent);
+    private boolean recordArrival(Instance instance, @Nullable InstanceLine line, String parentId, String flow, long handlerStartedAt) {
+        RecentKanbanIndex.SendInfo parentSend = recentKanban.find(parentId);
         if (queues.get(instance) instanceof QueueHealth queue) {
-            queue.finished(parent);
+            queue.recordFinished(parentId);
         }
         boolean isNew = false;
         if (line != null) {
-            isNew = line.recordIn(parent, origin == null || origin.flow() == null ? flow : origin.flow(), entered);
-            if (isNew && origin != null && origin.at() > 0 && entered >= origin.at()) {
-                boolean start = line.startedAfter(origin.at());
-                line.recordHop(entered - origin.at(), start);
-                hops.add(entered - origin.at(), start);
+            isNew = line.recordIn(parentId, parentSend == null || parentSend.flow() == null ? flow : parentSend.flow(), handlerStartedAt);
+            if (isNew && parentSend != null && parentSend.sentAt() > 0 && handlerStartedAt >= parentSend.sentAt()) {
+                boolean includesStartup = line.startedAfter(parentSend.sentAt());
+                line.recordHop(handlerStartedAt - parentSend.sentAt(), includesStartup);
+                hops.add(handlerStartedAt - parentSend.sentAt(), includesStartup);
             }
         }
-        if (known.contains(instance)) {
-            expected.arrived(instance, parent);
+        if (listedInstances.contains(instance)) {
+            lossDetector.recordArrival(instance, parentId);
         }
         return isNew;
     }
 
     /** Registers a kanban at each instance that should receive it, to detect losses, late cycles and stuck queues. */
-    private void expect(FinishedKanban record, long now) {
-        if (record.key().isEmpty() || record.traced() || !record.device().isEmpty()) {
+    private void expect(FinishedKanban kanban, long now) {
+        if (kanban.key().isEmpty() || kanban.traced() || !kanban.device().isEmpty()) {
             return; // No microservice on this device is expected to receive it.
         }
-        List<Destination> targets = targetsOfEdge.computeIfAbsent(
-                new Edge(record.instance(), record.key()),
-                _ -> routes.destinations(record.service(), record.key(), record.number()));
+        List<Destination> targets = targetsByEdge.computeIfAbsent(
+                new OutputEdge(kanban.instance(), kanban.key()),
+                _ -> routes.destinations(kanban.service(), kanban.key(), kanban.number()));
         for (Destination target : targets) {
-            unlogged.logged(target.service(), record.id());
+            unloggedCounter.recordLogged(target.service(), kanban.id());
         }
-        forgetFormerRoutes(now);
-        for (InstanceRoutes old : formerRoutes) {
-            List<Destination> former = old.destinations(record.service(), record.key(), record.number());
-            targets = targets.stream().filter(former::contains).toList();
+        expireFormerRoutes(now);
+        for (InstanceRoutes oldRoutes : formerRoutes) {
+            List<Destination> formerTargets = oldRoutes.destinations(kanban.service(), kanban.key(), kanban.number());
+            targets = targets.stream().filter(formerTargets::contains).toList();
         }
         for (Destination target : targets) {
             if (target.isLocal()) {
                 Instance instance = new Instance(target.service(), target.instanceNumber());
-                expected.expect(instance, record.id(), record.sent(), now);
-                cycles.sentTo(instance, record.id(), record.sent(), now);
+                lossDetector.expect(instance, kanban.id(), kanban.sentAt(), now);
+                cycles.recordInput(instance, kanban.id(), kanban.sentAt(), now);
                 if (queues.get(instance) instanceof QueueHealth queue) {
-                    queue.sent(record.id(), record.flow());
+                    queue.recordSent(kanban.id(), kanban.flow());
                 }
             }
         }
     }
 
-    private void forgetFormerRoutes(long now) {
-        if (depths != null && Math.abs(now - routesChangedAt) >= micros(limits.grace())) {
+    private void expireFormerRoutes(long now) {
+        if (depths != null && Math.abs(now - routesChangedAt) >= toMicros(limits.gracePeriod())) {
             formerRoutes.clear();
         }
     }
 
-    private void countOrder(FinishedKanban record) {
-        if (record.sent() > 0) {
-            Long last = lastOnEdge.put(new Edge(record.instance(), record.key()), record.sent());
-            if (last != null && last > record.sent()) {
-                reordered++;
+    private void countReordering(FinishedKanban kanban) {
+        if (kanban.sentAt() > 0) {
+            Long previousSentAt = lastSentAtByEdge.put(new OutputEdge(kanban.instance(), kanban.key()), kanban.sentAt());
+            if (previousSentAt != null && previousSentAt > kanban.sentAt()) {
+                reorderedCount++;
             }
         }
     }
@@ -413,22 +413,22 @@ public final class Board {
      * Returns an instance's row, creating it if necessary. Returns null if there are too many rows for instances that
      * are not in {@code services.yml}.
      */
-    private @Nullable InstanceLine line(Instance instance) {
+    private @Nullable InstanceLine lineFor(Instance instance) {
         InstanceLine line = lines.get(instance);
-        if (line == null && (known.contains(instance) || lines.size() < limits.instances() + known.size())) {
+        if (line == null && (listedInstances.contains(instance) || lines.size() < limits.maxUnlistedInstances() + listedInstances.size())) {
             line = new InstanceLine();
             lines.put(instance, line);
         }
         return line;
     }
 
-    private Optional<QueueHealth> queue(Instance instance) {
+    private Optional<QueueHealth> queueOf(Instance instance) {
         return Optional.ofNullable(queues.get(instance));
     }
 
-    private static long micros(Duration duration) {
+    private static long toMicros(Duration duration) {
         return TimeUnit.NANOSECONDS.toMicros(duration.toNanos());
     }
 
-    private record Edge(Instance instance, String key) {}
+    private record OutputEdge(Instance instance, String key) {}
 }

@@ -6,15 +6,15 @@ import java.util.Map;
 /** A bounded map that evicts its oldest entry when it is full. */
 public final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
 
-    private final int limit;
+    private final int maxEntries;
 
-    /** Creates a map that holds at most {@code limit} entries. */
-    public BoundedMap(int limit) {
-        this.limit = limit;
+    /** Creates a map that holds at most {@code maxEntries} entries. */
+    public BoundedMap(int maxEntries) {
+        this.maxEntries = maxEntries;
     }
 
     @Override
     protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-        return size() > limit;
+        return size() > maxEntries;
     }
 }

@@ -14,9 +14,9 @@ import java.util.List;
  * @param key the connection key, or empty if the parent was handled without an output
  * @param device the remote device that the kanban addressed, or empty if it is routed by {@code services.yml}
  * @param traced whether the microservice sent it to a queue of its own choice, whose name is then the key
- * @param sent when it was published to RabbitMQ
- * @param entered when the handler was called with the parent
- * @param left when the handler returned
+ * @param sentAt when it was published to RabbitMQ
+ * @param handlerStartedAt when the handler was called with the parent
+ * @param handlerEndedAt when the handler returned
  */
 public record FinishedKanban(
         String id,
@@ -27,9 +27,9 @@ public record FinishedKanban(
         String key,
         String device,
         boolean traced,
-        long sent,
-        long entered,
-        long left) {
+        long sentAt,
+        long handlerStartedAt,
+        long handlerEndedAt) {
     public FinishedKanban {
         parents = List.copyOf(parents);
     }
@@ -42,10 +42,10 @@ public record FinishedKanban(
             String service,
             int number,
             String key,
-            long sent,
-            long entered,
-            long left) {
-        this(id, flow, parents, service, number, key, "", false, sent, entered, left);
+            long sentAt,
+            long handlerStartedAt,
+            long handlerEndedAt) {
+        this(id, flow, parents, service, number, key, "", false, sentAt, handlerStartedAt, handlerEndedAt);
     }
 
     /** Returns the instance that finished the kanban. */

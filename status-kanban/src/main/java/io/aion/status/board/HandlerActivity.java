@@ -9,32 +9,32 @@ import java.util.Arrays;
 final class HandlerActivity {
 
     /** The minimum idle limit. Few microservices need longer for one kanban, and slower ones can report progress. */
-    private static final long MIN_LIMIT = 60_000_000;
+    private static final long MIN_IDLE_LIMIT_MICROS = 60_000_000;
     /** An instance may take this many times as long as its slowest recent kanban took. */
-    private static final int LIMIT_FACTOR = 3;
+    private static final int IDLE_LIMIT_FACTOR = 3;
 
-    private static final int SAMPLES = 32;
+    private static final int MAX_DURATIONS = 32;
 
     /** A ring buffer of the most recent handler durations. */
-    private final long[] durations = new long[SAMPLES];
-    private int next;
+    private final long[] durations = new long[MAX_DURATIONS];
+    private int nextIndex;
     /** Whether the instance reports its handler durations. If not, they are estimated from the queue counts. */
-    private boolean reportsTimes;
-    private boolean active;
-    private long waiting;
-    private long dequeued;
+    private boolean reportsDurations;
+    private boolean wasActiveSinceLastCount;
+    private long lastWaiting;
+    private long lastDequeued;
     private long idleSince;
-    private long idle;
+    private long idleMicros;
 
     /** Records that the instance has handled a kanban or reported progress. */
     void markActive() {
-        active = true;
+        wasActiveSinceLastCount = true;
     }
 
     /** Records how long the handler took for a kanban. */
     void recordWork(long micros) {
-        reportsTimes = true;
-        remember(micros);
+        reportsDurations = true;
+        addDuration(micros);
     }
 
     /**
@@ -44,39 +44,39 @@ final class HandlerActivity {
      *     entries, this is the only sign of activity
      */
     void recordCount(long newWaiting, long newDequeued, long now) {
-        boolean acknowledged = newDequeued != dequeued || newWaiting < waiting;
-        if (acknowledged && waiting > 0 && !reportsTimes) {
-            remember(now - idleSince);
+        boolean hasAcknowledged = newDequeued != lastDequeued || newWaiting < lastWaiting;
+        if (hasAcknowledged && lastWaiting > 0 && !reportsDurations) {
+            addDuration(now - idleSince);
         }
-        if (active || acknowledged || waiting == 0) {
+        if (wasActiveSinceLastCount || hasAcknowledged || lastWaiting == 0) {
             idleSince = now;
         }
-        active = false;
-        waiting = newWaiting;
-        dequeued = newDequeued;
-        idle = now - idleSince;
+        wasActiveSinceLastCount = false;
+        lastWaiting = newWaiting;
+        lastDequeued = newDequeued;
+        idleMicros = now - idleSince;
     }
 
     /**
      * Makes the idle time restart at the next count. Called after a gap in the counts, because no kanban can be handled
      * while RabbitMQ is down.
      */
-    void interrupted() {
-        waiting = 0;
+    void resetIdleTime() {
+        lastWaiting = 0;
     }
 
     /** Returns how long kanban had been waiting without any activity at the last count. */
-    long idle() {
-        return idle;
+    long idleMicros() {
+        return idleMicros;
     }
 
     /** Returns the idle time after which the instance counts as stuck. */
-    long limit() {
-        return Math.max(MIN_LIMIT, LIMIT_FACTOR * Arrays.stream(durations).max().orElse(0));
+    long idleLimitMicros() {
+        return Math.max(MIN_IDLE_LIMIT_MICROS, IDLE_LIMIT_FACTOR * Arrays.stream(durations).max().orElse(0));
     }
 
-    private void remember(long micros) {
-        durations[next] = micros;
-        next = (next + 1) % SAMPLES;
+    private void addDuration(long micros) {
+        durations[nextIndex] = micros;
+        nextIndex = (nextIndex + 1) % MAX_DURATIONS;
     }
 }

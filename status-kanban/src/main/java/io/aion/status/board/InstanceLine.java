@@ -14,22 +14,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class InstanceLine {
 
-    private static final int HOPS = 512;
+    private static final int MAX_HOPS = 512;
     /**
      * The number of recent input IDs that are kept, so that an input with several outputs is counted once. Few IDs are
      * needed, because the outputs of one input arrive close together.
      */
-    private static final int PARENTS = 64;
+    private static final int MAX_RECENT_INPUTS = 64;
 
     /** A queue of up to this depth is never reported as growing. */
-    private static final int SHORT_QUEUE = 10;
+    private static final int SHORT_QUEUE_DEPTH = 10;
 
-    private final BoundedMap<String, Boolean> parents = new BoundedMap<>(PARENTS);
-    private final Rate inRate = new Rate();
-    private final Rate outRate = new Rate();
-    private final Hops hops = new Hops(HOPS);
-    private long in;
-    private long out;
+    private final BoundedMap<String, Boolean> recentInputIds = new BoundedMap<>(MAX_RECENT_INPUTS);
+    private final KanbanRate inRate = new KanbanRate();
+    private final KanbanRate outRate = new KanbanRate();
+    private final HopTimes hops = new HopTimes(MAX_HOPS);
+    private long inCount;
+    private long outCount;
     private long workMicros;
     private long firstInAt;
     private long lastInAt;
@@ -38,20 +38,20 @@ final class InstanceLine {
     private @Nullable FinishedKanban lastOut;
     private @Nullable ProgressReport progress;
     /** When the last kanban without a send time was read from the log. */
-    private long undatedAt;
+    private long lastUndatedAt;
 
     /** Records that the instance received a kanban. Returns {@code false} if it has already been counted. */
-    boolean recordIn(String id, String flow, long entered) {
+    boolean recordIn(String id, String flow, long handlerStartedAt) {
         if (progress != null && progress.id().equals(id)) {
             progress = null;
         }
-        if (parents.putIfAbsent(id, true) != null) {
+        if (recentInputIds.putIfAbsent(id, true) != null) {
             return false;
         }
-        firstInAt = in == 0 ? entered : Math.min(firstInAt, entered);
-        in++;
-        inRate.add(entered);
-        lastInAt = entered;
+        firstInAt = inCount == 0 ? handlerStartedAt : Math.min(firstInAt, handlerStartedAt);
+        inCount++;
+        inRate.add(handlerStartedAt);
+        lastInAt = handlerStartedAt;
         lastInId = id;
         lastInFlow = flow;
         return true;
@@ -60,20 +60,20 @@ final class InstanceLine {
     /**
      * Records that the instance finished a kanban.
      *
-     * @param counts whether to count it as an output; {@code false} if an instance that normally forwards its kanban
+     * @param countsAsOutput whether to count it as an output; {@code false} if an instance that normally forwards its kanban
      *     has only reported an input as handled
      */
-    void recordOut(FinishedKanban kanban, boolean counts) {
-        if (counts) {
-            out++;
-            outRate.add(kanban.sent());
+    void recordOut(FinishedKanban kanban, boolean countsAsOutput) {
+        if (countsAsOutput) {
+            outCount++;
+            outRate.add(kanban.sentAt());
         }
         lastOut = kanban;
     }
 
     /** Records a progress report, unless its kanban has already been handled. */
     void recordProgress(ProgressReport report) {
-        if (!parents.containsKey(report.id())) {
+        if (!recentInputIds.containsKey(report.id())) {
             progress = report;
         }
     }
@@ -81,7 +81,7 @@ final class InstanceLine {
     /** Records a finished kanban that has no send time. */
     void recordUndated(long now) {
         outRate.add(now);
-        undatedAt = now;
+        lastUndatedAt = now;
     }
 
     void recordWork(long micros) {
@@ -92,65 +92,65 @@ final class InstanceLine {
      * Returns whether a kanban was sent before the instance handled its first one, and thus probably waited for the
      * instance to start.
      */
-    boolean startedAfter(long sent) {
-        return sent < firstInAt;
+    boolean startedAfter(long sentAt) {
+        return sentAt < firstInAt;
     }
 
-    /** Records a hop. {@code start} says whether the hop probably includes the wait for the instance to start. */
-    void recordHop(long micros, boolean start) {
-        hops.add(micros, start);
+    /** Records a hop. {@code includesStartup} says whether the hop probably includes the wait for the instance to start. */
+    void recordHop(long micros, boolean includesStartup) {
+        hops.add(micros, includesStartup);
     }
 
     /**
      * Builds the row.
      *
      * @param waiting the depth of the instance's queue, or null if it is unknown
-     * @param taken how many kanban have left each queue according to RabbitMQ
+     * @param dequeueCounter how many kanban have left each queue according to RabbitMQ
      */
-    BoardState.Line line(
-            Instance instance, @Nullable Long waiting, Optional<QueueGrowth> growth, TakenKanban taken, long now) {
+    BoardState.Line toLine(
+            Instance instance, @Nullable Long waiting, Optional<QueueGrowth> growth, DequeueCounter dequeueCounter, long now) {
         // An instance that reads a queue named in its env may log nothing, so RabbitMQ's figures serve as a minimum.
-        Double namedRate = taken.namedRate(instance);
-        long handled = namedRate == null ? in : Math.max(in, taken.count(instance));
-        double rate = Math.max(inRate.perSecond(now), namedRate == null ? 0 : namedRate);
+        Double namedQueueRate = dequeueCounter.namedQueueRate(instance);
+        long handledCount = namedQueueRate == null ? inCount : Math.max(inCount, dequeueCounter.count(instance));
+        double rate = Math.max(inRate.perSecond(now), namedQueueRate == null ? 0 : namedQueueRate);
         // Kanban that are being handled count as waiting, so a short queue fluctuates. Report growth only if the queue
         // holds more than two seconds of work.
-        boolean isLong = waiting == null || waiting > Math.max(SHORT_QUEUE, 2 * rate);
-        OptionalLong growing =
-                growth.filter(_ -> isLong).map(QueueGrowth::since).orElseGet(OptionalLong::empty);
-        long last = Math.max(lastInAt, lastOut == null ? 0 : sentAt(lastOut));
-        List<@Nullable Double> hop = hops.millis(0.5, 0.99);
+        boolean isQueueLong = waiting == null || waiting > Math.max(SHORT_QUEUE_DEPTH, 2 * rate);
+        OptionalLong growingSince =
+                growth.filter(_ -> isQueueLong).map(QueueGrowth::growingSince).orElseGet(OptionalLong::empty);
+        long lastActivityAt = Math.max(lastInAt, lastOut == null ? 0 : sentAt(lastOut));
+        List<@Nullable Double> hopQuantiles = hops.quantilesMillis(0.5, 0.99);
         return new BoardState.Line(
                 instance.service(),
                 instance.number(),
-                handled,
-                out,
+                handledCount,
+                outCount,
                 workMicros,
                 rate,
                 outRate.perSecond(now),
-                in == 0 ? null : new LastIn(lastInId, lastInFlow, IsoTimes.micros(lastInAt)),
+                inCount == 0 ? null : new LastIn(lastInId, lastInFlow, IsoTimes.formatMicros(lastInAt)),
                 lastOut == null ? null : toLastOut(lastOut),
-                last == 0 ? null : Math.max(0, (now - last) / 1000),
-                hop.get(0),
-                hop.get(1),
+                lastActivityAt == 0 ? null : Math.max(0, (now - lastActivityAt) / 1000),
+                hopQuantiles.get(0),
+                hopQuantiles.get(1),
                 waiting,
                 growth.map(QueueGrowth::perSecond).orElse(0.0),
-                growing.isPresent() ? IsoTimes.micros(growing.getAsLong()) : null,
-                progress == null ? null : progress(progress),
+                growingSince.isPresent() ? IsoTimes.formatMicros(growingSince.getAsLong()) : null,
+                progress == null ? null : toProgress(progress),
                 // The kanban consumed by an instance that reports none, such as a plain AMQP consumer.
-                handled == 0 ? taken.count(instance) : 0);
+                handledCount == 0 ? dequeueCounter.count(instance) : 0);
     }
 
     private long sentAt(FinishedKanban kanban) {
-        return kanban.sent() == 0 ? undatedAt : kanban.sent();
+        return kanban.sentAt() == 0 ? lastUndatedAt : kanban.sentAt();
     }
 
     private LastOut toLastOut(FinishedKanban kanban) {
-        return new LastOut(kanban.id(), kanban.flow(), kanban.key(), kanban.device(), IsoTimes.micros(sentAt(kanban)));
+        return new LastOut(kanban.id(), kanban.flow(), kanban.key(), kanban.device(), IsoTimes.formatMicros(sentAt(kanban)));
     }
 
-    private static BoardState.Progress progress(ProgressReport report) {
+    private static BoardState.Progress toProgress(ProgressReport report) {
         return new BoardState.Progress(
-                report.id(), report.flow(), report.done(), report.text(), IsoTimes.micros(report.at()));
+                report.id(), report.flow(), report.fractionDone(), report.text(), IsoTimes.formatMicros(report.readAt()));
     }
 }

@@ -12,7 +12,7 @@ final class IsoTimes {
 
     private IsoTimes() {}
 
-    static String micros(long micros) {
+    static String formatMicros(long micros) {
         return FORMAT.format(Micros.toInstant(micros));
     }
 }

@@ -34,178 +34,178 @@ import org.jspecify.annotations.Nullable;
  */
 final class LossDetector {
 
-    private static final int MAX_EARLY = 5_000;
+    private static final int MAX_EARLY_ARRIVALS = 5_000;
 
-    private final int limit;
+    private final int maxExpectedPerInstance;
     private final long graceMicros;
     /** For each instance, the send times of the expected kanban by ID, in epoch microseconds. */
-    private final Map<Instance, BoundedMap<String, Long>> pending = new HashMap<>();
+    private final Map<Instance, BoundedMap<String, Long>> expectedByInstance = new HashMap<>();
     /**
      * The instances at which an arrival has been seen. Other instances may not report arrivals, so every kanban would
      * look lost there.
      */
-    private final Set<Instance> reporting = new HashSet<>();
+    private final Set<Instance> reportingInstances = new HashSet<>();
     /** When an overdue kanban last arrived at each instance. */
-    private final Map<Instance, Long> catchingUp = new HashMap<>();
+    private final Map<Instance, Long> lastOverdueArrivalAt = new HashMap<>();
     /**
      * The kanban that arrived before their own log entry was read. This happens because the copy for the queue and the
      * copy for the log race each other, and because batched log entries are written late.
      */
-    private final BoundedMap<Arrival, Boolean> early = new BoundedMap<>(MAX_EARLY);
+    private final BoundedMap<KanbanArrival, Boolean> earlyArrivals = new BoundedMap<>(MAX_EARLY_ARRIVALS);
 
     /** The last known depths, which are kept while RabbitMQ is unreachable. */
-    private @Nullable Depths depths;
+    private @Nullable ReportedDepths depths;
 
     /** Whether RabbitMQ currently reports its counts. */
-    private boolean counted;
+    private boolean areDepthsAvailable;
 
     private long firstCountAt;
-    private long countedSince;
+    private long depthsAvailableSince;
     /** The number of dead-lettered kanban that are subtracted from the missing ones. */
-    private long dead;
+    private long deadLetteredCount;
 
-    private long lost;
-    /** The highest value of {@link #lost} so far, reduced when overdue kanban arrive after all. */
-    private long peak;
+    private long lostCount;
+    /** The highest value of {@link #lostCount} so far, reduced when overdue kanban arrive after all. */
+    private long peakLostCount;
 
-    private long increasedAt;
+    private long lastIncreaseAt;
 
-    LossDetector(int limit, long graceMicros) {
-        this.limit = limit;
+    LossDetector(int maxExpectedPerInstance, long graceMicros) {
+        this.maxExpectedPerInstance = maxExpectedPerInstance;
         this.graceMicros = graceMicros;
     }
 
     /** Expects a kanban at the target, unless it has arrived already. */
-    void expect(Instance target, String id, long sent, long now) {
+    void expect(Instance target, String id, long sentAt, long now) {
         // Skip a kanban that was sent before the first count. If the clock has been set back since that count, the send
         // time can't be compared, and the kanban is not skipped.
-        if (depths == null || !reporting.contains(target) || (sent < firstCountAt && now >= firstCountAt)) {
+        if (depths == null || !reportingInstances.contains(target) || (sentAt < firstCountAt && now >= firstCountAt)) {
             return;
         }
-        if (early.remove(new Arrival(target, id)) == null) {
-            pending.computeIfAbsent(target, key -> new BoundedMap<>(limit)).put(id, sent);
+        if (earlyArrivals.remove(new KanbanArrival(target, id)) == null) {
+            expectedByInstance.computeIfAbsent(target, key -> new BoundedMap<>(maxExpectedPerInstance)).put(id, sentAt);
         }
     }
 
     /**
-     * Marks the target as catching up if the arriving kanban is overdue. Must be called before {@link #arrived}, with
+     * Marks the target as catching up if the arriving kanban is overdue. Must be called before {@link #recordArrival}, with
      * the time at which the log entry was read.
      */
-    void checkCatchingUp(Instance target, String id, long now) {
-        if (pending.get(target) instanceof BoundedMap<String, Long> expected
-                && expected.get(id) instanceof Long sent
-                && now - sent > graceMicros) {
-            catchingUp.put(target, now);
+    void markIfCatchingUp(Instance target, String id, long now) {
+        if (expectedByInstance.get(target) instanceof BoundedMap<String, Long> expected
+                && expected.get(id) instanceof Long sentAt
+                && now - sentAt > graceMicros) {
+            lastOverdueArrivalAt.put(target, now);
         }
     }
 
-    void arrived(Instance target, String id) {
-        reporting.add(target);
-        BoundedMap<String, Long> expected = pending.get(target);
+    void recordArrival(Instance target, String id) {
+        reportingInstances.add(target);
+        BoundedMap<String, Long> expected = expectedByInstance.get(target);
         if (expected == null || expected.remove(id) == null) {
-            early.put(new Arrival(target, id), true);
+            earlyArrivals.put(new KanbanArrival(target, id), true);
         }
     }
 
     /** Stops expecting the kanban that have been sent to this microservice so far. */
     void forget(String service) {
-        pending.keySet().removeIf(instance -> instance.service().equals(service));
+        expectedByInstance.keySet().removeIf(instance -> instance.service().equals(service));
     }
 
     void forget(Instance target, String id) {
-        if (pending.get(target) instanceof BoundedMap<String, Long> expected) {
+        if (expectedByInstance.get(target) instanceof BoundedMap<String, Long> expected) {
             expected.remove(id);
         }
     }
 
     /** Forgets the instances that are no longer in {@code services.yml}. */
-    void retain(Predicate<Instance> known) {
-        pending.keySet().removeIf(known.negate());
-        reporting.removeIf(known.negate());
+    void retainInstances(Predicate<Instance> isListed) {
+        expectedByInstance.keySet().removeIf(isListed.negate());
+        reportingInstances.removeIf(isListed.negate());
     }
 
-    void updateDepths(Depths newest, long now) {
+    void updateDepths(ReportedDepths newest, long now) {
         if (depths == null) {
             firstCountAt = now;
         } else {
-            if (isSettled(now)) {
+            if (hasLogCaughtUp(now)) {
                 // An operator may have resent dead-lettered kanban. Limit their count to the kanban that are still
                 // expected, or the surplus would hide real losses.
-                dead = Math.min(
-                        dead,
-                        pending.values().stream().mapToLong(BoundedMap::size).sum());
+                deadLetteredCount = Math.min(
+                        deadLetteredCount,
+                        expectedByInstance.values().stream().mapToLong(BoundedMap::size).sum());
             }
-            dead += Math.max(0, newest.dead() - depths.dead());
+            deadLetteredCount += Math.max(0, newest.dead() - depths.dead());
         }
-        if (!counted) {
-            counted = true;
-            countedSince = now;
+        if (!areDepthsAvailable) {
+            areDepthsAvailable = true;
+            depthsAvailableSince = now;
         }
         depths = newest;
-        lost(now);
+        updateLostCount(now);
     }
 
-    void depthsUnknown() {
-        counted = false;
+    void markDepthsUnknown() {
+        areDepthsAvailable = false;
     }
 
     /** Updates and returns the number of lost kanban. The number is frozen until the log has caught up. */
-    long lost(long now) {
-        if (depths != null && isSettled(now)) {
-            catchingUp.values().removeIf(at -> Math.abs(now - at) > graceMicros);
-            long overdue = 0;
+    long updateLostCount(long now) {
+        if (depths != null && hasLogCaughtUp(now)) {
+            lastOverdueArrivalAt.values().removeIf(at -> Math.abs(now - at) > graceMicros);
+            long totalOverdue = 0;
             long missing = 0;
-            for (Map.Entry<Instance, BoundedMap<String, Long>> entry : pending.entrySet()) {
-                long late = overdue(entry.getValue(), now);
-                Depths.Count count = depths.counted().get(entry.getKey());
-                overdue += late;
-                missing += count == null || catchingUp.containsKey(entry.getKey())
+            for (Map.Entry<Instance, BoundedMap<String, Long>> entry : expectedByInstance.entrySet()) {
+                long instanceOverdue = countOverdue(entry.getValue(), now);
+                ReportedDepths.ApiCounts count = depths.apiCounts().get(entry.getKey());
+                totalOverdue += instanceOverdue;
+                missing += count == null || lastOverdueArrivalAt.containsKey(entry.getKey())
                         ? 0
-                        : Math.max(0, late - count.waiting());
+                        : Math.max(0, instanceOverdue - count.waiting());
             }
-            lost = Math.max(0, missing - dead);
+            lostCount = Math.max(0, missing - deadLetteredCount);
             // Waiting kanban can mask losses temporarily, so only a new maximum counts as an increase. Late arrivals
             // lower that maximum, so that it does not mask the next loss.
-            peak = Math.clamp(overdue - dead, 0, peak);
-            increasedAt = peak == 0 ? 0 : increasedAt;
-            if (lost > peak) {
-                peak = lost;
-                increasedAt = now;
+            peakLostCount = Math.clamp(totalOverdue - deadLetteredCount, 0, peakLostCount);
+            lastIncreaseAt = peakLostCount == 0 ? 0 : lastIncreaseAt;
+            if (lostCount > peakLostCount) {
+                peakLostCount = lostCount;
+                lastIncreaseAt = now;
             }
         }
-        return lost;
+        return lostCount;
     }
 
     /** Returns the time since which a full queue may have dropped messages, or null. Such messages can't be counted. */
     @Nullable
-    String unknownSince() {
+    String lossUnknownSince() {
         return depths == null
                 ? null
                 : depths.lossUnknownSince().map(Instant::toString).orElse(null);
     }
 
     /** Returns when the number of lost kanban last increased, or 0 if none were lost or all have arrived after all. */
-    long increasedAt() {
-        return increasedAt;
+    long lastIncreaseAt() {
+        return lastIncreaseAt;
     }
 
     /** Returns whether RabbitMQ's counts have been available long enough for the log to catch up. */
-    private boolean isSettled(long now) {
-        return counted && Math.abs(now - countedSince) > graceMicros;
+    private boolean hasLogCaughtUp(long now) {
+        return areDepthsAvailable && Math.abs(now - depthsAvailableSince) > graceMicros;
     }
 
     /**
      * Counts the overdue kanban. Entries are in send order, so counting stops at the first one within the grace period.
      * A send time far in the future means that the clock was set back, and also counts as overdue.
      */
-    private long overdue(BoundedMap<String, Long> expected, long now) {
+    private long countOverdue(BoundedMap<String, Long> expected, long now) {
         long count = 0;
-        Iterator<Long> sent = expected.values().iterator();
-        while (sent.hasNext() && Math.abs(now - sent.next()) > graceMicros) {
+        Iterator<Long> sendTimes = expected.values().iterator();
+        while (sendTimes.hasNext() && Math.abs(now - sendTimes.next()) > graceMicros) {
             count++;
         }
         return count;
     }
 
-    private record Arrival(Instance target, String id) {}
+    private record KanbanArrival(Instance target, String id) {}
 }

@@ -8,8 +8,8 @@ import io.aion.topology.Names.Instance;
  * @param instance the reporting instance
  * @param id the kanban's ID
  * @param flow the kanban's flow ID
- * @param done the completed fraction, from 0 to 1
+ * @param fractionDone the completed fraction, from 0 to 1
  * @param text a description of the current step
- * @param at when the board read the report, in epoch microseconds
+ * @param readAt when the board read the report, in epoch microseconds
  */
-public record ProgressReport(Instance instance, String id, String flow, double done, String text, long at) {}
+public record ProgressReport(Instance instance, String id, String flow, double fractionDone, String text, long readAt) {}

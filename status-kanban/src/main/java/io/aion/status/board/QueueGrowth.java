@@ -10,62 +10,62 @@ import java.util.stream.LongStream;
 /** Detects whether a queue keeps growing. Times are in microseconds. */
 final class QueueGrowth {
 
-    private static final long SECOND = 1_000_000;
+    private static final long MICROS_PER_SECOND = 1_000_000;
     /**
      * The length of one step. A queue counts as growing only if its depth rose in three consecutive steps, so a burst
      * shorter than a minute is ignored.
      */
-    private static final long STEP = 20 * SECOND;
+    private static final long STEP_MICROS = 20 * MICROS_PER_SECOND;
 
-    private static final int STEPS = 3;
-    private static final long RATE_WINDOW = 10 * SECOND;
+    private static final int STEP_COUNT = 3;
+    private static final long RATE_WINDOW_MICROS = 10 * MICROS_PER_SECOND;
     /** A growing queue has recovered once it falls below this fraction of its peak depth. */
-    private static final double RECOVERED = 0.9;
+    private static final double RECOVERY_FRACTION = 0.9;
 
-    private final NavigableMap<Long, Long> lengths = new TreeMap<>();
-    private OptionalLong since = OptionalLong.empty();
-    private long peak;
+    private final NavigableMap<Long, Long> depthByTime = new TreeMap<>();
+    private OptionalLong growingSince = OptionalLong.empty();
+    private long peakDepth;
 
     /** Records a new queue depth. */
-    void record(long length, long now) {
-        lengths.put(now, length);
-        Long oldest = lengths.floorKey(now - STEPS * STEP);
-        if (oldest == null) {
+    void record(long depth, long now) {
+        depthByTime.put(now, depth);
+        Long windowStart = depthByTime.floorKey(now - STEP_COUNT * STEP_MICROS);
+        if (windowStart == null) {
             return;
         }
-        lengths.headMap(oldest).clear();
-        peak = Math.max(peak, length);
-        if (since.isEmpty() && changedAtEachStep(1, now)) {
-            since = OptionalLong.of(oldest);
-            peak = length;
-        } else if (length < peak * RECOVERED || changedAtEachStep(-1, now)) {
+        depthByTime.headMap(windowStart).clear();
+        peakDepth = Math.max(peakDepth, depth);
+        if (growingSince.isEmpty() && changedAtEachStep(1, now)) {
+            growingSince = OptionalLong.of(windowStart);
+            peakDepth = depth;
+        } else if (depth < peakDepth * RECOVERY_FRACTION || changedAtEachStep(-1, now)) {
             // A constant depth is not a recovery, because a full queue also stops growing.
-            since = OptionalLong.empty();
+            growingSince = OptionalLong.empty();
         }
     }
 
     /** Returns when the queue began to grow. Returns empty if it has grown for less than a minute or has recovered. */
-    OptionalLong since() {
-        return since;
+    OptionalLong growingSince() {
+        return growingSince;
     }
 
     /** Returns the change in depth per second over the last 10 s, which is negative while the queue shrinks. */
     double perSecond() {
-        Map.Entry<Long, Long> last = lengths.lastEntry();
-        Map.Entry<Long, Long> before = last == null ? null : lengths.floorEntry(last.getKey() - RATE_WINDOW);
-        return last == null || before == null
+        Map.Entry<Long, Long> last = depthByTime.lastEntry();
+        Map.Entry<Long, Long> earlier = last == null ? null : depthByTime.floorEntry(last.getKey() - RATE_WINDOW_MICROS);
+        return last == null || earlier == null
                 ? 0
-                : (last.getValue() - before.getValue()) * (double) SECOND / (last.getKey() - before.getKey());
+                : (last.getValue() - earlier.getValue()) * (double) MICROS_PER_SECOND / (last.getKey() - earlier.getKey());
     }
 
     /** Returns whether the depth rose (sign 1) or fell (sign -1) in each of the last steps. */
     private boolean changedAtEachStep(int sign, long now) {
-        return LongStream.range(0, STEPS)
-                .map(step -> now - step * STEP)
-                .allMatch(at -> Long.signum(lengthAt(at) - lengthAt(at - STEP)) == sign);
+        return LongStream.range(0, STEP_COUNT)
+                .map(step -> now - step * STEP_MICROS)
+                .allMatch(at -> Long.signum(depthAt(at) - depthAt(at - STEP_MICROS)) == sign);
     }
 
-    private long lengthAt(long time) {
-        return Objects.requireNonNull(lengths.floorEntry(time)).getValue();
+    private long depthAt(long time) {
+        return Objects.requireNonNull(depthByTime.floorEntry(time)).getValue();
     }
 }

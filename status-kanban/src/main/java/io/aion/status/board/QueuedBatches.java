@@ -10,25 +10,25 @@ import java.util.Deque;
  */
 final class QueuedBatches {
     /** The maximum number of batches to remember. Senders stop batching long before a queue has this many. */
-    private static final int MOST = 2_000;
+    private static final int MAX_BATCHES = 2_000;
 
-    private record Batch(long offset, String lastId, int size, long at) {}
+    private record QueuedBatch(long offset, String lastId, int size, long sentAt) {}
 
-    private final Deque<Batch> batches = new ArrayDeque<>();
+    private final Deque<QueuedBatch> batches = new ArrayDeque<>();
 
     /** Records a sent kanban. The kanban of one batch have the same offset in the kanban log. */
-    void sent(long offset, String id, long now) {
-        int earlier = !batches.isEmpty() && batches.getLast().offset() == offset
+    void recordSent(long offset, String id, long now) {
+        int sizeSoFar = !batches.isEmpty() && batches.getLast().offset() == offset
                 ? batches.removeLast().size()
                 : 0;
-        batches.add(new Batch(offset, id, earlier + 1, now));
-        if (batches.size() > MOST) {
+        batches.add(new QueuedBatch(offset, id, sizeSoFar + 1, now));
+        if (batches.size() > MAX_BATCHES) {
             batches.remove();
         }
     }
 
     /** Records a handled kanban. If it is the last of a batch, forgets that batch and all earlier ones. */
-    void finished(String id) {
+    void recordFinished(String id) {
         while (!batches.isEmpty()
                 && batches.stream().anyMatch(batch -> batch.lastId().equals(id))) {
             batches.remove();
@@ -38,16 +38,16 @@ final class QueuedBatches {
     /**
      * Returns how many more kanban than messages the queue holds.
      *
-     * @param messages RabbitMQ's count, which may be up to {@link QueueHealth#COUNT_LAG} old
+     * @param messages RabbitMQ's count, which may be up to {@link QueueHealth#COUNT_LAG_MICROS} old
      */
-    long uncounted(long messages, long now) {
+    long extraKanbanCount(long messages, long now) {
         // More batches may be remembered than RabbitMQ counts. The surplus ones may be too new for its count. If they
         // are older than that, the oldest batches must have left the queue without being reported as handled. Forget
         // those.
         while (batches.stream()
                 .skip(messages)
                 .limit(1)
-                .anyMatch(batch -> Math.abs(now - batch.at()) > QueueHealth.COUNT_LAG)) {
+                .anyMatch(batch -> Math.abs(now - batch.sentAt()) > QueueHealth.COUNT_LAG_MICROS)) {
             batches.remove();
         }
         return batches.stream()

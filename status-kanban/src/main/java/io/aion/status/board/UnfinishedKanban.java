@@ -14,18 +14,18 @@ final class UnfinishedKanban {
      *
      * @param position the number of kanban sent to the instance before this one
      */
-    record Sent(String id, String flow, long position) {}
+    record TrackedKanban(String id, String flow, long position) {}
 
     /** The maximum number of tracked kanban. In a longer queue, the oldest kanban may be unknown. */
     private static final int MAX_TRACKED = 1_000;
 
-    private final LinkedHashMap<String, Sent> unfinished = new LinkedHashMap<>();
+    private final LinkedHashMap<String, TrackedKanban> unfinished = new LinkedHashMap<>();
     private long sentCount;
     private boolean reportsParents;
 
-    void sent(String id, String flow) {
+    void recordSent(String id, String flow) {
         if (unfinished.size() < MAX_TRACKED) {
-            unfinished.putLast(id, new Sent(id, flow, sentCount));
+            unfinished.putLast(id, new TrackedKanban(id, flow, sentCount));
         }
         sentCount++;
     }
@@ -33,11 +33,11 @@ final class UnfinishedKanban {
     /**
      * Removes a finished kanban and all earlier ones. Queues are FIFO, so the earlier ones were dead-lettered or lost.
      */
-    void finished(String id) {
+    void recordFinished(String id) {
         reportsParents = true;
-        Sent done = unfinished.get(id);
-        if (done != null) {
-            forgetBefore(done.position() + 1);
+        TrackedKanban finishedKanban = unfinished.get(id);
+        if (finishedKanban != null) {
+            forgetBefore(finishedKanban.position() + 1);
         }
     }
 
@@ -45,14 +45,14 @@ final class UnfinishedKanban {
      * Records that kanban have left the queue. Each output normally names the input that it finishes, its parent. If
      * the program has never named a parent, the kanban that left can't be identified, so all are forgotten.
      */
-    void acknowledged() {
+    void recordDequeued() {
         if (!reportsParents) {
             unfinished.clear();
         }
     }
 
     /** Returns the number of kanban sent so far. */
-    long sent() {
+    long recordSent() {
         return sentCount;
     }
 
@@ -66,7 +66,7 @@ final class UnfinishedKanban {
      * Returns the oldest unfinished kanban, or empty if the given queue depth shows that older, untracked kanban are
      * waiting.
      */
-    Optional<Sent> oldest(long waiting) {
-        return unfinished.values().stream().findFirst().filter(first -> sentCount - first.position() >= waiting);
+    Optional<TrackedKanban> oldest(long queueDepth) {
+        return unfinished.values().stream().findFirst().filter(first -> sentCount - first.position() >= queueDepth);
     }
 }

@@ -12,66 +12,66 @@ import java.util.Set;
  */
 final class UnloggedCounter {
 
-    private final int limit;
+    private final int maxTrackedPerService;
     private final long graceMicros;
-    private final Map<String, Arrivals> services = new HashMap<>();
-    private long count;
+    private final Map<String, ServiceTracker> trackers = new HashMap<>();
+    private long unloggedCount;
 
-    private final class Arrivals {
+    private final class ServiceTracker {
         /** Kanban that have been logged but not handled yet. */
-        final BoundedMap<String, Boolean> awaited = new BoundedMap<>(limit);
+        final BoundedMap<String, Boolean> loggedOnly = new BoundedMap<>(maxTrackedPerService);
         /** Kanban that have been handled but not logged yet, with the time of handling. */
-        final BoundedMap<String, Long> early = new BoundedMap<>(limit);
+        final BoundedMap<String, Long> handledOnly = new BoundedMap<>(maxTrackedPerService);
         /**
          * False while the microservice may be handling untracked kanban. Those were logged before tracking began, or
-         * did not fit into {@code awaited}, and must not count as missing.
+         * did not fit into {@code loggedOnly}, and must not count as missing.
          */
-        boolean complete;
+        boolean isTrackingComplete;
     }
 
-    UnloggedCounter(int limit, long graceMicros) {
-        this.limit = limit;
+    UnloggedCounter(int maxTrackedPerService, long graceMicros) {
+        this.maxTrackedPerService = maxTrackedPerService;
         this.graceMicros = graceMicros;
     }
 
     /** Sets the microservices to track. */
-    void watch(Set<String> inMemory) {
-        services.keySet().retainAll(inMemory);
-        inMemory.forEach(service -> services.computeIfAbsent(service, _ -> new Arrivals()));
+    void trackServices(Set<String> serviceNames) {
+        trackers.keySet().retainAll(serviceNames);
+        serviceNames.forEach(service -> trackers.computeIfAbsent(service, _ -> new ServiceTracker()));
     }
 
     /** Records that a kanban for this microservice appeared in the log. */
-    void logged(String service, String id) {
-        Arrivals arrivals = services.get(service);
-        if (arrivals != null && arrivals.early.remove(id) == null) {
-            arrivals.complete &= arrivals.awaited.size() < limit;
-            arrivals.awaited.put(id, true);
+    void recordLogged(String service, String id) {
+        ServiceTracker tracker = trackers.get(service);
+        if (tracker != null && tracker.handledOnly.remove(id) == null) {
+            tracker.isTrackingComplete &= tracker.loggedOnly.size() < maxTrackedPerService;
+            tracker.loggedOnly.put(id, true);
         }
     }
 
     /** Records that the microservice handled a kanban. */
-    void handled(String service, String id, long now) {
-        Arrivals arrivals = services.get(service);
-        if (arrivals == null) {
+    void recordHandled(String service, String id, long now) {
+        ServiceTracker tracker = trackers.get(service);
+        if (tracker == null) {
             return;
         }
-        if (arrivals.awaited.remove(id) != null) {
+        if (tracker.loggedOnly.remove(id) != null) {
             // A queue delivers in order, so assume that the older, untracked kanban have been handled.
-            arrivals.complete = true;
-        } else if (arrivals.complete) {
-            arrivals.early.put(id, now);
+            tracker.isTrackingComplete = true;
+        } else if (tracker.isTrackingComplete) {
+            tracker.handledOnly.put(id, now);
         }
     }
 
     /** Returns the number of handled kanban that did not appear in the log within the grace period. */
     long count(long now) {
-        for (Arrivals arrivals : services.values()) {
-            Iterator<Long> handled = arrivals.early.values().iterator();
-            while (handled.hasNext() && Math.abs(now - handled.next()) > graceMicros) {
-                handled.remove();
-                count++;
+        for (ServiceTracker tracker : trackers.values()) {
+            Iterator<Long> handledTimes = tracker.handledOnly.values().iterator();
+            while (handledTimes.hasNext() && Math.abs(now - handledTimes.next()) > graceMicros) {
+                handledTimes.remove();
+                unloggedCount++;
             }
         }
-        return count;
+        return unloggedCount;
     }
 }

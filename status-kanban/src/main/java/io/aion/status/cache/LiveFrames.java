@@ -26,7 +26,7 @@ public final class LiveFrames {
      * which tells the instance that someone is watching and that it must write every frame. SELECT applies only within
      * the script.
      */
-    private static final RedisScript<byte[]> READ_NEW = RedisScript.of("""
+    private static final RedisScript<byte[]> READ_NEW_FRAME = RedisScript.of("""
             redis.call('SELECT', 0)
             if redis.call('TTL', KEYS[2]) < 3 then redis.call('SET', KEYS[2], '', 'EX', 5) end
             if redis.call('GETRANGE', KEYS[1], 0, 35) ~= ARGV[1] then return redis.call('GET', KEYS[1]) end
@@ -41,16 +41,16 @@ public final class LiveFrames {
     /**
      * Waits up to about a second for a new frame.
      *
-     * @param seen the ID of the frame that the caller already has, or empty
+     * @param lastFrameId the ID of the frame that the caller already has, or empty
      * @return a line with the frame's 36-character ID, a line with its metadata as JSON, and then the image; empty if
      *     no new frame arrived
      * @throws org.springframework.dao.DataAccessException if Redis is unreachable
      */
-    public Optional<byte[]> next(String service, int number, String seen) throws InterruptedException {
-        String instance = service + "_" + number;
+    public Optional<byte[]> awaitNextFrame(String service, int instanceNumber, String lastFrameId) throws InterruptedException {
+        String instance = service + "_" + instanceNumber;
         List<String> keys = List.of("aion:live:" + instance, "aion:watched:" + instance);
         for (int poll = 0; poll < MAX_POLLS; poll++) {
-            if (redis.execute(READ_NEW, RedisSerializer.string(), RedisSerializer.byteArray(), keys, seen)
+            if (redis.execute(READ_NEW_FRAME, RedisSerializer.string(), RedisSerializer.byteArray(), keys, lastFrameId)
                     instanceof byte[] frame) {
                 return Optional.of(frame);
             }

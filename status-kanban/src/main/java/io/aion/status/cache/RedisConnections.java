@@ -11,12 +11,12 @@ import redis.clients.jedis.util.JedisURIHelper;
 /** Creates the connection factory for AION's own Redis database. */
 public final class RedisConnections {
 
-    private static final int CONNECTIONS = 8;
+    private static final int MAX_CONNECTIONS = 8;
     /**
      * The socket timeout of blocking commands. It must be longer than the property {@code static-kanban.recheck}, which
      * sets how long such a command waits for new static kanban (values that are stored by topic).
      */
-    private static final int BLOCKING_MILLIS = 15_000;
+    private static final int BLOCKING_TIMEOUT_MILLIS = 15_000;
 
     private RedisConnections() {}
 
@@ -26,7 +26,7 @@ public final class RedisConnections {
      * @param url {@code redis://user:password@host:port/database}
      * @param timeout the connect and read timeout
      */
-    public static JedisConnectionFactory factory(String url, Duration timeout) {
+    public static JedisConnectionFactory createFactory(String url, Duration timeout) {
         URI uri = URI.create(url);
         if (!JedisURIHelper.isValid(uri)) {
             throw new IllegalArgumentException(
@@ -37,7 +37,7 @@ public final class RedisConnections {
         server.setPassword(JedisURIHelper.getPassword(uri));
         server.setDatabase(JedisURIHelper.getDBIndex(uri));
         ConnectionPoolConfig pool = new ConnectionPoolConfig();
-        pool.setMaxTotal(CONNECTIONS);
+        pool.setMaxTotal(MAX_CONNECTIONS);
         pool.setMaxIdle(2);
         pool.setMaxWait(timeout);
         pool.setJmxEnabled(false);
@@ -48,7 +48,7 @@ public final class RedisConnections {
                         .connectTimeout(timeout)
                         .readTimeout(timeout)
                         .customizeClientConfig(client -> client.ssl(JedisURIHelper.isRedisSSLScheme(uri))
-                                .blockingSocketTimeoutMillis(BLOCKING_MILLIS))
+                                .blockingSocketTimeoutMillis(BLOCKING_TIMEOUT_MILLIS))
                         .usePooling()
                         .poolConfig(pool)
                         .build());

@@ -23,88 +23,88 @@ public final class CycleBoard {
 
     private Map<Instance, CycleMeter> meters = Map.of();
     /** The send time of the last kanban read from the log. */
-    private long lastSent;
+    private long lastSentAt;
     /** When that kanban was read. */
-    private long lastRead;
+    private long lastReadAt;
 
     /** Applies a changed {@code services.yml}. An instance keeps its counts if its cycle length is unchanged. */
     public void configure(ServicesFile file, long now) {
         InstanceRoutes routes = InstanceRoutes.of(file);
-        Map<Instance, CycleMeter> next = new LinkedHashMap<>();
+        Map<Instance, CycleMeter> newMeters = new LinkedHashMap<>();
         for (Microservice service : file.microservices().values()) {
             if (service.cycle().isEmpty() || !InstanceRoutes.publishes(service)) {
                 continue;
             }
             Cycle cycle = service.cycle().get();
-            boolean source = !routes.hasLocalSender(service);
-            for (int number = 1; number <= service.scale() && next.size() < MAX_INSTANCES; number++) {
+            boolean isSource = !routes.hasLocalSender(service);
+            for (int number = 1; number <= service.scale() && newMeters.size() < MAX_INSTANCES; number++) {
                 Instance instance = new Instance(service.name(), number);
-                CycleMeter old = meters.get(instance);
-                next.put(
+                CycleMeter oldMeter = meters.get(instance);
+                newMeters.put(
                         instance,
-                        old != null && old.reconfigure(cycle, source)
-                                ? old
-                                : new CycleMeter(instance, cycle, source, now));
+                        oldMeter != null && oldMeter.reconfigure(cycle, isSource)
+                                ? oldMeter
+                                : new CycleMeter(instance, cycle, isSource, now));
             }
         }
-        meters = next;
+        meters = newMeters;
     }
 
     /**
      * Records that an instance finished a kanban. A time is 0 if the instance did not report it.
      *
-     * @param parents the IDs of the inputs from which the kanban was produced
-     * @param entered when the handler was called
-     * @param left when the handler returned
+     * @param parentIds the IDs of the inputs from which the kanban was produced
+     * @param handlerStart when the handler was called
+     * @param handlerEnd when the handler returned
      */
-    public void finished(Instance instance, List<String> parents, long sent, long entered, long left, long now) {
-        if (sent > 0) {
-            lastSent = sent;
-            lastRead = now;
+    public void recordFinished(Instance instance, List<String> parentIds, long sentAt, long handlerStart, long handlerEnd, long now) {
+        if (sentAt > 0) {
+            lastSentAt = sentAt;
+            lastReadAt = now;
         }
         CycleMeter meter = meters.get(instance);
         if (meter != null) {
-            meter.finished(parents, sent, entered, left, now);
+            meter.recordFinished(parentIds, sentAt, handlerStart, handlerEnd, now);
         }
     }
 
     /** Records that a kanban was routed to this instance. */
-    public void sentTo(Instance instance, String id, long sent, long now) {
+    public void recordInput(Instance instance, String id, long sentAt, long now) {
         CycleMeter meter = meters.get(instance);
         if (meter != null) {
-            meter.sentTo(id, sent, now);
+            meter.recordInput(id, sentAt, now);
         }
     }
 
     /** Records a kanban that the gateway considers handled although the microservice sent no output. */
-    public void unanswered(Instance instance, String id) {
+    public void recordNoOutput(Instance instance, String id) {
         CycleMeter meter = meters.get(instance);
         if (meter != null) {
-            meter.unanswered(id);
+            meter.recordNoOutput(id);
         }
     }
 
     /** Records that the device's clock was changed. */
-    public void clockJumped(long now) {
-        lastSent = now;
-        lastRead = now;
-        meters.values().forEach(meter -> meter.clockJumped(now));
+    public void recordClockJump(long now) {
+        lastSentAt = now;
+        lastReadAt = now;
+        meters.values().forEach(meter -> meter.recordClockJump(now));
     }
 
     /**
      * Updates the statistics. Must be called once a second.
      *
-     * @param elapsed the microseconds since the last call, measured by a monotonic clock
-     * @param reading whether the log is being read; if not, absent kanban don't count as missed cycles
+     * @param elapsedMicros the microseconds since the last call, measured by a monotonic clock
+     * @param isReadingLog whether the log is being read; if not, absent kanban don't count as missed cycles
      * @param waits the wait times of the instances whose processes could be sampled
      */
-    public void tick(long now, long elapsed, boolean reading, Map<Instance, ProcessWaits> waits) {
+    public void tick(long now, long elapsedMicros, boolean isReadingLog, Map<Instance, ProcessWaits> waits) {
         // While the log is not being read, keep readUntil (below) at the send time of the last kanban.
-        lastRead = reading ? lastRead : now;
+        lastReadAt = isReadingLog ? lastReadAt : now;
         // Estimate how far the log has been read: the send time of the last kanban, plus the time since that kanban was
         // read. Using the current time instead would make kanban look missing whenever the reader lags.
-        long readUntil = Math.min(now, lastSent + now - lastRead);
-        meters.forEach((instance, meter) -> meter.tick(now, elapsed, readUntil, waits.get(instance)));
+        long readUntil = Math.min(now, lastSentAt + now - lastReadAt);
+        meters.forEach((instance, meter) -> meter.tick(now, elapsedMicros, readUntil, waits.get(instance)));
     }
 
     /** Returns the statistics as of the last tick, in the order of {@code services.yml}. */

@@ -9,7 +9,7 @@ sealed interface CycleCounter permits SourceCycles, ReceiverCycles {
     /**
      * An instance counts as being at a standstill once it has been inactive for one cycle plus this many microseconds.
      */
-    long STANDSTILL = 1_000_000;
+    long STANDSTILL_MICROS = 1_000_000;
 
     /**
      * Counts the cycles for which no kanban has appeared in the log.

@@ -21,24 +21,24 @@ import org.jspecify.annotations.Nullable;
 final class CycleMeter {
 
     /** The maximum time by which log entries can be out of order. */
-    private static final long MAX_REORDER = 1_000_000;
+    private static final long MAX_REORDER_MICROS = 1_000_000;
     /** A kanban that is this much older than its predecessor indicates that the clock was set back. */
-    private static final long MIN_SET_BACK = 10_000_000;
+    private static final long MIN_CLOCK_SETBACK_MICROS = 10_000_000;
 
     /** The warm-up time after the first kanban, in which a program loads code and works off its startup backlog. */
-    private static final long WARM_UP = 5_000_000;
+    private static final long WARM_UP_MICROS = 5_000_000;
 
     /** The maximum number of open seconds. Beyond it, the oldest is closed without waiting for the log. */
-    private static final int MAX_OPEN = 120;
+    private static final int MAX_OPEN_SECONDS = 120;
     /** The size of the ring buffer, which covers four seconds at 1,000 kanban a second. */
-    private static final int RECENT = 4_096;
+    private static final int RING_BUFFER_SIZE = 4_096;
     /** The longest delay is stored with the completion times of the kanban this many cycles before and after it. */
-    private static final int NEARBY = 4;
+    private static final int NEARBY_CYCLES = 4;
 
     /** The maximum number of completion times stored on each side of the longest delay. */
-    private static final int MAX_NEARBY = 16;
+    private static final int MAX_NEARBY_TIMES = 16;
 
-    private record Second(
+    private record OpenSecond(
             long end, CycleTally tally, @Nullable ProcessWaits waits) {}
 
     private final Instance instance;
@@ -46,118 +46,118 @@ final class CycleMeter {
      * Whether the instance is a source, which only sends. A source must send once per cycle, whereas a receiver must
      * handle each kanban within a cycle.
      */
-    private final boolean source;
+    private final boolean isSource;
 
     private final CycleWindow window;
-    private final WaitEvidence evidence = new WaitEvidence();
-    private final Deque<Second> open = new ArrayDeque<>();
+    private final WaitAttribution waitAttribution = new WaitAttribution();
+    private final Deque<OpenSecond> openSeconds = new ArrayDeque<>();
     /** A ring buffer with the completion times of the most recent kanban. */
-    private final long[] recent = new long[RECENT];
+    private final long[] completionTimes = new long[RING_BUFFER_SIZE];
 
     private Cycle cycle;
     private CycleCounter counter;
-    private CycleTally current = new CycleTally();
+    private CycleTally currentTally = new CycleTally();
     private CycleState state;
-    private int next;
+    private int ringIndex;
     /** Kanban before this time are ignored, because the live status starts reading the log a minute in the past. */
-    private long since;
+    private long measuringSince;
 
-    private long lastDone;
+    private long lastCompletedAt;
     /** When the warm-up ends; 0 before the first kanban. */
-    private long warmAt;
+    private long warmUpEnd;
 
-    CycleMeter(Instance instance, Cycle cycle, boolean source, long now) {
+    CycleMeter(Instance instance, Cycle cycle, boolean isSource, long now) {
         this.instance = instance;
         this.cycle = cycle;
-        this.source = source;
-        since = now;
+        this.isSource = isSource;
+        measuringSince = now;
         window = new CycleWindow(cycle.micros());
         counter = newCounter();
-        state = window.state(instance, cycle, source, false);
+        state = window.state(instance, cycle, isSource, false);
     }
 
     /**
      * Applies changed cycle settings. Returns {@code false} if the existing counts are not valid for the new settings.
      */
-    boolean reconfigure(Cycle other, boolean isSource) {
-        if (other.micros() != cycle.micros() || isSource != source) {
+    boolean reconfigure(Cycle newCycle, boolean newIsSource) {
+        if (newCycle.micros() != cycle.micros() || newIsSource != isSource) {
             return false;
         }
-        cycle = other;
+        cycle = newCycle;
         return true;
     }
 
     /** Records a kanban that was sent to this instance. */
-    void sentTo(String id, long sent, long now) {
+    void recordInput(String id, long sentAt, long now) {
         // A send time in the future means that the clock was set back.
-        if (!source && sent > now + MAX_REORDER) {
-            clockJumped(now);
-        } else if (counter instanceof ReceiverCycles receiver && sent >= since) {
-            receiver.sentTo(id, sent);
+        if (!isSource && sentAt > now + MAX_REORDER_MICROS) {
+            recordClockJump(now);
+        } else if (counter instanceof ReceiverCycles receiver && sentAt >= measuringSince) {
+            receiver.recordInput(id, sentAt);
         }
     }
 
     /** Stops waiting for a kanban that was handled without an output. Its completion time is unknown. */
-    void unanswered(String id) {
+    void recordNoOutput(String id) {
         if (counter instanceof ReceiverCycles receiver) {
-            receiver.unanswered(id);
+            receiver.recordNoOutput(id);
         }
     }
 
     /**
-     * Records a finished kanban. {@code entered} and {@code left} are when its handler was called and returned, or 0 if
+     * Records a finished kanban. {@code handlerStart} and {@code handlerEnd} are when its handler was called and returned, or 0 if
      * the instance does not report them.
      */
-    void finished(List<String> parents, long sent, long entered, long left, long now) {
-        long done = source || entered == 0 ? sent : left;
-        if (done == 0) {
+    void recordFinished(List<String> parentIds, long sentAt, long handlerStart, long handlerEnd, long now) {
+        long completedAt = isSource || handlerStart == 0 ? sentAt : handlerEnd;
+        if (completedAt == 0) {
             return;
         }
-        boolean jumped = done > now + MAX_REORDER || done < lastDone - MIN_SET_BACK;
-        lastDone = done;
-        if (jumped) {
-            clockJumped(now);
+        boolean hasClockJumped = completedAt > now + MAX_REORDER_MICROS || completedAt < lastCompletedAt - MIN_CLOCK_SETBACK_MICROS;
+        lastCompletedAt = completedAt;
+        if (hasClockJumped) {
+            recordClockJump(now);
             return;
         }
-        if (done < since) {
+        if (completedAt < measuringSince) {
             return;
         }
-        warmAt = warmAt == 0 ? done + WARM_UP : warmAt;
-        recent[next] = done;
-        next = (next + 1) % RECENT;
+        warmUpEnd = warmUpEnd == 0 ? completedAt + WARM_UP_MICROS : warmUpEnd;
+        completionTimes[ringIndex] = completedAt;
+        ringIndex = (ringIndex + 1) % RING_BUFFER_SIZE;
         switch (counter) {
-            case SourceCycles cycles -> cycles.sent(done);
+            case SourceCycles cycles -> cycles.recordSent(completedAt);
             case ReceiverCycles cycles ->
-                parents.forEach(id -> cycles.handled(id, entered == 0 ? done : entered, done));
+                parentIds.forEach(id -> cycles.recordHandled(id, handlerStart == 0 ? completedAt : handlerStart, completedAt));
         }
     }
 
     /** Discards the open seconds, whose times are now inconsistent, and resumes measuring at {@code now}. */
-    void clockJumped(long now) {
-        open.clear();
-        current = new CycleTally();
-        since = now;
-        warmAt = Math.min(warmAt, now);
+    void recordClockJump(long now) {
+        openSeconds.clear();
+        currentTally = new CycleTally();
+        measuringSince = now;
+        warmUpEnd = Math.min(warmUpEnd, now);
         counter = newCounter();
-        window.clockJumped(now);
+        window.recordClockJump(now);
     }
 
     /**
      * Ends the current second.
      *
-     * @param elapsed the microseconds since the last call, measured by a monotonic clock
+     * @param elapsedMicros the microseconds since the last call, measured by a monotonic clock
      * @param readUntil the time up to which the log has been read
      * @param waits the process's wait times, or {@code null} if it could not be sampled
      */
-    void tick(long now, long elapsed, long readUntil, @Nullable ProcessWaits waits) {
-        open.addLast(new Second(now, current, waits));
-        current = new CycleTally();
-        window.advance(elapsed);
+    void tick(long now, long elapsedMicros, long readUntil, @Nullable ProcessWaits waits) {
+        openSeconds.addLast(new OpenSecond(now, currentTally, waits));
+        currentTally = new CycleTally();
+        window.advance(elapsedMicros);
         counter.countMissing(readUntil);
-        while (!open.isEmpty() && (open.getFirst().end() < readUntil - MAX_REORDER || open.size() > MAX_OPEN)) {
-            close(open.removeFirst());
+        while (!openSeconds.isEmpty() && (openSeconds.getFirst().end() < readUntil - MAX_REORDER_MICROS || openSeconds.size() > MAX_OPEN_SECONDS)) {
+            closeSecond(openSeconds.removeFirst());
         }
-        state = window.state(instance, cycle, source, waits != null);
+        state = window.state(instance, cycle, isSource, waits != null);
     }
 
     CycleState state() {
@@ -168,48 +168,48 @@ final class CycleMeter {
      * Determines the causes of a second's late cycles, and adds the second to the window. A second with late cycles is
      * discarded if it ends during the warm-up.
      */
-    private void close(Second second) {
+    private void closeSecond(OpenSecond second) {
         CycleTally tally = second.tally();
-        if (tally.late > 0 && second.end() <= warmAt) {
+        if (tally.lateCount > 0 && second.end() <= warmUpEnd) {
             return;
         }
-        evidence.attribute(tally, second.waits());
-        CycleTally.Longest longest = tally.longest;
+        waitAttribution.attributeLateCycles(tally, second.waits());
+        CycleTally.LongestDelay longest = tally.longest;
         if (longest != null && window.isLongest(longest.micros())) {
-            tally.longest = new CycleTally.Longest(longest.micros(), longest.at(), longest.cause(), nearby(longest));
+            tally.longest = new CycleTally.LongestDelay(longest.micros(), longest.endedAt(), longest.cause(), nearbyTimes(longest));
         }
         window.add(tally, second.end());
     }
 
     /** Returns the completion times of the kanban just before and after a delay. */
-    private List<Long> nearby(CycleTally.Longest longest) {
-        long begin = longest.at() - longest.micros();
-        long margin = NEARBY * cycle.micros();
-        return LongStream.concat(between(begin - margin, begin), between(longest.at(), longest.at() + margin))
+    private List<Long> nearbyTimes(CycleTally.LongestDelay longest) {
+        long delayStart = longest.endedAt() - longest.micros();
+        long margin = NEARBY_CYCLES * cycle.micros();
+        return LongStream.concat(completionsBetween(delayStart - margin, delayStart), completionsBetween(longest.endedAt(), longest.endedAt() + margin))
                 .distinct()
                 .boxed()
                 .toList();
     }
 
-    private LongStream between(long from, long to) {
-        return Arrays.stream(recent)
+    private LongStream completionsBetween(long from, long to) {
+        return Arrays.stream(completionTimes)
                 .filter(at -> at >= from && at <= to)
                 .sorted()
-                .limit(MAX_NEARBY);
+                .limit(MAX_NEARBY_TIMES);
     }
 
     private CycleCounter newCounter() {
-        return source
-                ? new SourceCycles(cycle.micros(), since, this::tallyAt)
+        return isSource
+                ? new SourceCycles(cycle.micros(), measuringSince, this::tallyAt)
                 : new ReceiverCycles(cycle.micros(), this::tallyAt);
     }
 
     private CycleTally tallyAt(long time) {
-        for (Second second : open) {
+        for (OpenSecond second : openSeconds) {
             if (time <= second.end()) {
                 return second.tally();
             }
         }
-        return current;
+        return currentTally;
     }
 }

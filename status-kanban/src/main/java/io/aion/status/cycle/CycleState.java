@@ -47,7 +47,7 @@ public record CycleState(
         @Nullable Instant lastLateAt,
         @Nullable Instant clockJumpedAt) {
 
-    /** The number of late cycles that had one cause. The cause is given as its {@link DelayCause#word}. */
+    /** The number of late cycles that had one cause. The cause is given as its {@link DelayCause#apiName}. */
     public record CauseCount(String cause, long late) {}
 
     /**
@@ -67,9 +67,9 @@ public record CycleState(
             List<Double> nearbyMs) {}
 
     /** Returns the number of late cycles with this cause. */
-    public long lateBy(DelayCause cause) {
+    public long lateCount(DelayCause cause) {
         return causes.stream()
-                .filter(count -> count.cause().equals(cause.word()))
+                .filter(count -> count.cause().equals(cause.apiName()))
                 .mapToLong(CauseCount::late)
                 .sum();
     }

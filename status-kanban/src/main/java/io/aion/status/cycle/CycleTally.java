@@ -18,16 +18,16 @@ final class CycleTally {
     /**
      * The longest delay of the span.
      *
-     * @param at when the delay ended
+     * @param endedAt when the delay ended
      * @param cause the cause, or {@code null} if the cycle was on time
-     * @param nearby when the surrounding kanban were sent or handled
+     * @param nearbyTimes when the surrounding kanban were sent or handled
      */
-    record Longest(long micros, long at, @Nullable DelayCause cause, List<Long> nearby) {}
+    record LongestDelay(long micros, long endedAt, @Nullable DelayCause cause, List<Long> nearbyTimes) {}
 
-    final Map<DelayCause, Long> causes = new EnumMap<>(DelayCause.class);
+    final Map<DelayCause, Long> lateCountByCause = new EnumMap<>(DelayCause.class);
     final DelayHistogram delays = new DelayHistogram();
-    long cycles;
-    long late;
+    long cycleCount;
+    long lateCount;
     /**
      * How far the instance fell behind its schedule. A wait for a CPU core or for the garbage collector is accepted as
      * the cause only if it explains most of this time.
@@ -35,51 +35,51 @@ final class CycleTally {
     long lostMicros;
 
     @Nullable
-    Longest longest;
+    LongestDelay longest;
 
     /** The other program that used the most CPU time while the instance waited for a core; empty if unknown. */
-    String rival = "";
+    String competingProgram = "";
 
-    void onTime(long delay, long at) {
-        cycles++;
+    void recordOnTime(long delay, long endedAt) {
+        cycleCount++;
         delays.add(delay, 1);
-        delayed(delay, at, null);
+        recordDelay(delay, endedAt, null);
     }
 
     /** Records {@code count} late cycles with the same cause and delay. */
-    void late(DelayCause cause, long delay, long count, long at) {
-        cycles += count;
-        late += count;
-        causes.merge(cause, count, Long::sum);
+    void recordLate(DelayCause cause, long delay, long count, long endedAt) {
+        cycleCount += count;
+        lateCount += count;
+        lateCountByCause.merge(cause, count, Long::sum);
         delays.add(delay, count);
-        delayed(delay, at, cause);
+        recordDelay(delay, endedAt, cause);
     }
 
     /** Records a delay without counting a cycle. */
-    void delayed(long delay, long at, @Nullable DelayCause cause) {
+    void recordDelay(long delay, long endedAt, @Nullable DelayCause cause) {
         if (longest == null || delay > longest.micros()) {
-            longest = new Longest(delay, at, cause, List.of());
+            longest = new LongestDelay(delay, endedAt, cause, List.of());
         }
     }
 
     /** Attributes all late cycles to this cause. */
     void attributeTo(DelayCause cause) {
-        causes.clear();
-        causes.put(cause, late);
+        lateCountByCause.clear();
+        lateCountByCause.put(cause, lateCount);
         if (longest != null) {
-            longest = new Longest(longest.micros(), longest.at(), cause, longest.nearby());
+            longest = new LongestDelay(longest.micros(), longest.endedAt(), cause, longest.nearbyTimes());
         }
     }
 
     /** Merges the tally of a later span into this one. */
     void add(CycleTally later) {
-        cycles += later.cycles;
-        late += later.late;
-        later.causes.forEach((cause, count) -> causes.merge(cause, count, Long::sum));
+        cycleCount += later.cycleCount;
+        lateCount += later.lateCount;
+        later.lateCountByCause.forEach((cause, count) -> lateCountByCause.merge(cause, count, Long::sum));
         delays.add(later.delays);
         if (later.longest != null && (longest == null || later.longest.micros() > longest.micros())) {
             longest = later.longest;
         }
-        rival = later.rival.isEmpty() ? rival : later.rival;
+        competingProgram = later.competingProgram.isEmpty() ? competingProgram : later.competingProgram;
     }
 }

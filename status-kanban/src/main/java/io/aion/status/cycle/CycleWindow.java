@@ -21,128 +21,128 @@ import org.jspecify.annotations.Nullable;
  */
 final class CycleWindow {
 
-    private static final int STEPS = 60;
-    private static final long SECOND = 1_000_000;
-    private static final long MINUTE = 60 * SECOND;
+    private static final int STEP_COUNT = 60;
+    private static final long SECOND_MICROS = 1_000_000;
+    private static final long MINUTE_MICROS = 60 * SECOND_MICROS;
 
-    private final long step;
+    private final long stepMicros;
     private final Deque<CycleTally> steps = new ArrayDeque<>(List.of(new CycleTally()));
     /** The time since measuring began, by a monotonic clock. */
-    private long elapsed;
-    /** The value of {@link #elapsed} at the first cycle, or -1 until there is one. */
-    private long firstCycle = -1;
+    private long elapsedMicros;
+    /** The value of {@link #elapsedMicros} at the first cycle, or -1 until there is one. */
+    private long elapsedAtFirstCycle = -1;
 
     private long lastLateAt;
-    private long jumpedAt;
-    private long jumpedAge;
+    private long clockJumpedAt;
+    private long elapsedAtClockJump;
 
-    CycleWindow(long cycle) {
-        step = Math.max(MINUTE, cycle);
+    CycleWindow(long cycleMicros) {
+        stepMicros = Math.max(MINUTE_MICROS, cycleMicros);
     }
 
     /** Advances the window by this time, adding an empty tally for each step boundary that it crosses. */
     void advance(long micros) {
-        for (long added = Math.min(STEPS, (elapsed + micros) / step - elapsed / step); added > 0; added--) {
+        for (long newSteps = Math.min(STEP_COUNT, (elapsedMicros + micros) / stepMicros - elapsedMicros / stepMicros); newSteps > 0; newSteps--) {
             steps.addLast(new CycleTally());
         }
-        while (steps.size() > STEPS) {
+        while (steps.size() > STEP_COUNT) {
             steps.removeFirst();
         }
-        elapsed += micros;
+        elapsedMicros += micros;
     }
 
     /** Adds the tally of one second to the current step. */
-    void add(CycleTally second, long at) {
+    void add(CycleTally second, long endedAt) {
         steps.getLast().add(second);
-        firstCycle = firstCycle < 0 && second.cycles > 0 ? elapsed : firstCycle;
-        lastLateAt = second.late > 0 ? at : lastLateAt;
+        elapsedAtFirstCycle = elapsedAtFirstCycle < 0 && second.cycleCount > 0 ? elapsedMicros : elapsedAtFirstCycle;
+        lastLateAt = second.lateCount > 0 ? endedAt : lastLateAt;
     }
 
     /** Returns whether a delay is the longest of the current step. */
     boolean isLongest(long delay) {
-        CycleTally.Longest longest = steps.getLast().longest;
+        CycleTally.LongestDelay longest = steps.getLast().longest;
         return longest == null || delay > longest.micros();
     }
 
-    void clockJumped(long now) {
-        jumpedAt = now;
-        jumpedAge = elapsed;
+    void recordClockJump(long now) {
+        clockJumpedAt = now;
+        elapsedAtClockJump = elapsedMicros;
     }
 
     /**
      * Returns the statistics of the whole window.
      *
-     * @param source whether the instance sends on its own timer
-     * @param processSeen whether AION can sample the instance's process to find the causes of delays
+     * @param isSource whether the instance sends on its own timer
+     * @param canSampleProcess whether AION can sample the instance's process to find the causes of delays
      */
-    CycleState state(Instance instance, Cycle cycle, boolean source, boolean processSeen) {
-        CycleTally all = new CycleTally();
-        List<Long> lateByStep = new ArrayList<>(Collections.nCopies(STEPS - steps.size(), 0L));
+    CycleState state(Instance instance, Cycle cycle, boolean isSource, boolean canSampleProcess) {
+        CycleTally total = new CycleTally();
+        List<Long> lateByStep = new ArrayList<>(Collections.nCopies(STEP_COUNT - steps.size(), 0L));
         for (CycleTally tally : steps) {
-            all.add(tally);
-            lateByStep.add(tally.late);
+            total.add(tally);
+            lateByStep.add(tally.lateCount);
         }
-        long measured = firstCycle < 0 ? 0 : Math.min(elapsed - firstCycle + SECOND, STEPS * step);
+        long measuredMicros = elapsedAtFirstCycle < 0 ? 0 : Math.min(elapsedMicros - elapsedAtFirstCycle + SECOND_MICROS, STEP_COUNT * stepMicros);
         // Extrapolate to a full minute. Otherwise a single late cycle during startup would miss the goal.
-        double cycles = all.cycles * Math.max(1, (double) MINUTE / Math.max(SECOND, measured));
+        double extrapolatedCycles = total.cycleCount * Math.max(1, (double) MINUTE_MICROS / Math.max(SECOND_MICROS, measuredMicros));
         // The goal is the percentage of cycles that must be on time. The argument belowGoal compares in thousandths of
         // a percent, so that floating-point error can't tip the result.
         return new CycleState(
                 instance.service(),
                 instance.number(),
-                source,
+                isSource,
                 millis(cycle.micros()),
                 cycle.goal(),
-                all.cycles == 0 ? null : percent(all.cycles - all.late, all.cycles),
-                all.late * 100_000.0 > cycles * Math.round((100 - cycle.goal()) * 1_000),
-                measured / SECOND,
-                all.cycles,
-                all.late,
-                all.causes.entrySet().stream()
-                        .map(cause -> new CauseCount(cause.getKey().word(), cause.getValue()))
+                total.cycleCount == 0 ? null : percent(total.cycleCount - total.lateCount, total.cycleCount),
+                total.lateCount * 100_000.0 > extrapolatedCycles * Math.round((100 - cycle.goal()) * 1_000),
+                measuredMicros / SECOND_MICROS,
+                total.cycleCount,
+                total.lateCount,
+                total.lateCountByCause.entrySet().stream()
+                        .map(cause -> new CauseCount(cause.getKey().apiName(), cause.getValue()))
                         .sorted(Comparator.comparingLong(CauseCount::late).reversed())
                         .toList(),
-                all.rival,
-                processSeen,
-                delays(all),
-                step / SECOND,
+                total.competingProgram,
+                canSampleProcess,
+                delays(total),
+                stepMicros / SECOND_MICROS,
                 List.copyOf(lateByStep),
-                date(lastLateAt),
-                elapsed - jumpedAge < STEPS * step ? date(jumpedAt) : null);
+                toInstantOrNull(lastLateAt),
+                elapsedMicros - elapsedAtClockJump < STEP_COUNT * stepMicros ? toInstantOrNull(clockJumpedAt) : null);
     }
 
     /**
      * Returns a percentage that is rounded down, with more decimals near 100. The result is 100 only if no cycle was
      * late.
      */
-    private static double percent(long part, long all) {
-        long thousandths = part * 100_000 / all;
+    private static double percent(long part, long total) {
+        long thousandths = part * 100_000 / total;
         // Keep three decimals from 99.9%, two from 99%, and otherwise one.
         int unit = thousandths >= 99_900 ? 1 : thousandths >= 99_000 ? 10 : 100;
         return (thousandths - thousandths % unit) / 1_000.0;
     }
 
-    private static @Nullable Delays delays(CycleTally all) {
-        CycleTally.Longest longest = all.longest;
+    private static @Nullable Delays delays(CycleTally total) {
+        CycleTally.LongestDelay longest = total.longest;
         if (longest == null) {
             return null;
         }
-        long begin = longest.at() - longest.micros();
+        long delayStart = longest.endedAt() - longest.micros();
         return new Delays(
-                millis(Math.min(longest.micros(), all.delays.percentile(0.5))),
-                millis(Math.min(longest.micros(), all.delays.percentile(0.99))),
-                millis(Math.min(longest.micros(), all.delays.percentile(0.999))),
+                millis(Math.min(longest.micros(), total.delays.percentile(0.5))),
+                millis(Math.min(longest.micros(), total.delays.percentile(0.99))),
+                millis(Math.min(longest.micros(), total.delays.percentile(0.999))),
                 millis(longest.micros()),
-                Micros.toInstant(longest.at()),
-                longest.cause() == null ? null : longest.cause().word(),
-                longest.nearby().stream().map(at -> millis(at - begin)).toList());
+                Micros.toInstant(longest.endedAt()),
+                longest.cause() == null ? null : longest.cause().apiName(),
+                longest.nearbyTimes().stream().map(at -> millis(at - delayStart)).toList());
     }
 
     private static double millis(long micros) {
         return micros / 1_000.0;
     }
 
-    private static @Nullable Instant date(long micros) {
+    private static @Nullable Instant toInstantOrNull(long micros) {
         return micros == 0 ? null : Micros.toInstant(micros);
     }
 }

@@ -22,7 +22,7 @@ public enum DelayCause {
     COLLECTOR;
 
     /** Returns the name used in the API and in metrics. */
-    public String word() {
+    public String apiName() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

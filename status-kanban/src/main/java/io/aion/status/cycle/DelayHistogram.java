@@ -7,44 +7,44 @@ import java.util.Arrays;
  */
 final class DelayHistogram {
 
-    private static final int BITS = 3;
-    private static final int PER_DOUBLING = 1 << BITS;
+    private static final int SUB_BUCKET_BITS = 3;
+    private static final int BUCKETS_PER_DOUBLING = 1 << SUB_BUCKET_BITS;
 
     private long[] counts = {};
-    private long total;
+    private long totalCount;
 
     void add(long micros, long count) {
         // Keep the top four bits. Values below 16 get a bucket each, 16 and 17 share one, and so on.
-        int shift = Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(micros) - BITS - 1);
-        int bucket = shift * PER_DOUBLING + (int) (micros >> shift);
-        grow(bucket + 1);
+        int shift = Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(micros) - SUB_BUCKET_BITS - 1);
+        int bucket = shift * BUCKETS_PER_DOUBLING + (int) (micros >> shift);
+        ensureCapacity(bucket + 1);
         counts[bucket] += count;
-        total += count;
+        totalCount += count;
     }
 
     void add(DelayHistogram other) {
-        grow(other.counts.length);
+        ensureCapacity(other.counts.length);
         for (int bucket = 0; bucket < other.counts.length; bucket++) {
             counts[bucket] += other.counts[bucket];
         }
-        total += other.total;
+        totalCount += other.totalCount;
     }
 
     /** Returns the delay in microseconds at the given quantile, which ranges from 0 to 1. */
     long percentile(double quantile) {
-        long left = (long) Math.ceil(quantile * total);
+        long remaining = (long) Math.ceil(quantile * totalCount);
         for (int bucket = 0; bucket < counts.length; bucket++) {
-            left -= counts[bucket];
-            if (left <= 0) {
+            remaining -= counts[bucket];
+            if (remaining <= 0) {
                 // Return the largest value that falls into this bucket.
-                int shift = Math.max(0, bucket / PER_DOUBLING - 1);
-                return ((bucket - (long) shift * PER_DOUBLING + 1) << shift) - 1;
+                int shift = Math.max(0, bucket / BUCKETS_PER_DOUBLING - 1);
+                return ((bucket - (long) shift * BUCKETS_PER_DOUBLING + 1) << shift) - 1;
             }
         }
         return 0;
     }
 
-    private void grow(int length) {
+    private void ensureCapacity(int length) {
         if (counts.length < length) {
             counts = Arrays.copyOf(counts, length);
         }

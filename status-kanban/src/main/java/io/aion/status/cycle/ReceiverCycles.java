@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * no output, in a log entry called a receipt.
  *
  * <p>Each late cycle gets a cause: a slow handler, a wait in the queue, or a standstill, in which the instance did
- * nothing for more than {@link #STANDSTILL}. The counts go into one {@link CycleTally} per second.
+ * nothing for more than {@link #STANDSTILL_MICROS}. The counts go into one {@link CycleTally} per second.
  */
 final class ReceiverCycles implements CycleCounter {
 
@@ -22,141 +22,141 @@ final class ReceiverCycles implements CycleCounter {
      * A kanban counts as late if it is still unfinished this long after its cycle has ended. The margin is large
      * because receipts can take seconds to arrive.
      */
-    private static final long OVERDUE = 10_000_000;
-    /** Covers {@link #OVERDUE} at 1,000 kanban per second, and takes about 2 MB when full. */
+    private static final long OVERDUE_MICROS = 10_000_000;
+    /** Covers {@link #OVERDUE_MICROS} at 1,000 kanban per second, and takes about 2 MB when full. */
     private static final int MAX_PENDING = 16_000;
 
-    private static final int MAX_OVERDUE = 256;
+    private static final int MAX_OVERDUE_SAMPLES = 256;
 
     /**
      * Kanban that are sent as transient messages ({@code inMemory}) are logged in batches, so the sender's log entries
      * may lag several batches behind the receiver's.
      */
-    private static final int MAX_UNMATCHED = 2_048;
+    private static final int MAX_UNMATCHED_CALLS = 2_048;
 
-    private record Run(long entered, long left) {}
+    private record HandlerCall(long start, long end) {}
 
-    private final long cycle;
+    private final long cycleMicros;
     /** Returns the tally of the second that contains a given time. */
-    private final LongFunction<CycleTally> tallies;
+    private final LongFunction<CycleTally> tallyAt;
     /** The send times of the unfinished kanban, oldest first. */
     private final LinkedHashMap<String, Long> pending = new LinkedHashMap<>();
     /** The send times of overdue kanban, sampled once a second, which show how far behind the instance is. */
-    private final LinkedHashMap<String, Long> overdue = new LinkedHashMap<>();
+    private final LinkedHashMap<String, Long> overdueSamples = new LinkedHashMap<>();
     /** Handler calls that appeared in the log before the kanban that they handled. */
-    private final LinkedHashMap<String, Run> unmatched = new LinkedHashMap<>();
+    private final LinkedHashMap<String, HandlerCall> unmatchedCalls = new LinkedHashMap<>();
 
     /**
      * When the handler last returned. It stays 0 if the program does not report which inputs it has handled. The cycles
      * of such a program can't be counted.
      */
-    private long lastLeft;
+    private long lastHandlerEnd;
     /** When the last finished kanban was sent. */
-    private long lastSent;
+    private long lastSentAt;
     /** Why the last kanban was late; null if it was on time. */
     private @Nullable DelayCause lastCause;
 
     private boolean logsEveryKanban = true;
 
-    ReceiverCycles(long cycle, LongFunction<CycleTally> tallies) {
-        this.cycle = cycle;
-        this.tallies = tallies;
+    ReceiverCycles(long cycleMicros, LongFunction<CycleTally> tallyAt) {
+        this.cycleMicros = cycleMicros;
+        this.tallyAt = tallyAt;
     }
 
     /** Records that a kanban was sent to this instance. */
-    void sentTo(String id, long sent) {
-        Run run = unmatched.remove(id);
-        if (run != null) {
-            count(sent, run.entered(), run.left());
+    void recordInput(String id, long sentAt) {
+        HandlerCall call = unmatchedCalls.remove(id);
+        if (call != null) {
+            countCycle(sentAt, call.start(), call.end());
             return;
         }
         if (pending.size() >= MAX_PENDING) {
-            expireOldest(sent);
+            expireOldest(sentAt);
         }
-        pending.put(id, sent);
+        pending.put(id, sentAt);
     }
 
     /**
      * Records a handler call. A call with several outputs is reported once per output, always with the same end time,
      * and counts only once.
      */
-    void handled(String id, long entered, long left) {
-        Long sent = pending.remove(id);
-        if (sent != null) {
-            overdue.clear();
-            count(sent, entered, left);
-        } else if (left != lastLeft) {
-            handledUnexpected(id, entered, left);
+    void recordHandled(String id, long handlerStart, long handlerEnd) {
+        Long sentAt = pending.remove(id);
+        if (sentAt != null) {
+            overdueSamples.clear();
+            countCycle(sentAt, handlerStart, handlerEnd);
+        } else if (handlerEnd != lastHandlerEnd) {
+            recordUnmatchedCall(id, handlerStart, handlerEnd);
         }
-        lastLeft = left;
+        lastHandlerEnd = handlerEnd;
     }
 
     /** Records a kanban that the gRPC gateway considers handled without an output. Its completion time is unknown. */
-    void unanswered(String id) {
+    void recordNoOutput(String id) {
         pending.remove(id);
         logsEveryKanban = false;
     }
 
     @Override
     public void countMissing(long readUntil) {
-        boolean sampled = false;
-        while (!pending.isEmpty() && readUntil - pending.firstEntry().getValue() > cycle + OVERDUE) {
+        boolean hasSampled = false;
+        while (!pending.isEmpty() && readUntil - pending.firstEntry().getValue() > cycleMicros + OVERDUE_MICROS) {
             Map.Entry<String, Long> oldest = pending.firstEntry();
-            if (!sampled && oldest.getValue() > lastSent && overdue.size() < MAX_OVERDUE) {
-                overdue.put(oldest.getKey(), oldest.getValue());
-                sampled = true;
+            if (!hasSampled && oldest.getValue() > lastSentAt && overdueSamples.size() < MAX_OVERDUE_SAMPLES) {
+                overdueSamples.put(oldest.getKey(), oldest.getValue());
+                hasSampled = true;
             }
             expireOldest(readUntil);
         }
     }
 
     /** Counts a handled kanban as on time or late, and attributes a delay to the handler, the queue or a standstill. */
-    private void count(long sent, long entered, long left) {
-        CycleTally tally = tallies.apply(left);
-        long delay = Math.max(0, left - sent);
-        lastSent = sent;
-        if (delay <= cycle) {
+    private void countCycle(long sentAt, long handlerStart, long handlerEnd) {
+        CycleTally tally = tallyAt.apply(handlerEnd);
+        long delay = Math.max(0, handlerEnd - sentAt);
+        lastSentAt = sentAt;
+        if (delay <= cycleMicros) {
             lastCause = null;
-            tally.onTime(delay, left);
+            tally.recordOnTime(delay, handlerEnd);
             return;
         }
-        long work = left - entered;
-        long wait = entered - sent;
+        long handlerTime = handlerEnd - handlerStart;
+        long queueTime = handlerStart - sentAt;
         // A kanban queued behind a late one inherits its cause, and only the additional delay counts as lost time.
-        DelayCause before = lastLeft > sent && entered - lastLeft < STANDSTILL ? lastCause : null;
+        DelayCause inheritedCause = lastHandlerEnd > sentAt && handlerStart - lastHandlerEnd < STANDSTILL_MICROS ? lastCause : null;
         DelayCause cause;
-        if (work > cycle || (before == null && work >= wait)) {
+        if (handlerTime > cycleMicros || (inheritedCause == null && handlerTime >= queueTime)) {
             cause = DelayCause.HANDLER;
-        } else if (before != null) {
-            cause = before;
+        } else if (inheritedCause != null) {
+            cause = inheritedCause;
         } else {
-            cause = entered - Math.max(sent, lastLeft) > STANDSTILL ? DelayCause.STANDSTILL : DelayCause.QUEUE;
+            cause = handlerStart - Math.max(sentAt, lastHandlerEnd) > STANDSTILL_MICROS ? DelayCause.STANDSTILL : DelayCause.QUEUE;
         }
-        tally.lostMicros += Math.max(0, (before == null ? delay : left - lastLeft) - cycle);
-        tally.late(cause, delay, 1, left);
+        tally.lostMicros += Math.max(0, (inheritedCause == null ? delay : handlerEnd - lastHandlerEnd) - cycleMicros);
+        tally.recordLate(cause, delay, 1, handlerEnd);
         lastCause = cause;
     }
 
     /** Records the handling of a kanban that was already counted as overdue or has not appeared in the log yet. */
-    private void handledUnexpected(String id, long entered, long left) {
-        unmatched.put(id, new Run(entered, left));
-        if (unmatched.size() > MAX_UNMATCHED) {
-            unmatched.pollFirstEntry();
+    private void recordUnmatchedCall(String id, long handlerStart, long handlerEnd) {
+        unmatchedCalls.put(id, new HandlerCall(handlerStart, handlerEnd));
+        if (unmatchedCalls.size() > MAX_UNMATCHED_CALLS) {
+            unmatchedCalls.pollFirstEntry();
         }
-        if (overdue.isEmpty()) {
+        if (overdueSamples.isEmpty()) {
             return;
         }
-        CycleTally tally = tallies.apply(left);
-        if (left - entered > cycle) {
+        CycleTally tally = tallyAt.apply(handlerEnd);
+        if (handlerEnd - handlerStart > cycleMicros) {
             lastCause = DelayCause.HANDLER;
-            tally.lostMicros += left - entered - cycle;
+            tally.lostMicros += handlerEnd - handlerStart - cycleMicros;
         } else if (lastCause == null) {
             lastCause = DelayCause.STANDSTILL;
         }
-        Long sent = overdue.get(id);
-        if (sent != null) {
-            tally.delayed(left - sent, left, lastCause);
-            overdue.values().removeIf(earlier -> earlier < sent);
+        Long sentAt = overdueSamples.get(id);
+        if (sentAt != null) {
+            tally.recordDelay(handlerEnd - sentAt, handlerEnd, lastCause);
+            overdueSamples.values().removeIf(time -> time < sentAt);
         }
     }
 
@@ -165,21 +165,21 @@ final class ReceiverCycles implements CycleCounter {
      * handles.
      */
     private void expireOldest(long now) {
-        long sent = pending.pollFirstEntry().getValue();
-        if (lastLeft == 0 || !logsEveryKanban || now - sent <= cycle) {
+        long sentAt = pending.pollFirstEntry().getValue();
+        if (lastHandlerEnd == 0 || !logsEveryKanban || now - sentAt <= cycleMicros) {
             return;
         }
         DelayCause cause;
-        if (sent < lastSent) {
+        if (sentAt < lastSentAt) {
             cause = DelayCause.HANDLER; // Later kanban are done, so the handler failed on this one.
-        } else if (now - lastLeft > cycle + OVERDUE) {
+        } else if (now - lastHandlerEnd > cycleMicros + OVERDUE_MICROS) {
             cause = DelayCause.STANDSTILL;
         } else {
             cause = lastCause == null ? DelayCause.STANDSTILL : lastCause;
         }
-        long delay = now - (overdue.isEmpty() ? sent : overdue.firstEntry().getValue());
-        CycleTally tally = tallies.apply(now);
+        long delay = now - (overdueSamples.isEmpty() ? sentAt : overdueSamples.firstEntry().getValue());
+        CycleTally tally = tallyAt.apply(now);
         tally.lostMicros += cause == DelayCause.STANDSTILL ? delay : 0;
-        tally.late(cause, delay, 1, now);
+        tally.recordLate(cause, delay, 1, now);
     }
 }

@@ -28,6 +28,6 @@ final class CallThreads {
                 TimeUnit.SECONDS,
                 new SynchronousQueue<>(),
                 Thread.ofPlatform().daemon().name("grpc-", 0).factory(),
-                (call, threads) -> Thread.ofVirtual().name("grpc").start(call));
+                (call, pool) -> Thread.ofVirtual().name("grpc").start(call));
     }
 }

@@ -29,23 +29,23 @@ final class CrashCounts {
      */
     private static final int SOLO_ATTEMPTS = 2;
 
-    private final int attempts;
-    private final Map<Suspect, Integer> crashes = new BoundedMap<>(MAX_SUSPECTS);
+    private final int maxAttempts;
+    private final Map<Suspect, Integer> crashCounts = new BoundedMap<>(MAX_SUSPECTS);
 
     /**
      * Creates the counts.
      *
-     * @param attempts how often a microservice may disconnect while holding the same kanban; at least {@link #MIN_ATTEMPTS}
+     * @param maxAttempts how often a microservice may disconnect while holding the same kanban; at least {@link #MIN_ATTEMPTS}
      */
-    CrashCounts(int attempts) {
-        this.attempts = attempts;
+    CrashCounts(int maxAttempts) {
+        this.maxAttempts = maxAttempts;
     }
 
     /**
      * Identifies a kanban at one instance. A kanban without an ID, as plain AMQP clients may send, is identified by the
      * hash of its body.
      */
-    private record Suspect(Instance instance, String mark) {
+    private record Suspect(Instance instance, String kanbanId) {
 
         static Suspect of(Instance instance, Delivery delivery) {
             return new Suspect(instance, delivery.hasMessageId() ? delivery.trail().id() : ContentHash.of(delivery.body()));
@@ -55,40 +55,40 @@ final class CrashCounts {
     /**
      * Records a disconnect.
      *
-     * @param held the kanban that were delivered but not handled. A kanban uses up its last attempt only if it is alone
+     * @param unhandled the kanban that were delivered but not handled. A kanban uses up its last attempt only if it is alone
      *     in this list
      */
-    synchronized void recordDisconnect(Instance instance, List<Delivery> held) {
-        int max = held.size() == 1 ? attempts : attempts - 1;
-        for (Delivery delivery : held) {
-            crashes.merge(Suspect.of(instance, delivery), 1, (before, one) -> Math.min(before + one, max));
+    synchronized void recordDisconnect(Instance instance, List<Delivery> unhandled) {
+        int maxCount = unhandled.size() == 1 ? maxAttempts : maxAttempts - 1;
+        for (Delivery delivery : unhandled) {
+            crashCounts.merge(Suspect.of(instance, delivery), 1, (count, increment) -> Math.min(count + increment, maxCount));
         }
     }
 
-    synchronized void handled(Instance instance, Delivery delivery) {
-        if (!crashes.isEmpty()) {
-            crashes.remove(Suspect.of(instance, delivery));
+    synchronized void recordHandled(Instance instance, Delivery delivery) {
+        if (!crashCounts.isEmpty()) {
+            crashCounts.remove(Suspect.of(instance, delivery));
         }
     }
 
     /** Returns whether this kanban has been involved in so many disconnects that it should be delivered alone. */
     synchronized boolean isSuspect(Instance instance, Delivery delivery) {
-        return count(instance, delivery) >= Math.max(1, attempts - SOLO_ATTEMPTS);
+        return crashCount(instance, delivery) >= Math.max(1, maxAttempts - SOLO_ATTEMPTS);
     }
 
     /**
      * Returns whether the kanban has used up its attempts and must be dead-lettered. If so, also resets all counts of
      * the instance. That clears the other suspects, and lets an operator resend this kanban.
      */
-    synchronized boolean shouldGiveUp(Instance instance, Delivery delivery) {
-        if (count(instance, delivery) < attempts) {
+    synchronized boolean shouldDeadLetter(Instance instance, Delivery delivery) {
+        if (crashCount(instance, delivery) < maxAttempts) {
             return false;
         }
-        crashes.keySet().removeIf(suspect -> suspect.instance().equals(instance));
+        crashCounts.keySet().removeIf(suspect -> suspect.instance().equals(instance));
         return true;
     }
 
-    private int count(Instance instance, Delivery delivery) {
-        return crashes.isEmpty() ? 0 : crashes.getOrDefault(Suspect.of(instance, delivery), 0);
+    private int crashCount(Instance instance, Delivery delivery) {
+        return crashCounts.isEmpty() ? 0 : crashCounts.getOrDefault(Suspect.of(instance, delivery), 0);
     }
 }

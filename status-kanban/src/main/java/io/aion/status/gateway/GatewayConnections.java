@@ -40,45 +40,45 @@ public final class GatewayConnections implements AutoCloseable {
      * How long closing waits for outstanding confirms. It is short because the senders have already been told that the
      * outcome is uncertain.
      */
-    private static final Duration CLOSE_WAIT = Duration.ofSeconds(1);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
-    private final BrokerConnection sending;
-    private final BrokerConnection receiving;
-    private final KanbanSender deadSender;
+    private final BrokerConnection sendConnection;
+    private final BrokerConnection receiveConnection;
+    private final KanbanSender deadLetterSender;
     private final SenderSettings senderSettings;
     private final ReaderSettings readerSettings;
-    private final Path data;
+    private final Path dataDir;
     private final Clock clock;
-    private final MonotonicMicros monotonic;
+    private final MonotonicMicros monotonicClock;
     private final ScheduledThreadPoolExecutor scheduler = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("gateway-tick").factory());
 
     /** Starts connecting in the background. */
     public GatewayConnections(BrokerAddress address, GatewaySettings settings, Clock clock) {
-        int window = settings.rules().size();
-        data = settings.data();
+        int windowSize = settings.deliveryLimits().maxKanban();
+        dataDir = settings.dataDir();
         this.clock = clock;
-        monotonic = new MonotonicMicros(clock);
+        monotonicClock = new MonotonicMicros(clock);
         scheduler.setRemoveOnCancelPolicy(true);
-        sending = BrokerConnection.open(address, "status-kanban send");
-        receiving = BrokerConnection.openDirect(address, "status-kanban receive");
-        senderSettings = SenderSettings.DEFAULT.withLimits(KanbanLimits.GRPC).withCloseWait(CLOSE_WAIT);
+        sendConnection = BrokerConnection.open(address, "status-kanban send");
+        receiveConnection = BrokerConnection.openDirect(address, "status-kanban receive");
+        senderSettings = SenderSettings.DEFAULT.withLimits(KanbanLimits.GRPC).withCloseWait(CLOSE_TIMEOUT);
         // The window size is the maximum number of delivered but unhandled kanban. Prefetch one more, so that the
         // gateway notices when a kanban is waiting behind a full window. The prefetch need not shrink after a crash,
         // because the gateway throttles those deliveries itself.
         readerSettings = ReaderSettings.DEFAULT
                 .withLimits(KanbanLimits.GRPC)
-                .withRemembered(settings.remembered())
-                .withMaxPrefetch(window + 1);
-        deadSender = KanbanSender.open(sending, senderSettings.withWaitForExchange(true), clock);
+                .withRemembered(settings.maxRememberedIds())
+                .withMaxPrefetch(windowSize + 1);
+        deadLetterSender = KanbanSender.open(sendConnection, senderSettings.withWaitForExchange(true), clock);
     }
 
     Clock clock() {
         return clock;
     }
 
-    MonotonicMicros monotonic() {
-        return monotonic;
+    MonotonicMicros monotonicClock() {
+        return monotonicClock;
     }
 
     /** Returns a single-threaded scheduler for short tasks that don't block. */
@@ -87,21 +87,21 @@ public final class GatewayConnections implements AutoCloseable {
     }
 
     /** Opens a sender that waits if its exchange is missing, because the service broker may still be creating it. */
-    KanbanSender sender() {
-        return KanbanSender.open(sending, senderSettings.withWaitForExchange(true), clock);
+    KanbanSender openSender() {
+        return KanbanSender.open(sendConnection, senderSettings.withWaitForExchange(true), clock);
     }
 
     /** Opens a sender that refuses a kanban if its exchange does not exist. */
-    KanbanSender failFastSender() {
-        return KanbanSender.open(sending, senderSettings, clock);
+    KanbanSender openFailFastSender() {
+        return KanbanSender.open(sendConnection, senderSettings, clock);
     }
 
-    KanbanReader reader(Instance instance, String deviceName, Consumer<Delivery> consumer) {
+    KanbanReader openReader(Instance instance, String deviceName, Consumer<Delivery> consumer) {
         return KanbanReader.open(
-                receiving,
-                deadSender,
+                receiveConnection,
+                deadLetterSender,
                 Names.beforeQueue(instance.service(), instance.number()),
-                readerSettings.withDeviceName(deviceName).withFolder(StartKanban.folder(data, instance)),
+                readerSettings.withDeviceName(deviceName).withFolder(StartKanban.instanceDir(dataDir, instance)),
                 consumer,
                 clock);
     }
@@ -110,12 +110,12 @@ public final class GatewayConnections implements AutoCloseable {
      * Sends a kanban and waits for the confirm. Throws {@link KanbanRejectedException} on timeout, and {@link KanbanRefused} if
      * RabbitMQ will never accept it.
      *
-     * @param deadline a {@link System#nanoTime()} value
+     * @param deadlineNanos a {@link System#nanoTime()} value
      */
-    void sendAndWait(KanbanSender sender, PublishTarget target, OutboundKanban outbound, Trail trail, long deadline)
+    void sendAndWait(KanbanSender sender, PublishTarget target, OutboundKanban outbound, Trail trail, long deadlineNanos)
             throws InterruptedException {
         try {
-            send(sender, target, outbound, trail, deadline).get();
+            send(sender, target, outbound, trail, deadlineNanos).get();
         } catch (ExecutionException e) {
             throw toException(e.getCause());
         }
@@ -124,27 +124,27 @@ public final class GatewayConnections implements AutoCloseable {
     /**
      * Sends a kanban without waiting for the confirm. Throws {@link KanbanRejectedException} if it can't be sent in time.
      *
-     * @param deadline a {@link System#nanoTime()} value
+     * @param deadlineNanos a {@link System#nanoTime()} value
      * @return the confirm, which completes on a thread that must not be blocked; pass a failure to {@link #toException}
      */
     CompletableFuture<Void> send(
-            KanbanSender sender, PublishTarget target, OutboundKanban outbound, Trail trail, long deadline)
+            KanbanSender sender, PublishTarget target, OutboundKanban outbound, Trail trail, long deadlineNanos)
             throws InterruptedException {
-        Duration left = Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
+        Duration remaining = Duration.ofNanos(Math.max(0, deadlineNanos - System.nanoTime()));
         Optional<CompletableFuture<Void>> accepted =
-                sender.trySend(target, outbound.kanban(), outbound.unknown(), trail, left);
+                sender.trySend(target, outbound.kanban(), outbound.unknownFields(), trail, remaining);
         if (accepted.isEmpty()) {
             throw new KanbanRejectedException("RabbitMQ takes nothing more for " + target.exchange() + " now ("
-                    + reason("a full queue or too many unconfirmed kanban before this one") + "); not sent, try again");
+                    + connectionErrorOr("a full queue or too many unconfirmed kanban before this one") + "); not sent, try again");
         }
         CompletableFuture<Void> confirm = accepted.get();
         // Scheduling this timeout is cheap. It does not wake the scheduler's thread, because the periodic tick of
         // GatewayInstances is due earlier on the same scheduler.
         Future<?> timeout = scheduler.schedule(
                 () -> confirm.completeExceptionally(new KanbanRejectedException("RabbitMQ did not confirm in time ("
-                        + reason("a full queue behind " + target.exchange() + ", or slow")
+                        + connectionErrorOr("a full queue behind " + target.exchange() + ", or slow")
                         + "); send the same again, it keeps its identity")),
-                deadline - System.nanoTime(),
+                deadlineNanos - System.nanoTime(),
                 TimeUnit.NANOSECONDS);
         confirm.whenComplete((_, _) -> timeout.cancel(false));
         return confirm;
@@ -153,24 +153,24 @@ public final class GatewayConnections implements AutoCloseable {
     /** Converts a failure of {@link #send} to the exception that the caller should see. */
     static RuntimeException toException(@Nullable Throwable cause) {
         return switch (cause) {
-            case CompletionException step -> toException(step.getCause());
+            case CompletionException wrapper -> toException(wrapper.getCause());
             case KanbanRefused refused -> refused;
-            case KanbanRejectedException late -> late;
+            case KanbanRejectedException rejected -> rejected;
             case NotConfirmed stopping -> new KanbanRejectedException(String.valueOf(stopping.getMessage()));
             case null, default -> new IllegalStateException("sending failed", cause);
         };
     }
 
-    private String reason(String fallback) {
-        String fault = sending.failureReason();
-        return fault.isEmpty() ? fallback : fault;
+    private String connectionErrorOr(String fallback) {
+        String error = sendConnection.failureReason();
+        return error.isEmpty() ? fallback : error;
     }
 
     @Override
     public void close() {
-        deadSender.close();
-        sending.close();
-        receiving.close();
+        deadLetterSender.close();
+        sendConnection.close();
+        receiveConnection.close();
         scheduler.shutdownNow();
     }
 }

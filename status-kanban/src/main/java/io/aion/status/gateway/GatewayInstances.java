@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Manages all instances that receive or send over gRPC, and runs the periodic tick that applies their timeouts. Each
- * instance has a session ({@link InstanceGate}), which holds its streams and its sender.
+ * instance has a session ({@link InstanceSession}), which holds its streams and its sender.
  */
 public final class GatewayInstances implements AutoCloseable {
 
@@ -33,9 +33,9 @@ public final class GatewayInstances implements AutoCloseable {
     private final GatewaySettings settings;
     private final Supplier<String> deviceName;
     private final KanbanOutcomes outcomes;
-    private final Map<Instance, InstanceGate> gates = new ConcurrentHashMap<>();
+    private final Map<Instance, InstanceSession> sessions = new ConcurrentHashMap<>();
     private final Receivers receivers = new Receivers();
-    private final AtomicLong nextStream = new AtomicLong();
+    private final AtomicLong lastStreamId = new AtomicLong();
     private volatile @Nullable Future<?> tickTask;
 
     /**
@@ -51,7 +51,7 @@ public final class GatewayInstances implements AutoCloseable {
         this.connections = connections;
         this.settings = settings;
         this.deviceName = deviceName;
-        outcomes = new KanbanOutcomes(settings, connections.monotonic(), listener);
+        outcomes = new KanbanOutcomes(settings, connections.monotonicClock(), listener);
     }
 
     /** Returns the name of this device. */
@@ -60,35 +60,35 @@ public final class GatewayInstances implements AutoCloseable {
     }
 
     /** Returns the number of open receive streams. */
-    public int receivers() {
+    public int receiverCount() {
         return receivers.size();
     }
 
     /**
      * Opens a receive stream, which lasts until the client disconnects or asks to terminate.
      *
-     * @param start whether the gateway creates a first kanban, for a microservice that starts without an input
+     * @param needsStartKanban whether the gateway creates a first kanban, for a microservice that starts without an input
      */
-    void receive(
-            Instance instance, InetAddress client, boolean start, ServerCallStreamObserver<StatusKanban> observer) {
-        Receiver receiver = new Receiver(instance, client, new CompletableFuture<>());
+    void openReceiveStream(
+            Instance instance, InetAddress clientAddress, boolean needsStartKanban, ServerCallStreamObserver<StatusKanban> observer) {
+        Receiver receiver = new Receiver(instance, clientAddress, new CompletableFuture<>());
         synchronized (receivers) {
             if (receivers.size() >= settings.maxReceivers()) {
-                throw GrpcStatuses.exhausted("there are " + settings.maxReceivers()
+                throw GrpcStatuses.resourceExhausted("there are " + settings.maxReceivers()
                         + " receivers, as many as aion.status-kanban.grpc.max-receivers allows");
             }
             receivers.add(receiver);
         }
         try {
-            InstanceGate gate = gate(instance);
+            InstanceSession session = getOrCreateSession(instance);
             observer.setOnCloseHandler(() -> receivers.remove(receiver));
             // Ending a stream with a null status records that the client has disconnected.
             observer.setOnCancelHandler(() -> {
                 receivers.remove(receiver);
-                receiver.whenOpen(stream -> gate.end(stream, null));
+                receiver.whenOpen(stream -> session.endStream(stream, null));
             });
             LOG.info("{} receives", Names.instanceName(instance.service(), instance.number()));
-            receiver.stream().complete(gate.open(nextStream.incrementAndGet(), observer, deviceName.get(), start));
+            receiver.stream().complete(session.openStream(lastStreamId.incrementAndGet(), observer, deviceName.get(), needsStartKanban));
         } catch (RuntimeException e) {
             receivers.remove(receiver);
             throw e;
@@ -100,30 +100,30 @@ public final class GatewayInstances implements AutoCloseable {
      * requeued as after a disconnect.
      */
     void endAfterFailure(Instance instance) {
-        existing(instance)
-                .ifPresent(gate -> receivers
+        findSession(instance)
+                .ifPresent(session -> receivers
                         .of(instance)
                         .forEach(receiver -> receiver.whenOpen(stream -> {
-                            stream.clientAwaitsEnd();
-                            gate.end(stream, null);
+                            stream.markClientAwaitingEnd();
+                            session.endStream(stream, null);
                         })));
     }
 
-    /** Determines which instance really sent an output; see {@link Receivers#sender}. */
-    Instance sender(Instance named, InetAddress client) {
-        return receivers.sender(named, client);
+    /** Determines which instance really sent an output; see {@link Receivers#resolveSender}. */
+    Instance resolveSender(Instance claimedSender, InetAddress clientAddress) {
+        return receivers.resolveSender(claimedSender, clientAddress);
     }
 
-    InstanceGate gate(Instance instance) {
-        return gates.compute(instance, (key, known) -> {
-            InstanceGate gate = known == null ? create(key) : known;
-            gate.touch();
-            return gate;
+    InstanceSession getOrCreateSession(Instance instance) {
+        return sessions.compute(instance, (key, existing) -> {
+            InstanceSession session = existing == null ? createSession(key) : existing;
+            session.touch();
+            return session;
         });
     }
 
-    Optional<InstanceGate> existing(Instance instance) {
-        return Optional.ofNullable(gates.get(instance));
+    Optional<InstanceSession> findSession(Instance instance) {
+        return Optional.ofNullable(sessions.get(instance));
     }
 
     /** Ends all streams and requeues the unhandled kanban. */
@@ -133,13 +133,13 @@ public final class GatewayInstances implements AutoCloseable {
         if (task != null) {
             task.cancel(true);
         }
-        List.copyOf(gates.values()).forEach(InstanceGate::close);
-        gates.clear();
+        List.copyOf(sessions.values()).forEach(InstanceSession::close);
+        sessions.clear();
     }
 
-    private synchronized InstanceGate create(Instance instance) {
-        if (gates.size() >= settings.maxInstances()) {
-            throw GrpcStatuses.exhausted("there are " + settings.maxInstances()
+    private synchronized InstanceSession createSession(Instance instance) {
+        if (sessions.size() >= settings.maxInstances()) {
+            throw GrpcStatuses.resourceExhausted("there are " + settings.maxInstances()
                     + " instances, as many as aion.status-kanban.gateway.max-instances allows");
         }
         if (tickTask == null) { // Start the tick lazily, because most devices have no microservice that uses gRPC.
@@ -147,15 +147,15 @@ public final class GatewayInstances implements AutoCloseable {
                     .scheduler()
                     .scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
         }
-        return new InstanceGate(instance, connections, settings, outcomes);
+        return new InstanceSession(instance, connections, settings, outcomes);
     }
 
     private void tick() {
-        for (Map.Entry<Instance, InstanceGate> entry : gates.entrySet()) {
+        for (Map.Entry<Instance, InstanceSession> entry : sessions.entrySet()) {
             try {
                 entry.getValue().tick();
-                if (entry.getValue().isIdle(settings.keptFor().toNanos())) {
-                    retire(entry.getKey());
+                if (entry.getValue().isIdle(settings.idleTimeout().toNanos())) {
+                    removeIfIdle(entry.getKey());
                 }
             } catch (RuntimeException e) {
                 LOG.error("looking after {} failed; the next tick tries again", entry.getKey(), e);
@@ -167,12 +167,12 @@ public final class GatewayInstances implements AutoCloseable {
      * Removes an idle session. The check is repeated inside {@code computeIfPresent}, so that it can't race with a new
      * call.
      */
-    private void retire(Instance instance) {
-        gates.computeIfPresent(instance, (key, gate) -> {
-            if (!gate.isIdle(settings.keptFor().toNanos())) {
-                return gate;
+    private void removeIfIdle(Instance instance) {
+        sessions.computeIfPresent(instance, (key, session) -> {
+            if (!session.isIdle(settings.idleTimeout().toNanos())) {
+                return session;
             }
-            Thread.ofVirtual().name("retire").start(gate::close);
+            Thread.ofVirtual().name("retire").start(session::close);
             return null;
         });
     }

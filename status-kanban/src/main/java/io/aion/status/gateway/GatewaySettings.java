@@ -8,26 +8,26 @@ import java.time.Duration;
 /**
  * The settings of the gateway, which relays kanban between RabbitMQ and the microservices that use gRPC.
  *
- * @param rules the limits that determine when a delivered kanban counts as handled
- * @param confirmWithin how long RabbitMQ may take to confirm before the sender gets {@code UNAVAILABLE}
- * @param attempts how often a microservice may disconnect while holding the same kanban
- * @param remembered the number of handled kanban IDs to keep per receiver, to detect duplicates
+ * @param deliveryLimits the limits that determine when a delivered kanban counts as handled
+ * @param confirmTimeout how long RabbitMQ may take to confirm before the sender gets {@code UNAVAILABLE}
+ * @param maxAttempts how often a microservice may disconnect while holding the same kanban
+ * @param maxRememberedIds the number of handled kanban IDs to keep per receiver, to detect duplicates
  * @param maxInstances the maximum number of active instances
  * @param maxReceivers the maximum number of open receive streams
- * @param keptFor how long to keep an instance that neither receives nor sends
+ * @param idleTimeout how long to keep an instance that neither receives nor sends
  * @param maxMessageBytes the maximum size of a gRPC message
- * @param data the data directory, which is passed to microservices in the kanban that they can request at startup
+ * @param dataDir the data directory, which is passed to microservices in the kanban that they can request at startup
  */
 public record GatewaySettings(
-        DeliveryLimits rules,
-        Duration confirmWithin,
-        int attempts,
-        int remembered,
+        DeliveryLimits deliveryLimits,
+        Duration confirmTimeout,
+        int maxAttempts,
+        int maxRememberedIds,
         int maxInstances,
         int maxReceivers,
-        Duration keptFor,
+        Duration idleTimeout,
         int maxMessageBytes,
-        Path data) {
+        Path dataDir) {
 
     public GatewaySettings {
         // A message may double in size as JSON on RabbitMQ, and must still fit KanbanLimits.GRPC, which every receiver

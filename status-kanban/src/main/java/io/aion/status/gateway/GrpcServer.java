@@ -28,14 +28,14 @@ public final class GrpcServer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(GrpcServer.class);
     /** The maximum number of concurrent calls per connection. Each may occupy a thread that waits for RabbitMQ. */
-    private static final int MAX_CALLS = 1_024;
+    private static final int MAX_CALLS_PER_CONNECTION = 1_024;
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
     /**
      * Loggers to silence. They print a stack trace for every client that disconnects or sends too much, although the
      * gRPC status already reports it.
      */
-    private static final List<java.util.logging.Logger> SILENCED = Stream.of("NettyServerStream", "NettyServerHandler")
+    private static final List<java.util.logging.Logger> SILENCED_LOGGERS = Stream.of("NettyServerStream", "NettyServerHandler")
             .map(name -> java.util.logging.Logger.getLogger("io.grpc.netty.shaded.io.grpc.netty." + name))
             .toList();
 
@@ -43,20 +43,20 @@ public final class GrpcServer implements AutoCloseable {
      * The server's settings.
      *
      * @param maxMessageBytes larger messages fail with RESOURCE_EXHAUSTED
-     * @param permitPingsEvery clients that ping more often are disconnected
-     * @param pingAfter the idle time after which the server pings a connection
-     * @param pingTimeout how long the server waits for the reply before it closes the connection
+     * @param minPingInterval clients that ping more often are disconnected
+     * @param keepAliveTime the idle time after which the server pings a connection
+     * @param keepAliveTimeout how long the server waits for the reply before it closes the connection
      */
     public record Settings(
             String address,
             int port,
             int maxMessageBytes,
-            Duration permitPingsEvery,
-            Duration pingAfter,
-            Duration pingTimeout) {}
+            Duration minPingInterval,
+            Duration keepAliveTime,
+            Duration keepAliveTimeout) {}
 
     private final Settings settings;
-    private final KanbanCalls service;
+    private final KanbanGrpcService service;
     private final List<ServerInterceptor> interceptors;
     private @Nullable Server server;
 
@@ -65,7 +65,7 @@ public final class GrpcServer implements AutoCloseable {
      *
      * @param interceptors interceptors for every call, for example to collect metrics
      */
-    public GrpcServer(Settings settings, KanbanCalls service, List<ServerInterceptor> interceptors) {
+    public GrpcServer(Settings settings, KanbanGrpcService service, List<ServerInterceptor> interceptors) {
         this.settings = settings;
         this.service = service;
         this.interceptors = interceptors;
@@ -73,22 +73,22 @@ public final class GrpcServer implements AutoCloseable {
 
     /** Starts listening. */
     public void start() {
-        SILENCED.forEach(logger -> logger.setLevel(Level.SEVERE));
+        SILENCED_LOGGERS.forEach(logger -> logger.setLevel(Level.SEVERE));
         try {
             server = NettyServerBuilder.forAddress(new InetSocketAddress(settings.address(), settings.port()))
                     .addService(ServerInterceptors.intercept(
                             ServerInterceptors.intercept(
-                                    ParseErrorInterceptor.around(service.bindService()), new ClientAddress()),
+                                    ParseErrorInterceptor.wrap(service.bindService()), new ClientAddressInterceptor()),
                             interceptors))
                     .fallbackHandlerRegistry(new LegacyMethodRegistry())
                     .directExecutor()
                     .callExecutor(new CallExecutorChooser())
                     .maxInboundMessageSize(settings.maxMessageBytes())
-                    .maxConcurrentCallsPerConnection(MAX_CALLS)
-                    .permitKeepAliveTime(settings.permitPingsEvery().toNanos(), TimeUnit.NANOSECONDS)
+                    .maxConcurrentCallsPerConnection(MAX_CALLS_PER_CONNECTION)
+                    .permitKeepAliveTime(settings.minPingInterval().toNanos(), TimeUnit.NANOSECONDS)
                     .permitKeepAliveWithoutCalls(true)
-                    .keepAliveTime(settings.pingAfter().toNanos(), TimeUnit.NANOSECONDS)
-                    .keepAliveTimeout(settings.pingTimeout().toNanos(), TimeUnit.NANOSECONDS)
+                    .keepAliveTime(settings.keepAliveTime().toNanos(), TimeUnit.NANOSECONDS)
+                    .keepAliveTimeout(settings.keepAliveTimeout().toNanos(), TimeUnit.NANOSECONDS)
                     .build()
                     .start();
             LOG.info("gRPC on {}:{}", settings.address(), port());
@@ -115,15 +115,15 @@ public final class GrpcServer implements AutoCloseable {
     /** Waits briefly for active calls to finish, then cancels them. */
     @Override
     public void close() {
-        Server running = server;
-        if (running != null) {
-            running.shutdown();
+        Server runningServer = server;
+        if (runningServer != null) {
+            runningServer.shutdown();
             try {
-                if (!running.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-                    running.shutdownNow();
+                if (!runningServer.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                    runningServer.shutdownNow();
                 }
             } catch (InterruptedException e) {
-                running.shutdownNow();
+                runningServer.shutdownNow();
                 Thread.currentThread().interrupt();
             }
         }
@@ -132,14 +132,14 @@ public final class GrpcServer implements AutoCloseable {
 
     /**
      * Chooses the executor by call type. A unary call is read on the network thread (a {@code null} executor), and
-     * {@link KanbanCalls} then passes it to a worker thread once. By default, gRPC would wake a worker thread three
+     * {@link KanbanGrpcService} then passes it to a worker thread once. By default, gRPC would wake a worker thread three
      * times: for the headers, the message and the end of the call. Streams always use a worker thread, because opening
      * and closing them waits for RabbitMQ.
      */
     private final class CallExecutorChooser implements ServerCallExecutorSupplier {
         @Override
         public <Q, P> @Nullable Executor getExecutor(ServerCall<Q, P> call, Metadata headers) {
-            return call.getMethodDescriptor().getType() == MethodType.UNARY ? null : service.threads();
+            return call.getMethodDescriptor().getType() == MethodType.UNARY ? null : service.executor();
         }
     }
 }

@@ -17,7 +17,7 @@ final class GrpcStatuses {
     private GrpcStatuses() {}
 
     /** Returns the error for an invalid call, which is pointless to retry. */
-    static StatusRuntimeException invalid(String reason) {
+    static StatusRuntimeException invalidArgument(String reason) {
         return Status.INVALID_ARGUMENT.withDescription(reason).asRuntimeException();
     }
 
@@ -27,7 +27,7 @@ final class GrpcStatuses {
     }
 
     /** Returns the error for an exceeded limit. */
-    static StatusRuntimeException exhausted(String reason) {
+    static StatusRuntimeException resourceExhausted(String reason) {
         return Status.RESOURCE_EXHAUSTED.withDescription(reason).asRuntimeException();
     }
 
@@ -35,12 +35,12 @@ final class GrpcStatuses {
     static StatusRuntimeException of(Throwable failure) {
         return switch (failure) {
             case StatusRuntimeException status -> status;
-            case InvalidKanbanException bad -> invalid(bad.reason());
-            case KanbanRefused refused -> invalid(String.valueOf(refused.getMessage()));
+            case InvalidKanbanException badKanban -> invalidArgument(badKanban.reason());
+            case KanbanRefused refused -> invalidArgument(String.valueOf(refused.getMessage()));
             case KanbanRejectedException rejected -> unavailable(String.valueOf(rejected.getMessage()));
-            case StaticsFullException full -> exhausted(String.valueOf(full.getMessage()));
-            case StaticsUnavailableException down -> unavailable(String.valueOf(down.getMessage()));
-            case InterruptedException stopping -> unavailable("status-kanban is stopping; try again");
+            case StaticsFullException full -> resourceExhausted(String.valueOf(full.getMessage()));
+            case StaticsUnavailableException redisFailure -> unavailable(String.valueOf(redisFailure.getMessage()));
+            case InterruptedException interrupted -> unavailable("status-kanban is stopping; try again");
             default -> {
                 LOG.error("a call failed in a way that was not foreseen", failure);
                 yield Status.INTERNAL

@@ -13,8 +13,8 @@ public interface HandledListener {
      * Called when a kanban counts as handled without an output.
      *
      * @param id the kanban's ID
-     * @param flow the kanban's flow ID
-     * @param entered when it was delivered, in epoch microseconds
+     * @param flowId the kanban's flow ID
+     * @param deliveredAt when it was delivered, in epoch microseconds
      */
-    void handledWithoutOutput(Instance instance, String id, String flow, long entered);
+    void onHandledWithoutOutput(Instance instance, String id, String flowId, long deliveredAt);
 }

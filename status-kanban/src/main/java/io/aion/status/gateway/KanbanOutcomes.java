@@ -19,23 +19,23 @@ import java.util.Optional;
 final class KanbanOutcomes {
 
     private final CrashCounts crashes;
-    private final int attempts;
+    private final int maxAttempts;
     private final int maxMessageBytes;
     private final MonotonicMicros clock;
     private final HandledListener listener;
 
     KanbanOutcomes(GatewaySettings settings, MonotonicMicros clock, HandledListener listener) {
-        attempts = Math.max(CrashCounts.MIN_ATTEMPTS, settings.attempts());
-        crashes = new CrashCounts(attempts);
+        maxAttempts = Math.max(CrashCounts.MIN_ATTEMPTS, settings.maxAttempts());
+        crashes = new CrashCounts(maxAttempts);
         maxMessageBytes = settings.maxMessageBytes();
         this.clock = clock;
         this.listener = listener;
     }
 
     /** Converts a delivery to its gRPC message. Returns empty if the kanban was dead-lettered instead. */
-    Optional<QueuedDelivery> admit(Instance instance, Delivery delivery) {
-        if (crashes.shouldGiveUp(instance, delivery)) {
-            delivery.deadLetter("its microservice went away " + attempts + " times before it had handled this kanban");
+    Optional<QueuedDelivery> prepareOrDeadLetter(Instance instance, Delivery delivery) {
+        if (crashes.shouldDeadLetter(instance, delivery)) {
+            delivery.deadLetter("its microservice went away " + maxAttempts + " times before it had handled this kanban");
             return Optional.empty();
         }
         try {
@@ -58,17 +58,17 @@ final class KanbanOutcomes {
     /**
      * Acknowledges handled kanban. The caller must not hold the instance's lock.
      *
-     * @param withoutOutput whether the log does not show that this instance handled them, usually because it sent no
+     * @param isMissingFromLog whether the log does not show that this instance handled them, usually because it sent no
      *     output. The listener is then notified
      */
-    void handled(Instance instance, List<OutstandingKanban<Optional<Delivery>>> handled, boolean withoutOutput) {
+    void acknowledge(Instance instance, List<OutstandingKanban<Optional<Delivery>>> handled, boolean isMissingFromLog) {
         for (OutstandingKanban<Optional<Delivery>> kanban : handled) {
             // A kanban that the gateway created itself has no delivery to acknowledge.
             if (kanban.item.orElse(null) instanceof Delivery delivery) {
-                crashes.handled(instance, delivery);
+                crashes.recordHandled(instance, delivery);
                 delivery.acknowledge();
-                if (withoutOutput) {
-                    listener.handledWithoutOutput(
+                if (isMissingFromLog) {
+                    listener.onHandledWithoutOutput(
                             instance, kanban.trail.id(), kanban.trail.flow(), clock.toWallTime(kanban.written));
                 }
             }

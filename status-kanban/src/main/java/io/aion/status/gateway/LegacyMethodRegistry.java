@@ -20,18 +20,18 @@ final class LegacyMethodRegistry extends HandlerRegistry {
             MethodDescriptor.<InputStream, InputStream>newBuilder()
                     .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
                     .setFullMethodName(METHOD_NAME)
-                    .setRequestMarshaller(ParseErrorInterceptor.BYTES)
-                    .setResponseMarshaller(ParseErrorInterceptor.BYTES)
+                    .setRequestMarshaller(ParseErrorInterceptor.PASS_THROUGH_MARSHALLER)
+                    .setResponseMarshaller(ParseErrorInterceptor.PASS_THROUGH_MARSHALLER)
                     .build();
 
     @Override
     public @Nullable ServerMethodDefinition<?, ?> lookupMethod(String methodName, @Nullable String authority) {
         return methodName.equals(METHOD_NAME)
-                ? ServerMethodDefinition.create(METHOD, LegacyMethodRegistry::refuse)
+                ? ServerMethodDefinition.create(METHOD, LegacyMethodRegistry::reject)
                 : null;
     }
 
-    private static ServerCall.Listener<InputStream> refuse(
+    private static ServerCall.Listener<InputStream> reject(
             ServerCall<InputStream, InputStream> call, Metadata headers) {
         call.close(
                 Status.UNIMPLEMENTED.withDescription("MicroserviceConn is of clients before 2021 and not served; use a"

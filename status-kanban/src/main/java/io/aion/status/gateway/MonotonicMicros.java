@@ -10,23 +10,23 @@ import java.time.Clock;
  */
 final class MonotonicMicros {
 
-    private final Clock wall;
-    private final long origin;
+    private final Clock wallClock;
+    private final long originMicros;
     private final long originNanos = System.nanoTime();
 
-    MonotonicMicros(Clock wall) {
-        this.wall = wall;
-        origin = Micros.now(wall);
+    MonotonicMicros(Clock wallClock) {
+        this.wallClock = wallClock;
+        originMicros = Micros.now(wallClock);
     }
 
     /** Returns the current monotonic time, which is comparable only with other values from this object. */
     long now() {
-        return origin + (System.nanoTime() - originNanos) / 1_000;
+        return originMicros + (System.nanoTime() - originNanos) / 1_000;
     }
 
     /** Converts a monotonic time to epoch microseconds, using the current setting of the wall clock. */
-    long toWallTime(long micros) {
-        return micros + offset();
+    long toWallTime(long monotonicMicros) {
+        return monotonicMicros + wallClockOffset();
     }
 
     /**
@@ -37,7 +37,7 @@ final class MonotonicMicros {
         if (trail.entered() == 0) {
             return trail;
         }
-        long offset = offset();
+        long offset = wallClockOffset();
         return new Trail(
                 trail.id(),
                 trail.flow(),
@@ -50,7 +50,7 @@ final class MonotonicMicros {
                 trail.traceparent());
     }
 
-    private long offset() {
-        return Micros.now(wall) - now();
+    private long wallClockOffset() {
+        return Micros.now(wallClock) - now();
     }
 }

@@ -5,7 +5,7 @@ import io.aion.kanban.Kanban;
 /**
  * A kanban to be sent to RabbitMQ.
  *
- * @param unknown the serialized protobuf fields from a newer client, which AION passes on unchanged (see
+ * @param unknownFields the serialized protobuf fields from a newer client, which AION passes on unchanged (see
  *     {@link UnknownFields})
  */
-record OutboundKanban(Kanban kanban, byte[] unknown) {}
+record OutboundKanban(Kanban kanban, byte[] unknownFields) {}

@@ -18,7 +18,7 @@ import java.io.InputStream;
 final class ParseErrorInterceptor implements ServerInterceptor {
 
     /** Passes messages through unchanged. gRPC's own equivalent copies each one into an 8 KiB buffer first. */
-    static final Marshaller<InputStream> BYTES = new Marshaller<>() {
+    static final Marshaller<InputStream> PASS_THROUGH_MARSHALLER = new Marshaller<>() {
         @Override
         public InputStream stream(InputStream value) {
             return value;
@@ -33,9 +33,9 @@ final class ParseErrorInterceptor implements ServerInterceptor {
     private ParseErrorInterceptor() {}
 
     /** Wraps a service so that its messages are parsed inside this interceptor. */
-    static ServerServiceDefinition around(ServerServiceDefinition service) {
+    static ServerServiceDefinition wrap(ServerServiceDefinition service) {
         return ServerInterceptors.intercept(
-                ServerInterceptors.useMarshalledMessages(service, BYTES), new ParseErrorInterceptor());
+                ServerInterceptors.useMarshalledMessages(service, PASS_THROUGH_MARSHALLER), new ParseErrorInterceptor());
     }
 
     @Override
@@ -43,16 +43,16 @@ final class ParseErrorInterceptor implements ServerInterceptor {
             ServerCall<Q, P> call, Metadata headers, ServerCallHandler<Q, P> next) {
         return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
 
-            private boolean refused;
+            private boolean isRejected;
 
             @Override
             public void onMessage(Q message) {
                 try {
                     super.onMessage(message);
                 } catch (StatusRuntimeException e) {
-                    refused = true;
+                    isRejected = true;
                     call.close(
-                            GrpcStatuses.invalid(
+                            GrpcStatuses.invalidArgument(
                                             "the message is not what kanbanpb defines, or nested too deeply to be read")
                                     .getStatus(),
                             new Metadata());
@@ -61,7 +61,7 @@ final class ParseErrorInterceptor implements ServerInterceptor {
 
             @Override
             public void onHalfClose() {
-                if (!refused) {
+                if (!isRejected) {
                     super.onHalfClose();
                 }
             }

@@ -13,19 +13,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The gRPC stream on which a microservice (the client) receives its kanban, and the kanban waiting to be written to it.
- * Guarded by the lock of its {@link InstanceGate}.
+ * Guarded by the lock of its {@link InstanceSession}.
  */
 final class ReceiveStream {
 
     /**
      * A waiting kanban, with its serialized size and whether it is suspected of crashing the microservice.
      *
-     * @param built the gRPC message. The reference is weak to save memory: the object takes many times its serialized
+     * @param cachedMessage the gRPC message. The reference is weak to save memory: the object takes many times its serialized
      *     size, and all prefetched kanban may be waiting at once
      */
-    record QueuedDelivery(Delivery delivery, WeakReference<StatusKanban> built, int bytes, boolean suspect) {
+    record QueuedDelivery(Delivery delivery, WeakReference<StatusKanban> cachedMessage, int sizeBytes, boolean isSuspect) {
         StatusKanban message() {
-            StatusKanban message = built.get();
+            StatusKanban message = cachedMessage.get();
             return message == null ? messageOf(delivery) : message;
         }
 
@@ -35,11 +35,11 @@ final class ReceiveStream {
     }
 
     final long id;
-    final Deque<QueuedDelivery> waiting = new ArrayDeque<>();
+    final Deque<QueuedDelivery> waitingDeliveries = new ArrayDeque<>();
     private final ServerCallStreamObserver<StatusKanban> observer;
     private @Nullable KanbanReader reader;
     private boolean ended;
-    private volatile boolean awaitsEnd;
+    private volatile boolean isClientAwaitingEnd;
 
     ReceiveStream(long id, ServerCallStreamObserver<StatusKanban> observer) {
         this.id = id;
@@ -63,28 +63,28 @@ final class ReceiveStream {
     }
 
     /** Attaches the queue's reader. The caller must close it if the stream has ended in the meantime. */
-    void setReader(KanbanReader opened) {
-        reader = opened;
+    void setReader(KanbanReader openedReader) {
+        reader = openedReader;
     }
 
     /**
      * Records that the client has reported its own failure, but stays connected until the stream ends. A later call of
      * {@link #end} with a {@code null} status then completes the stream normally.
      */
-    void clientAwaitsEnd() {
-        awaitsEnd = true;
+    void markClientAwaitingEnd() {
+        isClientAwaitingEnd = true;
     }
 
     /**
      * Ends the stream and returns its reader.
      *
-     * @param reason the status for the client, or {@code null} if the client has disconnected or reported a failure
+     * @param requestedStatus the status for the client, or {@code null} if the client has disconnected or reported a failure
      */
     @Nullable
-    KanbanReader end(@Nullable Status reason) {
-        Status status = reason == null && awaitsEnd ? Status.OK : reason;
+    KanbanReader end(@Nullable Status requestedStatus) {
+        Status status = requestedStatus == null && isClientAwaitingEnd ? Status.OK : requestedStatus;
         ended = true;
-        waiting.clear();
+        waitingDeliveries.clear();
         if (status != null && !observer.isCancelled()) {
             if (status.isOk()) {
                 observer.onCompleted();
@@ -96,7 +96,7 @@ final class ReceiveStream {
     }
 
     /** Closes the reader and requeues its unacknowledged kanban immediately, since no client is left to handle them. */
-    static void requeue(@Nullable KanbanReader reader) {
+    static void closeAndRequeue(@Nullable KanbanReader reader) {
         if (reader != null) {
             reader.closeAsync();
         }

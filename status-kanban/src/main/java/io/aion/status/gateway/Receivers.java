@@ -16,13 +16,13 @@ final class Receivers {
     /**
      * A receiving client.
      *
-     * @param client the address of its host or pod
+     * @param clientAddress the address of its host or pod
      * @param stream completes once the stream is open; kanban may already be sent before that
      */
-    record Receiver(Instance instance, InetAddress client, CompletableFuture<ReceiveStream> stream) {
+    record Receiver(Instance instance, InetAddress clientAddress, CompletableFuture<ReceiveStream> stream) {
 
-        void whenOpen(Consumer<ReceiveStream> work) {
-            stream.thenAccept(work);
+        void whenOpen(Consumer<ReceiveStream> action) {
+            stream.thenAccept(action);
         }
     }
 
@@ -32,7 +32,7 @@ final class Receivers {
         byService.merge(
                 receiver.instance().service(),
                 List.of(receiver),
-                (all, added) -> Stream.concat(all.stream(), added.stream()).toList());
+                (existing, added) -> Stream.concat(existing.stream(), added.stream()).toList());
     }
 
     int size() {
@@ -41,10 +41,10 @@ final class Receivers {
 
     /** Removes a receiver. Repeated calls have no effect. */
     void remove(Receiver receiver) {
-        byService.computeIfPresent(receiver.instance().service(), (_, all) -> {
-            List<Receiver> rest = new ArrayList<>(all);
-            rest.remove(receiver);
-            return rest.isEmpty() ? null : List.copyOf(rest);
+        byService.computeIfPresent(receiver.instance().service(), (_, existing) -> {
+            List<Receiver> remaining = new ArrayList<>(existing);
+            remaining.remove(receiver);
+            return remaining.isEmpty() ? null : List.copyOf(remaining);
         });
     }
 
@@ -62,21 +62,21 @@ final class Receivers {
      * <p>The claim is overridden only if the claimed instance receives at another address, and exactly one instance of
      * the microservice receives at the sender's address.
      *
-     * @param named the instance that the output claims to come from
-     * @param client the sender's address
+     * @param claimed the instance that the output claims to come from
+     * @param clientAddress the sender's address
      */
-    Instance sender(Instance named, InetAddress client) {
-        if (named.number() != 1
-                || byService.getOrDefault(named.service(), List.of()).size() < 2) {
-            return named;
+    Instance resolveSender(Instance claimed, InetAddress clientAddress) {
+        if (claimed.number() != 1
+                || byService.getOrDefault(claimed.service(), List.of()).size() < 2) {
+            return claimed;
         }
-        List<Instance> atAddress = of(named.service())
-                .filter(receiver -> receiver.client().equals(client))
+        List<Instance> atAddress = of(claimed.service())
+                .filter(receiver -> receiver.clientAddress().equals(clientAddress))
                 .map(Receiver::instance)
                 .distinct()
                 .toList();
-        boolean elsewhere = !atAddress.contains(named) && !of(named).isEmpty();
-        return elsewhere && atAddress.size() == 1 ? atAddress.getFirst() : named;
+        boolean isClaimedElsewhere = !atAddress.contains(claimed) && !of(claimed).isEmpty();
+        return isClaimedElsewhere && atAddress.size() == 1 ? atAddress.getFirst() : claimed;
     }
 
     private Stream<Receiver> of(String service) {

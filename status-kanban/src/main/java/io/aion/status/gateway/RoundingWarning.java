@@ -17,21 +17,21 @@ final class RoundingWarning {
     private static final Logger LOG = LoggerFactory.getLogger(RoundingWarning.class);
 
     private final Instance instance;
-    private volatile boolean warned;
+    private volatile boolean hasWarned;
 
     RoundingWarning(Instance instance) {
         this.instance = instance;
     }
 
-    void check(Delivery delivery) {
-        String rounded = warned ? null : KanbanCodec.findKeyRoundedByGrpc(delivery.kanban());
-        if (rounded != null) {
-            warned = true;
+    void warnIfRounded(Delivery delivery) {
+        String roundedField = hasWarned ? null : KanbanCodec.findKeyRoundedByGrpc(delivery.kanban());
+        if (roundedField != null) {
+            hasWarned = true;
             KanbanLogLine.withIds(LOG.atWarn(), delivery.trail())
                     .log(
                             "metadata '{}' has a whole number that gRPC can't carry: {} receives it rounded, and others like it;"
                                     + " send such numbers as text",
-                            rounded,
+                            roundedField,
                             Names.instanceName(instance.service(), instance.number()));
         }
     }

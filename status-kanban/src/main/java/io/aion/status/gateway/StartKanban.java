@@ -15,7 +15,7 @@ final class StartKanban {
      * Uses the offset +09:00 regardless of the device's time zone, for compatibility with aion-core (this project's
      * predecessor).
      */
-    private static final DateTimeFormatter TIME =
+    private static final DateTimeFormatter TIME_FORMAT =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSxxx").withZone(ZoneOffset.ofHours(9));
 
     private StartKanban() {}
@@ -23,17 +23,17 @@ final class StartKanban {
     /**
      * Creates the start kanban for an instance.
      *
-     * @param data the data directory, {@code AION_HOME/Data}
+     * @param dataDir the data directory, {@code AION_HOME/Data}
      */
-    static Kanban of(Instance instance, Path data, Instant now) {
+    static Kanban of(Instance instance, Path dataDir, Instant now) {
         return Kanban.empty()
-                .withTimes(TIME.format(now), "")
+                .withTimes(TIME_FORMAT.format(now), "")
                 .withProcessNumber(instance.number())
-                .withFiles(folder(data, instance).toString(), List.of());
+                .withFiles(instanceDir(dataDir, instance).toString(), List.of());
     }
 
     /** Returns an instance's data directory. */
-    static Path folder(Path data, Instance instance) {
-        return data.resolve(instance.service() + "_" + instance.number());
+    static Path instanceDir(Path dataDir, Instance instance) {
+        return dataDir.resolve(instance.service() + "_" + instance.number());
     }
 }

@@ -18,11 +18,11 @@ final class StaticStream {
      * How long one read waits for new entries. The read is repeated after a timeout, so the value only sets how often
      * an idle thread wakes up.
      */
-    private static final Duration WAIT = Duration.ofMinutes(5);
+    private static final Duration POLL_TIMEOUT = Duration.ofMinutes(5);
 
     private final StaticTopics.Subscription subscription;
     private final ServerCallStreamObserver<StaticKanban> observer;
-    private final Semaphore ready = new Semaphore(0);
+    private final Semaphore readySignal = new Semaphore(0);
 
     StaticStream(StaticTopics.Subscription subscription, ServerCallStreamObserver<StaticKanban> observer) {
         this.subscription = subscription;
@@ -31,7 +31,7 @@ final class StaticStream {
 
     void start(String topic) {
         Thread thread = Thread.ofVirtual().name("static-" + topic).unstarted(this::run);
-        observer.setOnReadyHandler(ready::release);
+        observer.setOnReadyHandler(readySignal::release);
         observer.setOnCancelHandler(thread::interrupt);
         thread.start();
     }
@@ -39,12 +39,12 @@ final class StaticStream {
     private void run() {
         try (subscription) {
             while (!subscription.isClosed()) {
-                for (StaticEntry entry : subscription.next(WAIT)) {
+                for (StaticEntry entry : subscription.poll(POLL_TIMEOUT)) {
                     while (!observer.isReady()) {
-                        ready.acquire();
-                        ready.drainPermits();
+                        readySignal.acquire();
+                        readySignal.drainPermits();
                     }
-                    observer.onNext(message(entry));
+                    observer.onNext(toMessage(entry));
                 }
             }
             observer.onError(Status.UNAVAILABLE
@@ -58,7 +58,7 @@ final class StaticStream {
         }
     }
 
-    private static StaticKanban message(StaticEntry entry) {
+    private static StaticKanban toMessage(StaticEntry entry) {
         return StaticKanban.newBuilder()
                 .setId(entry.id())
                 .setStatusKanban(KanbanCodec.toProto(entry.kanban()))

@@ -8,15 +8,15 @@ import org.jspecify.annotations.Nullable;
 final class TerminateKanban {
 
     /** The connection key that addresses the service broker instead of a next service. */
-    static final String KEY = "service-broker";
+    static final String BROKER_KEY = "service-broker";
 
-    private static final String TYPE = "terminate";
+    private static final String TERMINATE_TYPE = "terminate";
 
     private TerminateKanban() {}
 
     /** Returns whether a kanban is addressed to the service broker. */
     static boolean isForBroker(Kanban kanban) {
-        return kanban.connectionKey().equals(KEY);
+        return kanban.connectionKey().equals(BROKER_KEY);
     }
 
     /**
@@ -24,10 +24,10 @@ final class TerminateKanban {
      * project's predecessor) reports that with an unsuccessful terminate kanban that has no connection key. The client
      * then waits for its stream to end.
      */
-    static boolean isAfterFailure(Kanban kanban, Instance sender) {
+    static boolean isFailureReport(Kanban kanban, Instance sender) {
         return kanban.connectionKey().isEmpty()
                 && !kanban.priorSuccess()
-                && TYPE.equals(kanban.metadata().get("type"))
+                && TERMINATE_TYPE.equals(kanban.metadata().get("type"))
                 && sender.service().equals(kanban.metadata().get("name"))
                 && kanban.metadata().containsKey("number");
     }
@@ -36,28 +36,28 @@ final class TerminateKanban {
      * Returns the instance to terminate, from the name and number in the metadata. Both default to the sender's. Throws
      * if the kanban is not a terminate kanban.
      */
-    static Instance instance(Kanban kanban, Instance sender) {
-        if (!TYPE.equals(kanban.metadata().get("type"))) {
-            throw GrpcStatuses.invalid("the connection key " + KEY
+    static Instance instanceToTerminate(Kanban kanban, Instance sender) {
+        if (!TERMINATE_TYPE.equals(kanban.metadata().get("type"))) {
+            throw GrpcStatuses.invalidArgument("the connection key " + BROKER_KEY
                     + " is kept for terminate kanban (metadata type 'terminate');" + " use another key");
         }
         Object name = kanban.metadata().get("name");
         return new Instance(
                 name instanceof String text && !text.isEmpty() ? text : sender.service(),
-                number(kanban.metadata().get("number"), sender.number()));
+                parseInstanceNumber(kanban.metadata().get("number"), sender.number()));
     }
 
     /** Parses the instance number, which Go clients send as a string and Python clients as a number. */
-    private static int number(@Nullable Object value, int fallback) {
+    private static int parseInstanceNumber(@Nullable Object value, int fallback) {
         int number = switch (value) {
             case Number n -> n.intValue();
-            case String text -> parse(text);
+            case String text -> parseOrZero(text);
             case null, default -> 0;
         };
         return number > 0 ? number : fallback;
     }
 
-    private static int parse(String text) {
+    private static int parseOrZero(String text) {
         try {
             return Integer.parseInt(text.strip());
         } catch (NumberFormatException e) {

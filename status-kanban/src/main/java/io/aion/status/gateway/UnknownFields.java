@@ -22,26 +22,26 @@ final class UnknownFields {
 
     /** Returns the serialized unknown fields of a message. */
     static byte[] of(StatusKanban message) {
-        UnknownFieldSet unknown = message.getUnknownFields();
-        int bytes = unknown.getSerializedSize();
+        UnknownFieldSet unknownFields = message.getUnknownFields();
+        int bytes = unknownFields.getSerializedSize();
         if (bytes > MAX_BYTES) {
-            throw GrpcStatuses.invalid("the kanban has " + bytes + " bytes in fields that this AION does not know; "
+            throw GrpcStatuses.invalidArgument("the kanban has " + bytes + " bytes in fields that this AION does not know; "
                     + MAX_BYTES + " are kept at most. Is the client of a newer version?");
         }
-        return bytes == 0 ? NONE : unknown.toByteArray();
+        return bytes == 0 ? NONE : unknownFields.toByteArray();
     }
 
     /** Returns the message with its unknown fields restored. */
-    static StatusKanban restore(StatusKanban message, byte[] unknown) {
-        if (unknown.length == 0) {
+    static StatusKanban restore(StatusKanban message, byte[] unknownBytes) {
+        if (unknownBytes.length == 0) {
             return message;
         }
         try {
-            UnknownFieldSet.Builder kept = UnknownFieldSet.parseFrom(unknown).toBuilder();
+            UnknownFieldSet.Builder fields = UnknownFieldSet.parseFrom(unknownBytes).toBuilder();
             // A plain AMQP client may put anything into the header. Drop the known fields from it, so that they can't
             // override the body.
-            StatusKanban.getDescriptor().getFields().forEach(known -> kept.clearField(known.getNumber()));
-            return message.toBuilder().setUnknownFields(kept.build()).build();
+            StatusKanban.getDescriptor().getFields().forEach(field -> fields.clearField(field.getNumber()));
+            return message.toBuilder().setUnknownFields(fields.build()).build();
         } catch (InvalidProtocolBufferException e) {
             LOG.debug("a header aion-unknown that is not protobuf is passed over", e);
             return message;

@@ -27,50 +27,50 @@ public final class UnlistedSenders implements AutoCloseable {
      */
     private static final long MISSING_TTL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private static final int MAX_MISSING = 1_000;
+    private static final int MAX_MISSING_EXCHANGES = 1_000;
 
     private final GatewayConnections connections;
-    private final KanbanSender failFast;
-    private final KanbanSender unrouted;
-    private final Map<String, Long> missing = new BoundedMap<>(MAX_MISSING);
+    private final KanbanSender failFastSender;
+    private final KanbanSender unroutedSender;
+    private final Map<String, Long> missingSinceNanos = new BoundedMap<>(MAX_MISSING_EXCHANGES);
 
     public UnlistedSenders(GatewayConnections connections) {
         this.connections = connections;
-        failFast = connections.failFastSender();
-        unrouted = connections.sender();
+        failFastSender = connections.openFailFastSender();
+        unroutedSender = connections.openSender();
     }
 
-    void send(Instance sender, PublishTarget target, OutboundKanban outbound, long deadline) throws InterruptedException {
+    void send(Instance sender, PublishTarget target, OutboundKanban outbound, long deadlineNanos) throws InterruptedException {
         Trail trail = Trail.first(KanbanId.newFlowId(connections.clock()), sender.service(), sender.number(), 0);
-        if (!isMissing(sender.service())) {
+        if (!isExchangeMissing(sender.service())) {
             try {
-                connections.sendAndWait(failFast, target, outbound, trail, deadline);
+                connections.sendAndWait(failFastSender, target, outbound, trail, deadlineNanos);
                 return;
             } catch (KanbanRefused e) {
-                markMissing(sender.service());
+                markExchangeMissing(sender.service());
                 LOG.warn(
                         "services.yml names no '{}' that sends kanban: what it sends is parked in {}",
                         sender.service(),
                         Names.UNROUTED);
             }
         }
-        connections.sendAndWait(unrouted, new PublishTarget(Names.UNROUTED, target.routingKey()), outbound, trail, deadline);
+        connections.sendAndWait(unroutedSender, new PublishTarget(Names.UNROUTED, target.routingKey()), outbound, trail, deadlineNanos);
     }
 
     @Override
     public void close() {
-        failFast.close();
-        unrouted.close();
+        failFastSender.close();
+        unroutedSender.close();
     }
 
-    private synchronized boolean isMissing(String service) {
-        Long tried = missing.get(service);
-        return tried != null && System.nanoTime() - tried < MISSING_TTL_NANOS;
+    private synchronized boolean isExchangeMissing(String service) {
+        Long since = missingSinceNanos.get(service);
+        return since != null && System.nanoTime() - since < MISSING_TTL_NANOS;
     }
 
-    private synchronized void markMissing(String service) {
+    private synchronized void markExchangeMissing(String service) {
         // Reinsert the entry, so that the bounded map evicts it last.
-        missing.remove(service);
-        missing.put(service, System.nanoTime());
+        missingSinceNanos.remove(service);
+        missingSinceNanos.put(service, System.nanoTime());
     }
 }

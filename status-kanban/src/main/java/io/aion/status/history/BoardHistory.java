@@ -25,22 +25,22 @@ public final class BoardHistory implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(BoardHistory.class);
     /** Short enough to catch a backlog that lasts a minute. */
-    private static final Duration INTERVAL = Duration.ofSeconds(15);
+    private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(15);
 
     private final Supplier<BoardState> board;
     private final HashOperations<String, String, String> redis;
     private final String key;
-    private final KeptCycles bestCycles;
+    private final BestCycleStore bestCycles;
     private final Clock clock;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("board-history").factory());
-    private @Nullable BoardState last;
-    private long lastNanos;
+    private @Nullable BoardState lastSample;
+    private long lastSampleNanos;
     /**
      * The samples not yet written to Redis. Each write costs a disk sync, so a period is normally written once, when it
      * ends.
      */
-    private @Nullable Period unwritten;
+    private @Nullable HistoryPeriod unwrittenPeriod;
 
     /**
      * Creates the history.
@@ -51,7 +51,7 @@ public final class BoardHistory implements AutoCloseable {
         this.board = board;
         this.redis = redis.opsForHash();
         this.key = "aion:history:" + namespace;
-        this.bestCycles = new KeptCycles(redis, namespace);
+        this.bestCycles = new BestCycleStore(redis, namespace);
         this.clock = clock;
     }
 
@@ -61,7 +61,7 @@ public final class BoardHistory implements AutoCloseable {
      */
     public void start() {
         timer.scheduleWithFixedDelay(
-                () -> sample(System.nanoTime()), INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                () -> sample(System.nanoTime()), SAMPLE_INTERVAL.toMillis(), SAMPLE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -69,64 +69,64 @@ public final class BoardHistory implements AutoCloseable {
      *
      * @throws org.springframework.dao.DataAccessException if Redis is unreachable
      */
-    public synchronized LastDay lastDay(Predicate<String> filter) {
-        write();
-        List<Period> periods =
-                redis.values(key).stream().map(BoardHistory::read).toList();
-        return LastDay.of(periods, clock.instant(), filter);
+    public synchronized LastDay lastDay(Predicate<String> serviceFilter) {
+        flush();
+        List<HistoryPeriod> periods =
+                redis.values(key).stream().map(BoardHistory::parse).toList();
+        return LastDay.of(periods, clock.instant(), serviceFilter);
     }
 
     /** Returns the best on-time percentages that microservices with a cycle time have ever reached on this device. */
-    public KeptCycles keptCycles() {
+    public BestCycleStore bestCycles() {
         return bestCycles;
     }
 
     /** Adds the activity since the last sample to the current period, and updates the best cycle results. */
-    void sample(long nanos) {
+    void sample(long nowNanos) {
         try {
-            BoardState before = last;
-            BoardState now = board.get();
-            long millis = TimeUnit.NANOSECONDS.toMillis(nanos - lastNanos);
-            last = now;
-            lastNanos = nanos;
-            if (before != null) {
-                add(Period.between(before, now, Period.indexOf(clock.instant()), millis));
+            BoardState previous = lastSample;
+            BoardState current = board.get();
+            long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos - lastSampleNanos);
+            lastSample = current;
+            lastSampleNanos = nowNanos;
+            if (previous != null) {
+                add(HistoryPeriod.between(previous, current, HistoryPeriod.indexOf(clock.instant()), elapsedMillis));
             }
-            bestCycles.add(now.cycles());
+            bestCycles.recordIfBetter(current.cycles());
         } catch (RuntimeException e) {
             // The health check already reports that Redis is unreachable.
             LOG.debug("the history misses a sample: {}", e.toString());
         }
     }
 
-    private synchronized void add(Period part) {
-        if (unwritten != null && unwritten.index() != part.index()) {
-            write();
+    private synchronized void add(HistoryPeriod part) {
+        if (unwrittenPeriod != null && unwrittenPeriod.index() != part.index()) {
+            flush();
         }
-        unwritten = unwritten == null ? part : unwritten.followedBy(part);
+        unwrittenPeriod = unwrittenPeriod == null ? part : unwrittenPeriod.followedBy(part);
     }
 
-    private synchronized void write() {
-        Period part = unwritten;
+    private synchronized void flush() {
+        HistoryPeriod part = unwrittenPeriod;
         if (part == null) {
             return;
         }
-        unwritten = null;
-        String field = Integer.toString(Math.floorMod(part.index(), Period.PER_DAY));
+        unwrittenPeriod = null;
+        String field = Integer.toString(Math.floorMod(part.index(), HistoryPeriod.PERIODS_PER_DAY));
         String stored = redis.get(key, field);
-        Period merged = stored == null ? part : read(stored).followedBy(part);
+        HistoryPeriod merged = stored == null ? part : parse(stored).followedBy(part);
         redis.put(key, field, JsonMapper.shared().writeValueAsString(merged));
     }
 
-    private static Period read(String json) {
-        return JsonMapper.shared().readValue(json, Period.class);
+    private static HistoryPeriod parse(String json) {
+        return JsonMapper.shared().readValue(json, HistoryPeriod.class);
     }
 
     @Override
     public void close() {
         timer.shutdownNow();
         try {
-            write();
+            flush();
         } catch (DataAccessException e) {
             LOG.debug("the history misses its last samples: {}", e.toString());
         }

@@ -1,6 +1,6 @@
 package io.aion.status.history;
 
-import io.aion.status.history.Period.Activity;
+import io.aion.status.history.HistoryPeriod.Activity;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -34,39 +34,39 @@ public record LastDay(String from, int periodSeconds, List<Boolean> watched, Lis
      * Builds the last 24 hours from stored periods. Ignores periods that are older, or that lie in the future because
      * the clock was set back.
      */
-    static LastDay of(Collection<Period> periods, Instant now, Predicate<String> filter) {
-        long first = Period.indexOf(now) - Period.PER_DAY + 1;
-        List<Boolean> watched = filled(false);
+    static LastDay of(Collection<HistoryPeriod> periods, Instant now, Predicate<String> serviceFilter) {
+        long firstIndex = HistoryPeriod.indexOf(now) - HistoryPeriod.PERIODS_PER_DAY + 1;
+        List<Boolean> watched = filledDay(false);
         Map<String, ServiceDay> services = new TreeMap<>();
-        for (Period period : periods) {
-            if (period.index() < first || period.index() >= first + Period.PER_DAY) {
+        for (HistoryPeriod period : periods) {
+            if (period.index() < firstIndex || period.index() >= firstIndex + HistoryPeriod.PERIODS_PER_DAY) {
                 continue;
             }
-            int slot = (int) (period.index() - first);
+            int slot = (int) (period.index() - firstIndex);
             watched.set(slot, true);
             for (Map.Entry<String, Activity> entry : period.services().entrySet()) {
-                if (filter.test(entry.getKey())) {
+                if (serviceFilter.test(entry.getKey())) {
                     ServiceDay day = services.computeIfAbsent(
-                            entry.getKey(), name -> new ServiceDay(name, filled(0.0), filled(0.0), filled(0L)));
-                    day.handled().set(slot, rate(entry.getValue().handled(), period));
-                    day.finished().set(slot, rate(entry.getValue().finished(), period));
+                            entry.getKey(), name -> new ServiceDay(name, filledDay(0.0), filledDay(0.0), filledDay(0L)));
+                    day.handled().set(slot, ratePerSecond(entry.getValue().handled(), period));
+                    day.finished().set(slot, ratePerSecond(entry.getValue().finished(), period));
                     day.waiting().set(slot, entry.getValue().waiting());
                 }
             }
         }
         return new LastDay(
-                Instant.ofEpochSecond(first * Period.SECONDS).toString(),
-                Period.SECONDS,
+                Instant.ofEpochSecond(firstIndex * HistoryPeriod.LENGTH_SECONDS).toString(),
+                HistoryPeriod.LENGTH_SECONDS,
                 watched,
                 List.copyOf(services.values()));
     }
 
-    private static <T> List<T> filled(T value) {
-        return new ArrayList<>(Collections.nCopies(Period.PER_DAY, value));
+    private static <T> List<T> filledDay(T value) {
+        return new ArrayList<>(Collections.nCopies(HistoryPeriod.PERIODS_PER_DAY, value));
     }
 
     /** Returns the rate per second with four decimals, enough to distinguish one kanban per period from none. */
-    private static double rate(long count, Period period) {
+    private static double ratePerSecond(long count, HistoryPeriod period) {
         // 1e7 is 1,000 ms per second times 1e4 for the decimals.
         return Math.round(count * 1e7 / Math.max(1, period.millis())) / 1e4;
     }

@@ -10,7 +10,7 @@ import io.aion.services.Microservice;
 import io.aion.services.NamedFiles;
 import io.aion.services.SourceGraph;
 import io.aion.spring.ServicesView;
-import io.aion.status.rules.plan.RuleGroups;
+import io.aion.status.rules.plan.RuleGroupPlanner;
 import io.aion.topology.Names.Instance;
 import io.aion.topology.StuckQueue;
 import java.time.Clock;
@@ -35,10 +35,10 @@ import java.util.stream.IntStream;
 public final class CoverageWatch {
 
     /** How long a result is cached. Dashboards poll twice a second, and each computation visits all limits. */
-    private static final long MAX_AGE = 3_000;
+    private static final long CACHE_TTL_MILLIS = 3_000;
 
     /** How long limits may be unchecked before this is reported. Readers need time to connect after a start. */
-    private static final long TROUBLE_AFTER = 30_000;
+    private static final long REPORT_AFTER_MILLIS = 30_000;
 
     /**
      * The cached value ranges of the tags (measured values) that a rule receives. They reveal limits that can never be
@@ -47,19 +47,19 @@ public final class CoverageWatch {
      * @param version the rule's senders and the modification times of their tag lists. The lists are reloaded when it
      *     changes
      */
-    private record Ranges(List<Object> version, TagRanges tags) {}
+    private record CachedRanges(List<Object> version, TagRanges tags) {}
 
-    private final Map<String, Ranges> ranges = new HashMap<>();
-    private final RuleHost rules;
-    private final ServicesView file;
+    private final Map<String, CachedRanges> rangesByRule = new HashMap<>();
+    private final RuleHost ruleHost;
+    private final ServicesView services;
     private final Clock clock;
-    private final Map<String, Long> blindSince = new HashMap<>();
-    private Map<String, Coverage> latest = Map.of();
+    private final Map<String, Long> uncheckedSince = new HashMap<>();
+    private Map<String, Coverage> coverageByRule = Map.of();
     private long computedAt;
 
-    public CoverageWatch(RuleHost rules, ServicesView file, Clock clock) {
-        this.rules = rules;
-        this.file = file;
+    public CoverageWatch(RuleHost ruleHost, ServicesView services, Clock clock) {
+        this.ruleHost = ruleHost;
+        this.services = services;
         this.clock = clock;
     }
 
@@ -68,15 +68,15 @@ public final class CoverageWatch {
      * nothing.
      */
     public synchronized Map<String, Coverage> current() {
-        if (Math.abs(clock.millis() - computedAt) >= MAX_AGE) {
+        if (Math.abs(clock.millis() - computedAt) >= CACHE_TTL_MILLIS) {
             computedAt = clock.millis();
-            latest = new TreeMap<>(file.current().microservices().values().stream()
+            coverageByRule = new TreeMap<>(services.current().microservices().values().stream()
                     .filter(service -> LimitsFile.configuredPath(service).isPresent())
-                    .collect(Collectors.toMap(Microservice::name, this::compute)));
-            ranges.keySet().retainAll(latest.keySet());
-            blindSince.keySet().retainAll(latest.keySet());
+                    .collect(Collectors.toMap(Microservice::name, this::computeCoverage)));
+            rangesByRule.keySet().retainAll(coverageByRule.keySet());
+            uncheckedSince.keySet().retainAll(coverageByRule.keySet());
         }
-        return latest;
+        return coverageByRule;
     }
 
     /**
@@ -85,72 +85,72 @@ public final class CoverageWatch {
      * <p>A gap without a tag affects a whole machine. Such a gap is omitted if an upstream microservice, such as the
      * machine's reader, is already listed as stuck.
      */
-    public synchronized List<StuckQueue> addTo(List<StuckQueue> stuck) {
-        List<StuckQueue> all = new ArrayList<>(stuck);
-        Set<String> stuckServices = stuck.stream().map(StuckQueue::service).collect(Collectors.toSet());
-        long now = System.nanoTime() / 1_000_000;
+    public synchronized List<StuckQueue> withCoverageProblems(List<StuckQueue> stuckQueues) {
+        List<StuckQueue> all = new ArrayList<>(stuckQueues);
+        Set<String> stuckServices = stuckQueues.stream().map(StuckQueue::service).collect(Collectors.toSet());
+        long nowMillis = System.nanoTime() / 1_000_000;
         current().forEach((rule, coverage) -> {
-            boolean outage = !stuckServices.isEmpty()
-                    && RuleGroups.upstreamOf(file.current(), rule).stream().anyMatch(stuckServices::contains);
+            boolean hasUpstreamOutage = !stuckServices.isEmpty()
+                    && RuleGroupPlanner.upstreamOf(services.current(), rule).stream().anyMatch(stuckServices::contains);
             String summary = coverage.blind().stream()
-                    .filter(gap -> gap.trouble() && !(outage && gap.tag().isEmpty()))
+                    .filter(gap -> gap.trouble() && !(hasUpstreamOutage && gap.tag().isEmpty()))
                     .limit(3)
                     .map(Coverage.Blind::text)
                     .collect(Collectors.joining(". "));
-            long duration = now - blindSince.computeIfAbsent(rule, _ -> now);
+            long uncheckedMillis = nowMillis - uncheckedSince.computeIfAbsent(rule, _ -> nowMillis);
             if (summary.isEmpty()) {
-                blindSince.remove(rule);
-            } else if (duration >= TROUBLE_AFTER && !stuckServices.contains(rule)) {
+                uncheckedSince.remove(rule);
+            } else if (uncheckedMillis >= REPORT_AFTER_MILLIS && !stuckServices.contains(rule)) {
                 // The service broker polls only the list of stuck queues. So report the problem there, as an outage of
                 // instance 1 with no queue figures.
                 String text = "%d of %d limits are checked. %s. See: aionctl get alarms"
                         .formatted(coverage.checkedCount(), coverage.limits(), summary);
-                all.add(new StuckQueue(rule, 1, duration, 0, 0, 0, "", "", StuckQueue.CANNOT_JUDGE_PREFIX + text));
+                all.add(new StuckQueue(rule, 1, uncheckedMillis, 0, 0, 0, "", "", StuckQueue.CANNOT_JUDGE_PREFIX + text));
             }
         });
         // The setting 'by' names the field that tells machines apart. Only a rule without it can mix their values.
-        Set<String> reported = all.stream().map(StuckQueue::service).collect(Collectors.toSet());
-        file.current().microservices().values().stream()
-                .filter(rule -> rule.isRule() && rule.setting("by").isEmpty() && !reported.contains(rule.name()))
-                .forEach(rule -> mixing(rule)
+        Set<String> reportedServices = all.stream().map(StuckQueue::service).collect(Collectors.toSet());
+        services.current().microservices().values().stream()
+                .filter(rule -> rule.isRule() && rule.setting("by").isEmpty() && !reportedServices.contains(rule.name()))
+                .forEach(rule -> findMixingAlert(rule)
                         .ifPresent(text -> all.add(new StuckQueue(
-                                rule.name(), 1, TROUBLE_AFTER, 0, 0, 0, "", "", StuckQueue.CANNOT_JUDGE_PREFIX + text))));
+                                rule.name(), 1, REPORT_AFTER_MILLIS, 0, 0, 0, "", "", StuckQueue.CANNOT_JUDGE_PREFIX + text))));
         return all;
     }
 
     /** Returns a warning if an instance of the rule mixes the values of several machines. */
-    private Optional<String> mixing(Microservice rule) {
+    private Optional<String> findMixingAlert(Microservice rule) {
         return IntStream.rangeClosed(1, rule.scale())
                 .boxed()
                 .flatMap(
-                        number -> rules
-                                .read(new Instance(rule.name(), number), (impl, _) -> impl.mixingAlert(clock.millis()))
+                        number -> ruleHost
+                                .readState(new Instance(rule.name(), number), (logic, _) -> logic.mixingAlert(clock.millis()))
                                 .stream())
                 .flatMap(Optional::stream)
                 .findFirst();
     }
 
-    private Coverage compute(Microservice rule) {
+    private Coverage computeCoverage(Microservice rule) {
         List<LastReading> readings = IntStream.rangeClosed(1, rule.scale())
-                .mapToObj(number -> rules.read(new Instance(rule.name(), number), Rule::lastReadings))
-                .flatMap(read -> read.orElse(List.of()).stream())
+                .mapToObj(number -> ruleHost.readState(new Instance(rule.name(), number), Rule::lastReadings))
+                .flatMap(instanceReadings -> instanceReadings.orElse(List.of()).stream())
                 .toList();
-        List<String> expected = new SourceGraph(file.current())
-                .expectedMachines(rule, reader -> LimitsReader.readMachineNames(rules.servicesDir(), reader));
-        return Coverage.of(rules.limits(rule.name()), readings, expected, ranges(rule)::unreachableSides, computedAt);
+        List<String> expectedMachines = new SourceGraph(services.current())
+                .expectedMachines(rule, reader -> LimitsReader.readMachineNames(ruleHost.servicesDir(), reader));
+        return Coverage.of(ruleHost.limits(rule.name()), readings, expectedMachines, tagRanges(rule)::unreachableSides, computedAt);
     }
 
-    private TagRanges ranges(Microservice rule) {
-        List<Microservice> senders = new SourceGraph(file.current()).senders(rule);
+    private TagRanges tagRanges(Microservice rule) {
+        List<Microservice> senders = new SourceGraph(services.current()).senders(rule);
         List<Object> version = new ArrayList<>(senders);
         senders.forEach(sender -> NamedFiles.ofSettings(sender)
-                .forEach(list ->
-                        version.add(rules.servicesDir().resolve(list).toFile().lastModified())));
-        return ranges.compute(
+                .forEach(tagFile ->
+                        version.add(ruleHost.servicesDir().resolve(tagFile).toFile().lastModified())));
+        return rangesByRule.compute(
                         rule.name(),
-                        (_, known) -> known != null && known.version().equals(version)
-                                ? known
-                                : new Ranges(version, TagRanges.of(rules.servicesDir(), file.current(), rule)))
+                        (_, cached) -> cached != null && cached.version().equals(version)
+                                ? cached
+                                : new CachedRanges(version, TagRanges.of(ruleHost.servicesDir(), services.current(), rule)))
                 .tags();
     }
 }

@@ -40,7 +40,7 @@ final class LeftoverWatch {
      * How long to wait for a detour to appear. The service broker creates it after the change, and may be restarted in
      * between.
      */
-    private static final Duration CREATE_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration DETOUR_CREATE_TIMEOUT = Duration.ofMinutes(1);
 
     /**
      * How long to wait for RabbitMQ at startup, to find the removed rules that still have a queue. Such a rule should
@@ -53,52 +53,52 @@ final class LeftoverWatch {
 
     private final Leftovers leftovers = new Leftovers();
     private final RevisionHistory history;
-    private final Supplier<QueueProber> queues;
+    private final Supplier<QueueProber> queueProber;
 
     /**
      * Removed instances that have drained their queues. They are stopped so that the service broker can delete the
      * queues.
      */
-    private final Set<Instance> drained = new HashSet<>();
+    private final Set<Instance> drainedInstances = new HashSet<>();
 
     /** The {@link System#nanoTime()} deadline of each detour that has not appeared yet. */
-    private final Map<String, Long> expected = new HashMap<>();
+    private final Map<String, Long> expectedDetours = new HashMap<>();
 
     /** The {@link System#nanoTime()} since which each non-empty detour has held kanban. */
-    private final Map<String, Long> filledSince = new ConcurrentHashMap<>();
+    private final Map<String, Long> nonEmptySince = new ConcurrentHashMap<>();
 
     // Both map the name of a queue to the microservice that will receive its kanban.
     private volatile Map<String, String> detours = Map.of();
-    private volatile Map<String, String> spilled = Map.of();
+    private volatile Map<String, String> spillQueues = Map.of();
     private boolean started;
 
     /**
      * Creates the watcher.
      *
-     * @param queues supplies the prober, and connects to RabbitMQ on first use
+     * @param queueProber supplies the prober, and connects to RabbitMQ on first use
      */
-    LeftoverWatch(Path revisions, Supplier<QueueProber> queues) {
+    LeftoverWatch(Path revisionsDir, Supplier<QueueProber> queueProber) {
         // Rules are built-in microservices, so only a revision of services.yml with the key readyMade can contain any.
-        history = new RevisionHistory(revisions, Pattern.compile("readyMade"));
-        this.queues = queues;
+        history = new RevisionHistory(revisionsDir, Pattern.compile("readyMade"));
+        this.queueProber = queueProber;
     }
 
     /**
      * Applies a changed {@code services.yml}, including the revisions that were in effect only briefly or while this
      * process was down.
      */
-    void follow(ServicesFile changed) {
+    void applyChange(ServicesFile newFile) {
         history.readNew().forEach(leftovers::apply);
-        leftovers.apply(changed);
-        drained.retainAll(leftovers.removed().keySet());
+        leftovers.apply(newFile);
+        drainedInstances.retainAll(leftovers.removedRules().keySet());
         // After a change, the new detours may not exist yet, so wait for them to appear (expectHold() does that for
         // HELD). At startup, check instead which removed rules still have a queue.
         if (started) {
             leftovers.detours().keySet().stream()
                     .filter(queue -> !detours.containsKey(queue) && !queue.equals(Names.HOLD_QUEUE))
-                    .forEach(queue -> expected.put(queue, System.nanoTime() + CREATE_TIMEOUT.toNanos()));
-        } else if (!leftovers.removed().isEmpty()) {
-            queues.get().awaitChannel(CONNECT_TIMEOUT);
+                    .forEach(queue -> expectedDetours.put(queue, System.nanoTime() + DETOUR_CREATE_TIMEOUT.toNanos()));
+        } else if (!leftovers.removedRules().isEmpty()) {
+            queueProber.get().awaitChannel(CONNECT_TIMEOUT);
             poll(_ -> false);
         }
         detours = leftovers.detours();
@@ -111,7 +111,7 @@ final class LeftoverWatch {
      */
     void expectHold() {
         leftovers.expectHold();
-        expected.put(Names.HOLD_QUEUE, System.nanoTime() + CREATE_TIMEOUT.toNanos());
+        expectedDetours.put(Names.HOLD_QUEUE, System.nanoTime() + DETOUR_CREATE_TIMEOUT.toNanos());
     }
 
     /** Returns the current {@code services.yml}, including the renames of earlier revisions. */
@@ -120,19 +120,19 @@ final class LeftoverWatch {
     }
 
     /** Returns the removed instances that must keep running, each with the last revision that contained it. */
-    Map<Instance, ServicesFile> leaving() {
-        Map<Instance, ServicesFile> leaving = leftovers.removed();
-        leaving.keySet().removeAll(drained);
+    Map<Instance, ServicesFile> leavingRules() {
+        Map<Instance, ServicesFile> leaving = leftovers.removedRules();
+        leaving.keySet().removeAll(drainedInstances);
         return leaving;
     }
 
     /** Returns the receiving microservice for each detour and each {@linkplain #setSpills spill} queue. Thread-safe. */
     Map<String, String> detours() {
-        if (spilled.isEmpty()) {
+        if (spillQueues.isEmpty()) {
             return detours;
         }
         Map<String, String> all = new HashMap<>(detours);
-        all.putAll(spilled);
+        all.putAll(spillQueues);
         return all;
     }
 
@@ -140,12 +140,12 @@ final class LeftoverWatch {
      * Reports an alarm rule whose input has been waiting in a detour for too long. The newest readings are moved last,
      * so the rule can't see them until the move ends. Thread-safe.
      */
-    Optional<RuleTrouble> trouble(RuleDefinition rule) {
+    Optional<RuleTrouble> findTrouble(RuleDefinition rule) {
         long now = System.nanoTime();
         return detours.entrySet().stream()
-                .filter(detour -> rule.has(Trait.RAISES_ALARMS) && rule.isReachedFrom(detour.getValue()))
+                .filter(detour -> rule.has(Trait.RAISES_ALARMS) && rule.isReachableFrom(detour.getValue()))
                 .map(Map.Entry::getKey)
-                .filter(queue -> now - filledSince.getOrDefault(queue, now) > MOVE_TIMEOUT.toNanos())
+                .filter(queue -> now - nonEmptySince.getOrDefault(queue, now) > MOVE_TIMEOUT.toNanos())
                 .findAny()
                 .map(queue -> RuleTrouble.of(
                         rule.instance(),
@@ -158,30 +158,30 @@ final class LeftoverWatch {
      * It refills the queue only when the queue is nearly empty, so an empty queue does not prove that all kanban have
      * arrived.
      */
-    void setSpills(List<SpillFile.Spill> open) {
-        Map<String, String> queues = new HashMap<>();
-        for (SpillFile.Spill spill : open) {
+    void setSpills(List<SpillFile.Spill> openSpills) {
+        Map<String, String> receiverByQueue = new HashMap<>();
+        for (SpillFile.Spill spill : openSpills) {
             // Skip the spills for other devices, whose kanban reach no local rule.
             if (Names.deviceOf(spill.queue()).isEmpty()) {
                 String service = Names.instanceOf(spill.target()).service();
-                queues.put(Names.intakeQueue(spill.queue()), service);
-                queues.put(Names.spillQueue(spill.queue()), service);
+                receiverByQueue.put(Names.intakeQueue(spill.queue()), service);
+                receiverByQueue.put(Names.spillQueue(spill.queue()), service);
             }
         }
-        spilled = queues;
+        spillQueues = receiverByQueue;
     }
 
-    /** Checks the queues and returns whether {@link #leaving} has changed. */
+    /** Checks the queues and returns whether {@link #leavingRules} has changed. */
     boolean poll(Predicate<Instance> isIdle) {
-        Set<Instance> before = leaving().keySet();
-        for (Instance instance : leftovers.removed().keySet()) {
+        Set<Instance> leavingBefore = leavingRules().keySet();
+        for (Instance instance : leftovers.removedRules().keySet()) {
             String queue = Names.beforeQueue(instance.service(), instance.number());
-            switch (queues.get().probe(queue)) {
+            switch (queueProber.get().probe(queue)) {
                 case MISSING -> leftovers.forget(queue);
-                case WAITING -> drained.remove(instance);
+                case WAITING -> drainedInstances.remove(instance);
                 case CONSUMED, EMPTY -> {
                     if (isIdle.test(instance)) {
-                        drained.add(instance);
+                        drainedInstances.add(instance);
                     }
                 }
                 case UNKNOWN -> {}
@@ -190,26 +190,26 @@ final class LeftoverWatch {
         if (file().microservices().values().stream().anyMatch(Microservice::isRule)) {
             pollDetours();
         }
-        return !before.equals(leaving().keySet());
+        return !leavingBefore.equals(leavingRules().keySet());
     }
 
     /** Forgets the detours that are gone or never appeared, and tracks since when the others have held kanban. */
     private void pollDetours() {
-        expected.values().removeIf(until -> until - System.nanoTime() < 0);
+        expectedDetours.values().removeIf(deadline -> deadline - System.nanoTime() < 0);
         for (String queue : leftovers.detours().keySet()) {
-            QueueProber.Probe found = queues.get().probe(queue);
-            if (found == QueueProber.Probe.MISSING && !expected.containsKey(queue)) {
+            QueueProber.QueueState state = queueProber.get().probe(queue);
+            if (state == QueueProber.QueueState.MISSING && !expectedDetours.containsKey(queue)) {
                 leftovers.forget(queue);
-            } else if (found != QueueProber.Probe.MISSING && found != QueueProber.Probe.UNKNOWN) {
-                expected.remove(queue);
+            } else if (state != QueueProber.QueueState.MISSING && state != QueueProber.QueueState.UNKNOWN) {
+                expectedDetours.remove(queue);
             }
-            if (found == QueueProber.Probe.WAITING) {
-                filledSince.putIfAbsent(queue, System.nanoTime());
-            } else if (found != QueueProber.Probe.UNKNOWN) {
-                filledSince.remove(queue);
+            if (state == QueueProber.QueueState.WAITING) {
+                nonEmptySince.putIfAbsent(queue, System.nanoTime());
+            } else if (state != QueueProber.QueueState.UNKNOWN) {
+                nonEmptySince.remove(queue);
             }
         }
         detours = leftovers.detours();
-        filledSince.keySet().retainAll(detours.keySet());
+        nonEmptySince.keySet().retainAll(detours.keySet());
     }
 }

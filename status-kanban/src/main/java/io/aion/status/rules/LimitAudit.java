@@ -34,63 +34,63 @@ final class LimitAudit {
     /** Caps the entries per change, so that replacing a whole file can't exhaust the audit log's daily quota. */
     private static final int MAX_ENTRIES = 200;
 
-    private final Path folder;
+    private final Path auditDir;
     private final AuditLog audit;
-    private final Map<String, LimitTable> recorded = new HashMap<>();
+    private final Map<String, LimitTable> lastLimitsByFile = new HashMap<>();
 
     LimitAudit(AionHome home, Clock clock) {
-        folder = home.root().resolve("audit");
+        auditDir = home.root().resolve("audit");
         audit = new AuditLog(home, clock);
     }
 
     /** Records the differences between a file's current limits and its previous ones. */
-    void record(String name, LimitTable limits) {
+    void recordChanges(String fileName, LimitTable limits) {
         // Skip a file that has errors, or is unchanged since the last call.
-        if (!limits.isComplete() || limits.equals(recorded.put(name, limits))) {
+        if (!limits.isComplete() || limits.equals(lastLimitsByFile.put(fileName, limits))) {
             return;
         }
         Properties current = new Properties();
         limits.byMachine()
                 .forEach((machine, rows) -> rows.forEach((tag, limit) ->
                         current.setProperty((machine.isEmpty() ? "" : machine + ", ") + tag, describe(limit))));
-        AtomicFile copy = new AtomicFile(
-                folder.resolve("limits-" + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))));
+        AtomicFile savedCopy = new AtomicFile(
+                auditDir.resolve("limits-" + UUID.nameUUIDFromBytes(fileName.getBytes(StandardCharsets.UTF_8))));
         try {
-            Properties before = new Properties();
-            before.load(new StringReader(copy.read()));
-            if (!before.equals(current)) {
-                changes(before, current)
-                        .forEach(change -> audit.add("limit", "", "file", name + ": " + change, AuditEntry.DONE));
+            Properties previous = new Properties();
+            previous.load(new StringReader(savedCopy.read()));
+            if (!previous.equals(current)) {
+                describeChanges(previous, current)
+                        .forEach(change -> audit.add("limit", "", "file", fileName + ": " + change, AuditEntry.DONE));
                 StringWriter text = new StringWriter();
-                current.store(text, name);
-                copy.write(text.toString());
+                current.store(text, fileName);
+                savedCopy.write(text.toString());
             }
         } catch (IOException e) {
             LOG.warn(
                     "the audit log may lack or repeat changes of {}, because {} can't be used: {}",
-                    name,
-                    copy,
+                    fileName,
+                    savedCopy,
                     e.toString());
         }
     }
 
-    private static Stream<String> changes(Properties before, Properties current) {
-        if (before.isEmpty()) {
+    private static Stream<String> describeChanges(Properties previous, Properties current) {
+        if (previous.isEmpty()) {
             return Stream.of("first read, limits: " + current.size());
         }
-        List<String> rows = Stream.of(before, current)
-                .flatMap(all -> all.stringPropertyNames().stream())
-                .filter(row -> !Objects.equals(before.get(row), current.get(row)))
+        List<String> changedRows = Stream.of(previous, current)
+                .flatMap(properties -> properties.stringPropertyNames().stream())
+                .filter(row -> !Objects.equals(previous.get(row), current.get(row)))
                 .distinct()
                 .sorted()
                 .toList();
         return Stream.concat(
-                rows.stream()
+                changedRows.stream()
                         .limit(MAX_ENTRIES)
-                        .map(row -> row + ": " + before.getProperty(row, "none") + " -> "
+                        .map(row -> row + ": " + previous.getProperty(row, "none") + " -> "
                                 + current.getProperty(row, "none")),
-                rows.size() > MAX_ENTRIES
-                        ? Stream.of(rows.size() - MAX_ENTRIES + " more limits changed")
+                changedRows.size() > MAX_ENTRIES
+                        ? Stream.of(changedRows.size() - MAX_ENTRIES + " more limits changed")
                         : Stream.empty());
     }
 
@@ -102,18 +102,18 @@ final class LimitAudit {
         LimitTerms terms = limit.terms();
         // A limit that depends on other tags, or tests for a single value, is shown as its condition instead of as low
         // and high.
-        String sides = terms.referencedTags().findAny().isPresent() || terms.isDiscrete()
+        String condition = terms.referencedTags().findAny().isPresent() || terms.isDiscrete()
                 ? ", " + limit.triggerText() + (terms.hysteresis().signum() > 0 ? ", hysteresis " + terms.hysteresis() : "")
-                : side("low", limit.low(), limit.lowOver()) + side("high", limit.high(), limit.highOver());
-        return sides.isEmpty()
+                : describeBound("low", limit.low(), limit.lowOver()) + describeBound("high", limit.high(), limit.highOver());
+        return condition.isEmpty()
                 ? "off"
-                : sides.substring(2)
+                : condition.substring(2)
                         + (limit.delay() > 0 ? ", delay " + limit.delay() + " ms" : "")
                         + (terms.clearDelay() > 0 ? ", clear delay " + terms.clearDelay() + " ms" : "")
                         + (limit.priority().isEmpty() ? "" : ", priority " + limit.priority());
     }
 
-    private static String side(String name, double limit, double clearsAt) {
+    private static String describeBound(String name, double limit, double clearsAt) {
         return Double.isFinite(limit)
                 ? ", " + name + " " + limit + (clearsAt == limit ? "" : " (clears at " + clearsAt + ")")
                 : "";

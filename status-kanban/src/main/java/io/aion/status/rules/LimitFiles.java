@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Loads and reloads the {@code limits} files of alarm rules. If a file becomes invalid, its previous limits stay in
- * effect. Confined to the thread of {@link RuleHost}, except for {@link #trouble}.
+ * effect. Confined to the thread of {@link RuleHost}, except for {@link #findTrouble}.
  */
 final class LimitFiles {
 
@@ -30,29 +30,29 @@ final class LimitFiles {
     /**
      * The state of a loaded file.
      *
-     * @param stamp identifies the file's version by its inode, modification time, size and readability
-     * @param wholeLines the number of complete lines in the last valid version, to detect a partly saved file
-     * @param trouble the error in this version, or empty if it is valid
+     * @param fingerprint identifies the file's version by its inode, modification time, size and readability
+     * @param completeLines the number of complete lines in the last valid version, to detect a partly saved file
+     * @param error the error in this version, or empty if it is valid
      */
-    private record LoadedLimits(String stamp, LimitTable limits, int wholeLines, String trouble) {}
+    private record LoadedLimits(String fingerprint, LimitTable limits, int completeLines, String error) {}
 
-    private final Path folder;
+    private final Path servicesDir;
     private final Map<String, LoadedLimits> files = new ConcurrentHashMap<>();
-    private final Map<String, String> lastStamps = new HashMap<>();
+    private final Map<String, String> lastFingerprints = new HashMap<>();
 
     /**
      * Creates the loader.
      *
-     * @param folder the value of {@code AION_SERVICES_DIR}
+     * @param servicesDir the value of {@code AION_SERVICES_DIR}
      */
-    LimitFiles(Path folder) {
-        this.folder = folder;
+    LimitFiles(Path servicesDir) {
+        this.servicesDir = servicesDir;
     }
 
     /** Returns a rule's current limits, loading its file on first use. */
-    LimitTable of(Microservice rule) {
+    LimitTable limitsOf(Microservice rule) {
         return LimitsFile.configuredPath(rule)
-                .map(name -> files.computeIfAbsent(name, _ -> read(name, LimitTable.NONE, 0))
+                .map(name -> files.computeIfAbsent(name, _ -> load(name, LimitTable.NONE, 0))
                         .limits())
                 .orElse(LimitTable.NONE);
     }
@@ -62,53 +62,53 @@ final class LimitFiles {
      * reloaded.
      */
     boolean reload(List<RuleDefinition> rules) {
-        files.keySet().retainAll(rules.stream().map(LimitFiles::name).toList());
-        boolean changed = false;
+        files.keySet().retainAll(rules.stream().map(LimitFiles::fileNameOf).toList());
+        boolean hasReloaded = false;
         for (Map.Entry<String, LoadedLimits> file : files.entrySet()) {
-            String stamp = stamp(file.getKey());
+            String fingerprint = fingerprint(file.getKey());
             // Wait until the file is unchanged between two checks. Loading a half-written file would clear the alarms
             // of its missing rows.
-            boolean settled = stamp.equals(lastStamps.put(file.getKey(), stamp));
-            if (settled && !stamp.equals(file.getValue().stamp())) {
-                file.setValue(read(
-                        file.getKey(), file.getValue().limits(), file.getValue().wholeLines()));
-                changed = true;
+            boolean isStable = fingerprint.equals(lastFingerprints.put(file.getKey(), fingerprint));
+            if (isStable && !fingerprint.equals(file.getValue().fingerprint())) {
+                file.setValue(load(
+                        file.getKey(), file.getValue().limits(), file.getValue().completeLines()));
+                hasReloaded = true;
             }
         }
-        return changed;
+        return hasReloaded;
     }
 
-    Optional<RuleTrouble> trouble(RuleDefinition rule) {
-        return Optional.ofNullable(files.get(name(rule)))
-                .filter(file -> !file.trouble().isEmpty())
-                .map(file -> RuleTrouble.of(rule.instance(), RuleTrouble.Cause.FAILED, file.trouble()));
+    Optional<RuleTrouble> findTrouble(RuleDefinition rule) {
+        return Optional.ofNullable(files.get(fileNameOf(rule)))
+                .filter(file -> !file.error().isEmpty())
+                .map(file -> RuleTrouble.of(rule.instance(), RuleTrouble.Cause.FAILED, file.error()));
     }
 
-    private static String name(RuleDefinition rule) {
+    private static String fileNameOf(RuleDefinition rule) {
         return rule.readyMade().settings().getOrDefault("limits", "").toString();
     }
 
-    private LoadedLimits read(String name, LimitTable before, int wholeLines) {
-        String stamp = stamp(name);
-        LimitsFile file = LimitsReader.read(folder, name);
-        file.checkTruncation(wholeLines);
+    private LoadedLimits load(String fileName, LimitTable previous, int completeLines) {
+        String fingerprint = fingerprint(fileName);
+        LimitsFile file = LimitsReader.read(servicesDir, fileName);
+        file.checkTruncation(completeLines);
         if (file.errors().isEmpty()) {
-            LOG.info("{} is in effect", name);
-            return new LoadedLimits(stamp, file.limits(), file.completeLineCount(), "");
+            LOG.info("{} is in effect", fileName);
+            return new LoadedLimits(fingerprint, file.limits(), file.completeLineCount(), "");
         }
         // Use the valid rows of a faulty file only if there is no earlier version without errors.
-        boolean keepOld = before.isComplete() || file.limits().byMachine().isEmpty();
-        String trouble = file.errors().getFirst() + "; "
-                + (before.isComplete() ? "the limits from before stay in effect" : "only rows that are right count");
-        LOG.error("{}", trouble);
-        return new LoadedLimits(stamp, keepOld ? before : file.limits(), wholeLines, trouble);
+        boolean keepsPrevious = previous.isComplete() || file.limits().byMachine().isEmpty();
+        String error = file.errors().getFirst() + "; "
+                + (previous.isComplete() ? "the limits from before stay in effect" : "only rows that are right count");
+        LOG.error("{}", error);
+        return new LoadedLimits(fingerprint, keepsPrevious ? previous : file.limits(), completeLines, error);
     }
 
-    private String stamp(String name) {
+    private String fingerprint(String fileName) {
         try {
-            Path path = folder.resolve(name);
-            BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
-            return file.fileKey() + " " + file.lastModifiedTime() + " " + file.size() + " " + Files.isReadable(path);
+            Path path = servicesDir.resolve(fileName);
+            BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
+            return attributes.fileKey() + " " + attributes.lastModifiedTime() + " " + attributes.size() + " " + Files.isReadable(path);
         } catch (IOException | InvalidPathException e) {
             return "";
         }

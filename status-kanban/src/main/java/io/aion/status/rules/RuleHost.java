@@ -14,15 +14,15 @@ import io.aion.spring.SpillFile;
 import io.aion.spring.erase.Erased;
 import io.aion.spring.erase.Wanted;
 import io.aion.status.rules.group.GroupContext;
-import io.aion.status.rules.group.RepeatedOutputs;
+import io.aion.status.rules.group.ResentOutputs;
 import io.aion.status.rules.group.RuleConnections;
 import io.aion.status.rules.group.RuleGroup;
 import io.aion.status.rules.group.RuleSnapshot;
 import io.aion.status.rules.group.RuleStore;
 import io.aion.status.rules.group.RuleTrouble;
-import io.aion.status.rules.group.Upstream;
+import io.aion.status.rules.group.UpstreamTracker;
 import io.aion.status.rules.plan.RuleDefinition;
-import io.aion.status.rules.plan.RuleGroups;
+import io.aion.status.rules.plan.RuleGroupPlanner;
 import io.aion.topology.Names.Instance;
 import io.aion.topology.StuckQueue;
 import java.nio.file.Path;
@@ -83,15 +83,15 @@ public final class RuleHost implements AutoCloseable {
             BrokerAddress broker, AionHome home, Path servicesDir, String deviceName, CacheSettings cache) {}
 
     private final Settings settings;
-    private final ServicesView file;
+    private final ServicesView services;
     private final RuleStore store;
     private final LeftoverWatch leftovers;
-    private final LimitFiles limits;
+    private final LimitFiles limitFiles;
     private final LimitAudit limitAudit;
     private final Cache cache;
     private final Clock clock;
-    private final Map<Instance, Long> troubleSince = new HashMap<>();
-    private final ToLongFunction<Instance> oldestUnfinished;
+    private final Map<Instance, Long> troubleSinceNanos = new HashMap<>();
+    private final ToLongFunction<Instance> oldestUnfinishedFlowStart;
     private final Map<List<RuleDefinition>, RuleGroup> groups = new ConcurrentHashMap<>();
     /**
      * A dedicated thread, because stopping a rule can take seconds and must not delay other listeners of services.yml.
@@ -114,55 +114,55 @@ public final class RuleHost implements AutoCloseable {
     /**
      * Creates the host, which does nothing until {@link #start}.
      *
-     * @param oldestUnfinished given an instance, returns the start of the flow of its oldest unfinished kanban, in
+     * @param oldestUnfinishedFlowStart given an instance, returns the start of the flow of its oldest unfinished kanban, in
      *     epoch milliseconds, or {@link Long#MAX_VALUE} if no such kanban is known
      */
     public RuleHost(
             Settings settings,
-            ServicesView file,
+            ServicesView services,
             StringRedisTemplate redis,
-            ToLongFunction<Instance> oldestUnfinished,
+            ToLongFunction<Instance> oldestUnfinishedFlowStart,
             Clock clock) {
-        this.oldestUnfinished = oldestUnfinished;
+        this.oldestUnfinishedFlowStart = oldestUnfinishedFlowStart;
         this.settings = settings;
-        this.file = file;
+        this.services = services;
         this.clock = clock;
         store = new RuleStore(redis, settings.broker().virtualHost());
-        limits = new LimitFiles(settings.servicesDir());
+        limitFiles = new LimitFiles(settings.servicesDir());
         limitAudit = new LimitAudit(settings.home(), clock);
         cache = Cache.at(settings.cache());
-        leftovers = new LeftoverWatch(file.revisionsFolder(), () -> context().connections().queues);
+        leftovers = new LeftoverWatch(services.revisionsFolder(), () -> context().connections().queueProber);
     }
 
     /** Starts the rules in the background. services.yml must have been loaded already. */
     public void start() {
         running = true;
-        initialized = !file.isLoaded();
-        file.onChange(_ -> {
-            if (running && file.isLoaded()) {
-                executor.execute(logged(this::applyFile));
+        initialized = !services.isLoaded();
+        services.onChange(_ -> {
+            if (running && services.isLoaded()) {
+                executor.execute(loggingErrors(this::applyFile));
             }
         });
-        executor.scheduleWithFixedDelay(logged(this::pollLeftovers), 1, 1, TimeUnit.SECONDS);
-        executor.scheduleWithFixedDelay(logged(this::reloadLimits), 1, 1, TimeUnit.SECONDS);
-        executor.scheduleWithFixedDelay(logged(() -> ageOtherStates(instances(), 1)), 1, 1, TimeUnit.HOURS);
+        executor.scheduleWithFixedDelay(loggingErrors(this::pollLeftovers), 1, 1, TimeUnit.SECONDS);
+        executor.scheduleWithFixedDelay(loggingErrors(this::reloadLimits), 1, 1, TimeUnit.SECONDS);
+        executor.scheduleWithFixedDelay(loggingErrors(() -> ageUnusedStates(runningInstances(), 1)), 1, 1, TimeUnit.HOURS);
     }
 
     /**
      * Applies a function to an instance's state, which the function must not retain or modify. Returns empty if the
      * instance is not a rule or its state has not been loaded.
      */
-    public <T> Optional<T> read(Instance instance, BiFunction<Rule, RuleState, T> reader) {
+    public <T> Optional<T> readState(Instance instance, BiFunction<Rule, RuleState, T> reader) {
         return groups.values().stream()
-                .flatMap(group -> group.read(instance, reader).stream())
+                .flatMap(group -> group.readState(instance, reader).stream())
                 .findAny();
     }
 
     /** Returns the limits that a rule checks now. */
-    public LimitTable limits(String rule) {
+    public LimitTable limits(String ruleName) {
         return rules.stream()
-                .filter(one -> one.instance().service().equals(rule))
-                .map(one -> one.context().limits())
+                .filter(definition -> definition.instance().service().equals(ruleName))
+                .map(definition -> definition.context().limits())
                 .findAny()
                 .orElse(LimitTable.NONE);
     }
@@ -194,53 +194,53 @@ public final class RuleHost implements AutoCloseable {
 
     /**
      * Returns how many of an instance's unacknowledged kanban are really still waiting. A rule acknowledges kanban only
-     * seconds after handling them. For any other microservice, returns {@code held} unchanged.
+     * seconds after handling them. For any other microservice, returns {@code unackedCount} unchanged.
      */
-    public long waiting(Instance instance, long held) {
+    public long waitingCount(Instance instance, long unackedCount) {
         return groups.values().stream()
-                .flatMap(group -> group.waiting(instance, held).stream())
+                .flatMap(group -> group.waitingCount(instance, unackedCount).stream())
                 .findAny()
-                .orElse(held);
+                .orElse(unackedCount);
     }
 
     /**
      * Returns the rules that currently can't evaluate their input.
      *
-     * @param stuck the stuck queues reported by the live status
+     * @param stuckQueues the stuck queues reported by the live status
      */
-    public synchronized RuleTroubles troubles(List<StuckQueue> stuck) {
-        List<RuleTrouble> own = Stream.concat(
+    public synchronized RuleTroubles troubles(List<StuckQueue> stuckQueues) {
+        List<RuleTrouble> ownTroubles = Stream.concat(
                         groups.values().stream().flatMap(group -> group.troubles().stream()),
-                        rules.stream().flatMap(rule -> limits.trouble(rule).or(() -> leftovers.trouble(rule)).stream()))
+                        rules.stream().flatMap(rule -> limitFiles.findTrouble(rule).or(() -> leftovers.findTrouble(rule)).stream()))
                 .toList();
-        troubleSince.keySet().retainAll(own.stream().map(RuleTrouble::instance).toList());
-        own.forEach(one -> troubleSince.putIfAbsent(one.instance(), System.nanoTime()));
-        return new RuleTroubles(rules, own, Map.copyOf(troubleSince), stuck);
+        troubleSinceNanos.keySet().retainAll(ownTroubles.stream().map(RuleTrouble::instance).toList());
+        ownTroubles.forEach(trouble -> troubleSinceNanos.putIfAbsent(trouble.instance(), System.nanoTime()));
+        return new RuleTroubles(rules, ownTroubles, Map.copyOf(troubleSinceNanos), stuckQueues);
     }
 
     /** Erases the matching data from the state of all rules, and returns the number of changed entries. */
-    public Erased erase(Wanted wanted) {
-        StateErasure erasure = new StateErasure(wanted, file.current());
+    public Erased erase(Wanted request) {
+        StateErasure erasure = new StateErasure(request, services.current());
         // Run on the host's thread, so that no group is replaced meanwhile.
-        List<Optional<Integer>> counts = CompletableFuture.supplyAsync(
+        List<Optional<Integer>> changedCounts = CompletableFuture.supplyAsync(
                         () -> Stream.concat(
-                                        Stream.of(eraseOtherStates(erasure, wanted.dryRun())),
+                                        Stream.of(eraseUnusedStates(erasure, request.dryRun())),
                                         groups.values().stream()
-                                                .map(group -> group.erase(erasure::forRule, wanted.dryRun())))
+                                                .map(group -> group.erase(erasure::forRule, request.dryRun())))
                                 .toList(),
                         executor)
                 .join();
-        boolean complete = initialized && counts.stream().allMatch(Optional::isPresent);
+        boolean isComplete = initialized && changedCounts.stream().allMatch(Optional::isPresent);
         return new Erased(
-                counts.stream().mapToLong(count -> count.orElse(0)).sum(),
-                complete ? "" : "the state of a rule can't be changed now; 'aionctl get services' says why");
+                changedCounts.stream().mapToLong(count -> count.orElse(0)).sum(),
+                isComplete ? "" : "the state of a rule can't be changed now; 'aionctl get services' says why");
     }
 
     @Override
     public void close() {
         running = false;
         executor.close();
-        stop(groups.keySet());
+        stopGroups(groups.keySet());
         if (context != null) {
             context.connections().close();
         }
@@ -248,28 +248,28 @@ public final class RuleHost implements AutoCloseable {
     }
 
     private void applyFile() {
-        String name = file.revision();
-        ServicesFile next = file.current();
-        expectHold();
-        leftovers.follow(next);
-        regroup(next);
-        revision = name;
+        String revisionName = services.revision();
+        ServicesFile newFile = services.current();
+        expectHoldIfPending();
+        leftovers.applyChange(newFile);
+        regroup(newFile);
+        revision = revisionName;
         initialized = true;
         // Adding 0 hours marks the states of removed rules as unused without aging them.
-        ageOtherStates(rules.stream().map(RuleDefinition::instance).toList(), 0);
+        ageUnusedStates(rules.stream().map(RuleDefinition::instance).toList(), 0);
     }
 
     /** Updates the detours, and regroups if the set of removed rules that must keep running has changed. */
     private void pollLeftovers() {
         leftovers.setSpills(new SpillFile(settings.home()).read().activeSpills());
-        expectHold();
+        expectHoldIfPending();
         if (leftovers.poll(instance -> groups.values().stream().anyMatch(group -> group.isIdle(instance)))) {
             regroup(groupedFile);
         }
     }
 
     private void reloadLimits() {
-        if (limits.reload(groups.keySet().stream().flatMap(List::stream).toList())) {
+        if (limitFiles.reload(groups.keySet().stream().flatMap(List::stream).toList())) {
             regroup(groupedFile);
         }
     }
@@ -277,8 +277,8 @@ public final class RuleHost implements AutoCloseable {
     /**
      * Prepares for the service broker to hold new kanban in a temporary queue, as it does while a revision is pending.
      */
-    private void expectHold() {
-        if (file.hasPending()) {
+    private void expectHoldIfPending() {
+        if (services.hasPending()) {
             leftovers.expectHold();
         }
     }
@@ -287,24 +287,24 @@ public final class RuleHost implements AutoCloseable {
      * Restarts the groups whose definition has changed. A removed rule stays in a group while it is "leaving", that is,
      * still draining its queue.
      */
-    private void regroup(ServicesFile followedFile) {
-        Set<List<RuleDefinition>> wanted =
-                RuleGroups.of(leftovers.file(), leftovers.leaving(), limits::of, settings.deviceName());
-        rules = wanted.stream()
+    private void regroup(ServicesFile appliedFile) {
+        Set<List<RuleDefinition>> desiredGroups =
+                RuleGroupPlanner.plan(leftovers.file(), leftovers.leavingRules(), limitFiles::limitsOf, settings.deviceName());
+        rules = desiredGroups.stream()
                 .flatMap(List::stream)
                 .filter(rule -> !rule.isLeaving())
                 .toList();
-        List<List<RuleDefinition>> outdated = groups.keySet().stream()
-                .filter(group -> !wanted.contains(group))
+        List<List<RuleDefinition>> outdatedGroups = groups.keySet().stream()
+                .filter(group -> !desiredGroups.contains(group))
                 .toList();
-        outdated.forEach(group -> Objects.requireNonNull(groups.get(group)).replace());
-        groupedFile = followedFile;
-        stop(outdated);
-        groups.keySet().retainAll(wanted);
-        wanted.forEach(group -> groups.computeIfAbsent(group, _ -> new RuleGroup(group, context())));
+        outdatedGroups.forEach(group -> Objects.requireNonNull(groups.get(group)).stopForReplacement());
+        groupedFile = appliedFile;
+        stopGroups(outdatedGroups);
+        groups.keySet().retainAll(desiredGroups);
+        desiredGroups.forEach(group -> groups.computeIfAbsent(group, _ -> new RuleGroup(group, context())));
         for (RuleDefinition rule : rules) {
-            if (rule.readyMade().settings().get("limits") instanceof String list) {
-                limitAudit.record(list, rule.context().limits());
+            if (rule.readyMade().settings().get("limits") instanceof String fileName) {
+                limitAudit.recordChanges(fileName, rule.context().limits());
             }
         }
     }
@@ -318,18 +318,18 @@ public final class RuleHost implements AutoCloseable {
                     store,
                     settings.home(),
                     folder -> new Payloads(folder, settings.home().root(), cache, settings.cache(), clock),
-                    new Upstream(connections.queues, oldestUnfinished, leftovers::detours),
-                    new RepeatedOutputs(),
+                    new UpstreamTracker(connections.queueProber, oldestUnfinishedFlowStart, leftovers::detours),
+                    new ResentOutputs(),
                     sender -> rules.stream()
                             .anyMatch(rule -> rule.upstream().contains(sender)
-                                    && rule.rule().keepsState()),
-                    () -> file.current(MAX_FILE_AGE) == groupedFile,
+                                    && rule.createRule().keepsState()),
+                    () -> services.current(MAX_FILE_AGE) == groupedFile,
                     clock);
         }
         return context;
     }
 
-    private List<Instance> instances() {
+    private List<Instance> runningInstances() {
         return groups.keySet().stream()
                 .flatMap(List::stream)
                 .map(RuleDefinition::instance)
@@ -340,10 +340,10 @@ public final class RuleHost implements AutoCloseable {
      * Adds the hours to the age of each stored state that belongs to none of the given instances. A state is deleted
      * when it is too old.
      */
-    private void ageOtherStates(List<Instance> used, int hours) {
+    private void ageUnusedStates(List<Instance> usedInstances, int hours) {
         try {
-            if (file.isLoaded()) {
-                store.ageUnused(used, hours);
+            if (services.isLoaded()) {
+                store.ageUnused(usedInstances, hours);
             }
         } catch (DataAccessException e) {
             LOG.debug("the states of removed rules stay an hour longer: {}", e.toString());
@@ -351,16 +351,16 @@ public final class RuleHost implements AutoCloseable {
     }
 
     /** Erases from the states of removed rules. Returns the number of changed entries, or empty if Redis fails. */
-    private Optional<Integer> eraseOtherStates(StateErasure erasure, boolean dryRun) {
+    private Optional<Integer> eraseUnusedStates(StateErasure erasure, boolean dryRun) {
         try {
-            return Optional.of(store.eraseUnused(instances(), erasure::forRule, dryRun));
+            return Optional.of(store.eraseUnused(runningInstances(), erasure::forRule, dryRun));
         } catch (DataAccessException e) {
             return Optional.empty();
         }
     }
 
     /** Wraps a task to log its exceptions. The executor would swallow them and never run the task again. */
-    private static Runnable logged(Runnable task) {
+    private static Runnable loggingErrors(Runnable task) {
         return () -> {
             try {
                 task.run();
@@ -371,9 +371,9 @@ public final class RuleHost implements AutoCloseable {
     }
 
     /** Stops groups in parallel, because each may wait for RabbitMQ. */
-    private void stop(Collection<List<RuleDefinition>> keys) {
-        try (ExecutorService closing = Executors.newVirtualThreadPerTaskExecutor()) {
-            keys.forEach(group -> closing.execute(Objects.requireNonNull(groups.get(group))::close));
+    private void stopGroups(Collection<List<RuleDefinition>> keys) {
+        try (ExecutorService closers = Executors.newVirtualThreadPerTaskExecutor()) {
+            keys.forEach(group -> closers.execute(Objects.requireNonNull(groups.get(group))::close));
         }
     }
 }

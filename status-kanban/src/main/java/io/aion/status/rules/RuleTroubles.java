@@ -18,25 +18,25 @@ import java.util.stream.Stream;
  * Combines two sources of problems: those that rules (AION's built-in processing steps) report themselves, and the
  * stuck queues that the live status detects. A queue is stuck if its kanban are not being handled.
  *
- * @param own the problems reported by the rules themselves
- * @param since the {@link System#nanoTime()} at which each rule's problem was first seen
- * @param stuck the stuck queues reported by the live status
+ * @param ownTroubles the problems reported by the rules themselves
+ * @param sinceNanos the {@link System#nanoTime()} at which each rule's problem was first seen
+ * @param stuckQueues the stuck queues reported by the live status
  */
 public record RuleTroubles(
-        List<RuleDefinition> rules, List<RuleTrouble> own, Map<Instance, Long> since, List<StuckQueue> stuck) {
+        List<RuleDefinition> rules, List<RuleTrouble> ownTroubles, Map<Instance, Long> sinceNanos, List<StuckQueue> stuckQueues) {
 
     /**
      * Returns all problems, including those of rules that get no input because an upstream microservice has a problem.
      */
     public List<RuleTrouble> all() {
-        Set<Instance> stopped = new HashSet<>();
-        own.forEach(item -> stopped.add(item.instance()));
-        stuck.forEach(item -> stopped.add(new Instance(item.service(), item.number())));
+        Set<Instance> blockedInstances = new HashSet<>();
+        ownTroubles.forEach(item -> blockedInstances.add(item.instance()));
+        stuckQueues.forEach(item -> blockedInstances.add(new Instance(item.service(), item.number())));
         return rules.stream()
-                .flatMap(rule -> own.stream()
+                .flatMap(rule -> ownTroubles.stream()
                         .filter(item -> item.instance().equals(rule.instance()))
                         .findAny()
-                        .or(() -> upstream(rule, stopped))
+                        .or(() -> findUpstreamTrouble(rule, blockedInstances))
                         .stream())
                 .sorted(Comparator.comparing(RuleTrouble::service).thenComparingInt(RuleTrouble::number))
                 .toList();
@@ -46,17 +46,17 @@ public record RuleTroubles(
      * Returns the stuck queues, with each rule's problem added as an outage that has no queue figures. RabbitMQ
      * failures are omitted, because the service broker detects them itself.
      */
-    public List<StuckQueue> asStuck() {
+    public List<StuckQueue> asStuckQueues() {
         Map<Instance, StuckQueue> all = new LinkedHashMap<>();
-        stuck.forEach(item -> all.put(new Instance(item.service(), item.number()), item));
-        own.stream()
+        stuckQueues.forEach(item -> all.put(new Instance(item.service(), item.number()), item));
+        ownTroubles.stream()
                 .filter(item -> item.cause() != RuleTrouble.Cause.NO_QUEUE)
                 .forEach(item -> all.put(
                         item.instance(),
                         new StuckQueue(
                                 item.service(),
                                 item.number(),
-                                durationMs(item),
+                                durationMillis(item),
                                 0,
                                 0,
                                 0,
@@ -66,14 +66,14 @@ public record RuleTroubles(
         return List.copyOf(all.values());
     }
 
-    private long durationMs(RuleTrouble trouble) {
+    private long durationMillis(RuleTrouble trouble) {
         long now = System.nanoTime();
-        return TimeUnit.NANOSECONDS.toMillis(now - since.getOrDefault(trouble.instance(), now));
+        return TimeUnit.NANOSECONDS.toMillis(now - sinceNanos.getOrDefault(trouble.instance(), now));
     }
 
-    private static Optional<RuleTrouble> upstream(RuleDefinition rule, Set<Instance> stopped) {
-        return Stream.concat(rule.upstream().stream(), rule.cameras().stream())
-                .filter(stopped::contains)
+    private static Optional<RuleTrouble> findUpstreamTrouble(RuleDefinition rule, Set<Instance> blockedInstances) {
+        return Stream.concat(rule.upstream().stream(), rule.sources().stream())
+                .filter(blockedInstances::contains)
                 .map(Instance::service)
                 .sorted()
                 .findFirst()

@@ -7,7 +7,7 @@ import io.aion.services.ServicesFile;
 import io.aion.spring.erase.Person;
 import io.aion.spring.erase.Span;
 import io.aion.spring.erase.Wanted;
-import io.aion.status.rules.plan.RuleGroups;
+import io.aion.status.rules.plan.RuleGroupPlanner;
 import java.time.Instant;
 import java.util.List;
 
@@ -18,37 +18,37 @@ import java.util.List;
  */
 public final class StateErasure {
 
-    private final Wanted criteria;
+    private final Wanted request;
     private final ServicesFile file;
 
     /** Creates the translation. {@code file} determines which microservices feed which rules. */
-    public StateErasure(Wanted criteria, ServicesFile file) {
-        this.criteria = criteria;
+    public StateErasure(Wanted request, ServicesFile file) {
+        this.request = request;
         this.file = file;
     }
 
     /** Returns the filter that selects what to erase from the named rule's state. The filter is not thread-safe. */
-    public ErasureFilter forRule(String rule) {
-        Span span = criteria.span();
+    public ErasureFilter forRule(String ruleName) {
+        Span span = request.span();
         if (span == null) {
             // The request names a person.
-            Wanted.ItemMatcher matcher = criteria.new ItemMatcher();
-            return (metadata, time) -> matcher.matchesKanban(metadata, rule, Instant.ofEpochMilli(time));
+            Wanted.ItemMatcher matcher = request.new ItemMatcher();
+            return (metadata, time) -> matcher.matchesKanban(metadata, ruleName, Instant.ofEpochMilli(time));
         }
         // The state does not record which microservice sent a value. So erase a value only if it has one of the fields
         // that the span's microservice lists under personalData. Other values in the time range, such as a recipe,
         // stay.
-        List<String> fields = file.microservice(span.service())
+        List<String> personalFields = file.microservice(span.service())
                 .flatMap(Microservice::personalData)
                 .map(PersonalData::metadata)
                 .orElse(List.of());
         // If the span names this rule itself and no fields are listed, erase everything in the time range.
-        boolean eraseAll = fields.isEmpty() && rule.equals(span.service());
+        boolean erasesAll = personalFields.isEmpty() && ruleName.equals(span.service());
         // The senders of a removed rule are no longer known, so assume that it is affected.
-        boolean reached = file.microservice(rule).isEmpty()
-                || RuleGroups.upstreamOf(file, rule).contains(span.service());
-        return (metadata, time) -> reached
+        boolean isAffected = file.microservice(ruleName).isEmpty()
+                || RuleGroupPlanner.upstreamOf(file, ruleName).contains(span.service());
+        return (metadata, time) -> isAffected
                 && span.contains(Instant.ofEpochMilli(time))
-                && (eraseAll || Person.anyFieldMatches(metadata, fields, _ -> true));
+                && (erasesAll || Person.anyFieldMatches(metadata, personalFields, _ -> true));
     }
 }

@@ -1,7 +1,7 @@
 package io.aion.status.snapshots;
 
 import io.aion.status.rules.group.RuleSnapshot;
-import io.aion.status.rules.journal.StoredValues;
+import io.aion.status.rules.journal.JournalCodec;
 import io.aion.topology.Names.Instance;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -44,17 +44,17 @@ public final class SnapshotStore {
 
         static StoredRule of(RuleSnapshot rule) {
             List<String> entries = new ArrayList<>();
-            rule.entries().forEach((name, entry) -> entries.add(StoredValues.entry(name, entry)));
+            rule.entries().forEach((name, entry) -> entries.add(JournalCodec.entry(name, entry)));
             return new StoredRule(
                     rule.instance().service(), rule.instance().number(), rule.kind(), entries, rule.taken());
         }
 
-        RuleSnapshot read() {
+        RuleSnapshot toSnapshot() {
             return new RuleSnapshot(
                     new Instance(service, number),
                     kind,
                     entries.stream()
-                            .map(StoredValues::entry)
+                            .map(JournalCodec::entry)
                             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)),
                     taken);
         }
@@ -77,15 +77,15 @@ public final class SnapshotStore {
     public List<SnapshotSummary> list() {
         return redis.keys(key).stream()
                 .map(field -> field.split(" ", -1))
-                .map(words -> new SnapshotSummary(
-                        Long.parseLong(words[0]), Boolean.parseBoolean(words[1]), Boolean.parseBoolean(words[2])))
+                .map(parts -> new SnapshotSummary(
+                        Long.parseLong(parts[0]), Boolean.parseBoolean(parts[1]), Boolean.parseBoolean(parts[2])))
                 .sorted(Comparator.comparingLong(SnapshotSummary::at))
                 .toList();
     }
 
     /** Returns a snapshot, or empty if it has been deleted. */
     public Optional<List<RuleSnapshot>> read(SnapshotSummary summary) {
-        return Optional.ofNullable(redis.get(key, field(summary))).map(SnapshotStore::unpack);
+        return Optional.ofNullable(redis.get(key, fieldName(summary))).map(SnapshotStore::decompress);
     }
 
     /**
@@ -95,27 +95,27 @@ public final class SnapshotStore {
      * <p>A snapshot that needs more than a quarter of the total size limit is not stored. The snapshot that it would
      * have replaced is still deleted.
      */
-    void write(long at, List<RuleSnapshot> rules) {
-        String packed = pack(rules);
-        String field = field(SnapshotSummary.of(at, rules));
-        if (packed.length() > SnapshotSummary.MAX_TOTAL / 4) {
+    void write(long takenAt, List<RuleSnapshot> rules) {
+        String compressed = compress(rules);
+        String field = fieldName(SnapshotSummary.of(takenAt, rules));
+        if (compressed.length() > SnapshotSummary.MAX_TOTAL_BYTES / 4) {
             LOG.warn(
                     "the state of the rules is too large to keep for trials: {} bytes when compressed",
-                    packed.length());
+                    compressed.length());
             redis.delete(key, field);
             return;
         }
-        redis.put(key, field, packed);
-        SnapshotSummary.surplus(list(), item -> Objects.requireNonNull(redis.lengthOfValue(key, field(item))))
-                .forEach(item -> redis.delete(key, field(item)));
+        redis.put(key, field, compressed);
+        SnapshotSummary.selectForDeletion(list(), summary -> Objects.requireNonNull(redis.lengthOfValue(key, fieldName(summary))))
+                .forEach(summary -> redis.delete(key, fieldName(summary)));
     }
 
     /** Encodes the summary in the hash field's name, so that listing the snapshots reads none of their content. */
-    private static String field(SnapshotSummary item) {
-        return item.at() + " " + item.blank() + " " + item.idle();
+    private static String fieldName(SnapshotSummary summary) {
+        return summary.at() + " " + summary.blank() + " " + summary.idle();
     }
 
-    private static String pack(List<RuleSnapshot> rules) {
+    private static String compress(List<RuleSnapshot> rules) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (OutputStream out = new GZIPOutputStream(bytes)) {
             JsonMapper.shared()
@@ -126,11 +126,11 @@ public final class SnapshotStore {
         return Base64.getEncoder().encodeToString(bytes.toByteArray());
     }
 
-    private static List<RuleSnapshot> unpack(String packed) {
+    private static List<RuleSnapshot> decompress(String compressed) {
         try (InputStream in =
-                new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(packed)))) {
+                new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(compressed)))) {
             return Stream.of(JsonMapper.shared().readValue(in, StoredRule[].class))
-                    .map(StoredRule::read)
+                    .map(StoredRule::toSnapshot)
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -23,15 +23,15 @@ public record SnapshotSummary(long at, boolean blank, boolean idle) {
     private static final int MAX_DAILY = 32;
 
     /** The maximum size of all snapshots. It is small because Redis also holds the live state and the cache. */
-    static final long MAX_TOTAL = 8 << 20;
+    static final long MAX_TOTAL_BYTES = 8 << 20;
 
     /**
      * Summarizes a snapshot. {@code rules} is empty for the snapshot that is stored before the rules run for the first
      * time, which records that there was no earlier state.
      */
-    static SnapshotSummary of(long at, List<RuleSnapshot> rules) {
+    static SnapshotSummary of(long takenAt, List<RuleSnapshot> rules) {
         return new SnapshotSummary(
-                at,
+                takenAt,
                 rules.isEmpty(),
                 rules.stream().allMatch(rule -> rule.taken().isEmpty()));
     }
@@ -40,30 +40,30 @@ public record SnapshotSummary(long at, boolean blank, boolean idle) {
      * Returns the snapshots to delete. The newest ones and the first of each earlier day are kept, within the size
      * limit. The current time is not used, because a wrong clock would make all snapshots look expired.
      *
-     * @param all all snapshots, oldest first
+     * @param snapshots all snapshots, oldest first
      */
-    static List<SnapshotSummary> surplus(List<SnapshotSummary> all, ToLongFunction<SnapshotSummary> bytes) {
-        List<SnapshotSummary> surplus = new ArrayList<>();
-        int kept = 0;
-        long total = 0;
-        for (int i = all.size() - 1; i >= 0; i--) {
-            SnapshotSummary snapshot = all.get(i);
-            boolean firstOfDay = i == 0 || all.get(i - 1).day() != snapshot.day();
-            long size = bytes.applyAsLong(snapshot);
+    static List<SnapshotSummary> selectForDeletion(List<SnapshotSummary> snapshots, ToLongFunction<SnapshotSummary> sizeOf) {
+        List<SnapshotSummary> toDelete = new ArrayList<>();
+        int keptCount = 0;
+        long keptBytes = 0;
+        for (int i = snapshots.size() - 1; i >= 0; i--) {
+            SnapshotSummary snapshot = snapshots.get(i);
+            boolean isFirstOfDay = i == 0 || snapshots.get(i - 1).epochDay() != snapshot.epochDay();
+            long size = sizeOf.applyAsLong(snapshot);
             // Hourly snapshots may use only half of the space, which leaves the rest for daily ones.
-            if (firstOfDay
-                    ? kept < MAX_RECENT + MAX_DAILY && total + size <= MAX_TOTAL
-                    : kept < MAX_RECENT && total + size <= MAX_TOTAL / 2) {
-                kept++;
-                total += size;
+            if (isFirstOfDay
+                    ? keptCount < MAX_RECENT + MAX_DAILY && keptBytes + size <= MAX_TOTAL_BYTES
+                    : keptCount < MAX_RECENT && keptBytes + size <= MAX_TOTAL_BYTES / 2) {
+                keptCount++;
+                keptBytes += size;
             } else {
-                surplus.add(snapshot);
+                toDelete.add(snapshot);
             }
         }
-        return surplus;
+        return toDelete;
     }
 
-    private long day() {
+    private long epochDay() {
         return TimeUnit.MILLISECONDS.toDays(at);
     }
 }

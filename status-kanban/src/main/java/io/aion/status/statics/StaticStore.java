@@ -4,7 +4,7 @@ import io.aion.kanban.InvalidKanbanException;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanLimits;
-import io.aion.status.cache.CacheUse;
+import io.aion.status.cache.CacheUsage;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -34,14 +34,14 @@ import org.springframework.data.redis.core.script.RedisScript;
 public final class StaticStore {
 
     /** The ID that precedes every entry. */
-    public static final String BEGINNING = "0-0";
+    public static final String START_ID = "0-0";
 
     private static final Logger LOG = LoggerFactory.getLogger(StaticStore.class);
-    private static final Pattern ID = Pattern.compile("\\d{1,18}-\\d{1,18}");
-    private static final String FIELD = "k";
-    private static final String DONE = "1";
+    private static final Pattern ID_PATTERN = Pattern.compile("\\d{1,18}-\\d{1,18}");
+    private static final String BODY_FIELD = "k";
+    private static final String DELETED_REPLY = "1";
     /** The prefix of Redis's error when {@code maxmemory} is reached and nothing can be evicted. */
-    private static final String OUT_OF_MEMORY = "OOM";
+    private static final String OUT_OF_MEMORY_PREFIX = "OOM";
 
     /**
      * The limits for one stored body, which may have 64 MiB. They are generous, because the JSON may be larger than the
@@ -51,11 +51,11 @@ public final class StaticStore {
             new KanbanLimits(64 * 1024 * 1024, 100, 10_000, KanbanLimits.GRPC.maxValues(), 64 * 1024 * 1024, 4_096);
 
     /**
-     * Adds an entry if the limits allow it, and cancels any expiry that {@link #DELETE} has set on the stream. KEYS are
-     * the stream, the set of topics and the byte counter. ARGV are the topic, the body and the three {@link Limits}.
+     * Adds an entry if the limits allow it, and cancels any expiry that {@link #DELETE_SCRIPT} has set on the stream. KEYS are
+     * the stream, the set of topics and the byte counter. ARGV are the topic, the body and the three {@link StorageLimits}.
      * Returns the new ID, or the name of the exceeded limit.
      */
-    private static final RedisScript<String> ADD = RedisScript.of("""
+    private static final RedisScript<String> ADD_SCRIPT = RedisScript.of("""
             local held = redis.call('XLEN', KEYS[1])
             if held == 0 and redis.call('SCARD', KEYS[2]) >= tonumber(ARGV[3]) then return 'topics' end
             if held >= tonumber(ARGV[4]) then return 'entries' end
@@ -70,9 +70,9 @@ public final class StaticStore {
 
     /**
      * Deletes an entry and subtracts its body's size. An emptied stream is kept for an hour, so that its IDs keep
-     * increasing. KEYS are as for {@link #ADD}; ARGV are the topic and the ID.
+     * increasing. KEYS are as for {@link #ADD_SCRIPT}; ARGV are the topic and the ID.
      */
-    private static final RedisScript<String> DELETE = RedisScript.of("""
+    private static final RedisScript<String> DELETE_SCRIPT = RedisScript.of("""
             local entry = redis.call('XRANGE', KEYS[1], ARGV[2], ARGV[2])
             if #entry == 0 then return '0' end
             redis.call('XDEL', KEYS[1], ARGV[2])
@@ -87,22 +87,22 @@ public final class StaticStore {
     /**
      * The storage limits.
      *
-     * @param topics the maximum number of non-empty topics
-     * @param entries the maximum number of entries per topic
-     * @param bytes the maximum total size of all bodies
+     * @param maxTopics the maximum number of non-empty topics
+     * @param maxEntries the maximum number of entries per topic
+     * @param maxBytes the maximum total size of all bodies
      */
-    public record Limits(int topics, int entries, long bytes) {}
+    public record StorageLimits(int maxTopics, int maxEntries, long maxBytes) {}
 
     private final StringRedisTemplate redis;
     private final String prefix;
-    private final Limits limits;
+    private final StorageLimits limits;
 
     /**
      * Creates the store.
      *
      * @param namespace separates these kanban from others in the same Redis
      */
-    public StaticStore(StringRedisTemplate redis, String namespace, Limits limits) {
+    public StaticStore(StringRedisTemplate redis, String namespace, StorageLimits limits) {
         this.redis = redis;
         this.limits = limits;
         prefix = "aion:{static:" + namespace + "}:";
@@ -114,26 +114,26 @@ public final class StaticStore {
      */
     public String add(String topic, Kanban kanban) {
         KanbanCodec.checkGrpcNesting(kanban);
-        String body = json(kanban);
-        String result = call(() -> redis.execute(
-                ADD,
-                keys(topic),
+        String body = toJson(kanban);
+        String result = execute(() -> redis.execute(
+                ADD_SCRIPT,
+                scriptKeys(topic),
                 topic,
                 body,
-                Integer.toString(limits.topics()),
-                Integer.toString(limits.entries()),
-                Long.toString(limits.bytes())));
+                Integer.toString(limits.maxTopics()),
+                Integer.toString(limits.maxEntries()),
+                Long.toString(limits.maxBytes())));
         return switch (result) {
             case "topics" ->
-                throw new StaticsFullException("there are " + limits.topics()
+                throw new StaticsFullException("there are " + limits.maxTopics()
                         + " topics with static kanban, as many as aion.status-kanban.static-kanban.max-topics allows;"
                         + " delete what nobody needs");
             case "entries" ->
                 throw new StaticsFullException(
-                        "topic '" + topic + "' holds " + limits.entries() + " static kanban, as many as"
+                        "topic '" + topic + "' holds " + limits.maxEntries() + " static kanban, as many as"
                                 + " aion.status-kanban.static-kanban.max-entries allows; delete what nobody needs");
             case "bytes" ->
-                throw new StaticsFullException("static kanban may have " + limits.bytes() + " bytes together"
+                throw new StaticsFullException("static kanban may have " + limits.maxBytes() + " bytes together"
                         + " (aion.status-kanban.static-kanban.max-bytes); delete what nobody needs");
             default -> result;
         };
@@ -141,74 +141,74 @@ public final class StaticStore {
 
     /** Returns all non-empty topics. May throw {@link StaticsUnavailableException}. */
     public Set<String> topics() {
-        return call(() -> redis.opsForSet().members(prefix + "topics"));
+        return execute(() -> redis.opsForSet().members(prefix + "topics"));
     }
 
     /** Deletes an entry and returns whether it existed. May throw {@link StaticsUnavailableException}. */
     public boolean delete(String topic, String id) {
-        return isId(id) && DONE.equals(call(() -> redis.execute(DELETE, keys(topic), topic, id)));
+        return isId(id) && DELETED_REPLY.equals(execute(() -> redis.execute(DELETE_SCRIPT, scriptKeys(topic), topic, id)));
     }
 
     /**
      * Returns the next entries of a topic. May throw {@link StaticsUnavailableException}.
      *
-     * @param after the ID of the last known entry, or {@link #BEGINNING}
+     * @param afterId the ID of the last known entry, or {@link #START_ID}
      */
-    public List<StaticEntry> read(String topic, String after, int count) {
-        Range<String> later = Range.rightUnbounded(Range.Bound.exclusive(after));
-        return call(() -> redis.opsForStream()
-                        .range(key(topic), later, Limit.limit().count(count)))
+    public List<StaticEntry> read(String topic, String afterId, int maxCount) {
+        Range<String> range = Range.rightUnbounded(Range.Bound.exclusive(afterId));
+        return execute(() -> redis.opsForStream()
+                        .range(streamKey(topic), range, Limit.limit().count(maxCount)))
                 .stream()
-                .map(one -> new StaticEntry(one.getId().getValue(), kanban(topic, one)))
+                .map(entry -> new StaticEntry(entry.getId().getValue(), decode(topic, entry)))
                 .toList();
     }
 
     /**
-     * Returns the ID of a topic's last entry, or {@link #BEGINNING} if it is empty. May throw
+     * Returns the ID of a topic's last entry, or {@link #START_ID} if it is empty. May throw
      * {@link StaticsUnavailableException}.
      */
     String lastId(String topic) {
-        return call(() -> redis.opsForStream()
+        return execute(() -> redis.opsForStream()
                         .reverseRange(
-                                key(topic), Range.unbounded(), Limit.limit().count(1)))
+                                streamKey(topic), Range.unbounded(), Limit.limit().count(1)))
                 .stream()
                 .map(entry -> entry.getId().getValue())
                 .findFirst()
-                .orElse(BEGINNING);
+                .orElse(START_ID);
     }
 
     /**
      * Waits for entries after the given IDs, and returns the topics that have any. May throw
      * {@link StaticsUnavailableException}.
      */
-    Set<String> await(Map<String, String> after, Duration timeout) {
+    Set<String> awaitNewEntries(Map<String, String> lastIdByTopic, Duration timeout) {
         @SuppressWarnings("unchecked") // Java has no arrays of generic types.
-        StreamOffset<String>[] streams = after.entrySet().stream()
-                .map(last -> StreamOffset.create(key(last.getKey()), ReadOffset.from(last.getValue())))
+        StreamOffset<String>[] streams = lastIdByTopic.entrySet().stream()
+                .map(lastId -> StreamOffset.create(streamKey(lastId.getKey()), ReadOffset.from(lastId.getValue())))
                 .toArray(StreamOffset[]::new);
         StreamReadOptions options =
                 StreamReadOptions.empty().count(1).block(Duration.ofMillis(Math.max(1, timeout.toMillis())));
-        return call(() -> redis.opsForStream().read(options, streams)).stream()
-                .map(entry -> entry.getRequiredStream().substring(key("").length()))
+        return execute(() -> redis.opsForStream().read(options, streams)).stream()
+                .map(entry -> entry.getRequiredStream().substring(streamKey("").length()))
                 .collect(Collectors.toSet());
     }
 
     /** Returns a static kanban as JSON, using the store's larger size limits. May throw {@link InvalidKanbanException}. */
-    public static String json(Kanban kanban) {
+    public static String toJson(Kanban kanban) {
         return new String(KanbanCodec.toJson(kanban, BODY_LIMITS), StandardCharsets.UTF_8);
     }
 
     /** Returns whether a string is a well-formed entry ID. */
     public static boolean isId(String id) {
-        return ID.matcher(id).matches();
+        return ID_PATTERN.matcher(id).matches();
     }
 
     /** Returns the memory usage of Redis, or empty if it is unavailable. */
-    public Optional<CacheUse> usage() {
+    public Optional<CacheUsage> memoryUsage() {
         try {
             return Optional.ofNullable(redis.execute(
-                            (RedisConnection one) -> one.serverCommands().info()))
-                    .map(CacheUse::of);
+                            (RedisConnection connection) -> connection.serverCommands().info()))
+                    .map(CacheUsage::of);
         } catch (DataAccessException e) {
             return Optional.empty();
         }
@@ -227,9 +227,9 @@ public final class StaticStore {
      * Decodes an entry. An invalid entry from another program becomes an empty kanban, so that it does not block the
      * entries after it.
      */
-    private static Kanban kanban(String topic, MapRecord<String, Object, Object> entry) {
+    private static Kanban decode(String topic, MapRecord<String, Object, Object> entry) {
         try {
-            String body = entry.getValue().getOrDefault(FIELD, "").toString();
+            String body = entry.getValue().getOrDefault(BODY_FIELD, "").toString();
             Kanban kanban = KanbanCodec.decode(KanbanCodec.JSON_CONTENT_TYPE, body.getBytes(StandardCharsets.UTF_8), BODY_LIMITS)
                     .kanban();
             KanbanCodec.checkGrpcNesting(kanban);
@@ -241,11 +241,11 @@ public final class StaticStore {
     }
 
     /** Runs a Redis command, and translates its failures to this package's exceptions. */
-    private static <R> R call(Supplier<R> command) {
+    private static <R> R execute(Supplier<R> command) {
         try {
             return command.get();
         } catch (DataAccessException e) {
-            if (String.valueOf(e.getMostSpecificCause().getMessage()).startsWith(OUT_OF_MEMORY)) {
+            if (String.valueOf(e.getMostSpecificCause().getMessage()).startsWith(OUT_OF_MEMORY_PREFIX)) {
                 throw new StaticsFullException(
                         "Redis is full of keys that have no end (its maxmemory is reached, aion_cache_endless"
                                 + " counts those of microservices); delete what nobody needs, or give them an end");
@@ -254,11 +254,11 @@ public final class StaticStore {
         }
     }
 
-    private List<String> keys(String topic) {
-        return List.of(key(topic), prefix + "topics", prefix + "bytes");
+    private List<String> scriptKeys(String topic) {
+        return List.of(streamKey(topic), prefix + "topics", prefix + "bytes");
     }
 
-    private String key(String topic) {
+    private String streamKey(String topic) {
         return prefix + "topic:" + topic;
     }
 }

@@ -19,27 +19,27 @@ public final class StaticTopics implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(StaticTopics.class);
     /** The number of entries per read. It is small, because an entry can be 4 MiB. */
-    private static final int BATCH = 8;
+    private static final int BATCH_SIZE = 8;
 
     private final StaticStore store;
     private final int maxSubscribers;
-    private final Duration recheck;
-    private final Map<String, Topic> topics = new HashMap<>();
+    private final Duration recheckInterval;
+    private final Map<String, TopicState> topics = new HashMap<>();
     private final Thread watcher;
-    private int subscribers;
+    private int subscriberCount;
     private boolean closed;
 
     /**
      * Creates the manager.
      *
      * @param maxSubscribers the maximum number of subscriptions
-     * @param recheck the retry delay after a Redis failure, and how often the thread picks up newly subscribed topics.
+     * @param recheckInterval the retry delay after a Redis failure, and how often the thread picks up newly subscribed topics.
      *     A new topic's subscriber may see an entry from another process up to this much later
      */
-    public StaticTopics(StaticStore store, int maxSubscribers, Duration recheck) {
+    public StaticTopics(StaticStore store, int maxSubscribers, Duration recheckInterval) {
         this.store = store;
         this.maxSubscribers = maxSubscribers;
-        this.recheck = recheck;
+        this.recheckInterval = recheckInterval;
         watcher = Thread.ofVirtual().name("static-kanban").unstarted(this::watch);
     }
 
@@ -52,21 +52,21 @@ public final class StaticTopics implements AutoCloseable {
      * Subscribes to a topic. Throws {@link StaticsFullException} if there are too many subscriptions, and
      * {@link StaticsUnavailableException} after closing.
      *
-     * @param after the ID after which to start, or {@link StaticStore#BEGINNING} for all entries
+     * @param afterId the ID after which to start, or {@link StaticStore#START_ID} for all entries
      */
-    public synchronized Subscription subscribe(String topic, String after) {
+    public synchronized Subscription subscribe(String topic, String afterId) {
         if (closed) {
             throw new StaticsUnavailableException("status-kanban is stopping; try again");
         }
-        if (subscribers >= maxSubscribers) {
-            throw new StaticsFullException("there are " + subscribers + " subscriptions to static kanban, as many as"
+        if (subscriberCount >= maxSubscribers) {
+            throw new StaticsFullException("there are " + subscriberCount + " subscriptions to static kanban, as many as"
                     + " aion.status-kanban.static-kanban.max-subscribers allows; end one");
         }
-        subscribers++;
-        Topic state = topics.computeIfAbsent(topic, name -> new Topic());
-        state.subscribers++;
+        subscriberCount++;
+        TopicState state = topics.computeIfAbsent(topic, name -> new TopicState());
+        state.subscriberCount++;
         notifyAll();
-        return new Subscription(topic, state, after);
+        return new Subscription(topic, state, afterId);
     }
 
     /** Wakes a topic's subscriptions after this process has added an entry, without waiting for Redis to report it. */
@@ -84,28 +84,28 @@ public final class StaticTopics implements AutoCloseable {
     }
 
     private void watch() {
-        Map<String, String> last = new HashMap<>();
+        Map<String, String> lastIds = new HashMap<>();
         try {
             while (true) {
-                Set<String> watched = awaitTopics();
-                if (watched.isEmpty()) {
+                Set<String> subscribedTopics = awaitTopics();
+                if (subscribedTopics.isEmpty()) {
                     return;
                 }
                 try {
-                    last.keySet().retainAll(watched);
-                    Set<String> changed = new HashSet<>(watched);
-                    changed.removeAll(last.keySet());
-                    changed.forEach(topic -> last.put(topic, store.lastId(topic)));
+                    lastIds.keySet().retainAll(subscribedTopics);
+                    Set<String> changedTopics = new HashSet<>(subscribedTopics);
+                    changedTopics.removeAll(lastIds.keySet());
+                    changedTopics.forEach(topic -> lastIds.put(topic, store.lastId(topic)));
                     // Read the last IDs before waking the subscriptions. A woken subscription then reads at least up to
                     // that ID, and the wait below reports every later entry, so none is missed.
-                    wake(changed);
+                    wake(changedTopics);
                     // Forget the topics with new entries, so that the next iteration treats them as changed.
-                    last.keySet().removeAll(store.await(last, recheck));
+                    lastIds.keySet().removeAll(store.awaitNewEntries(lastIds, recheckInterval));
                 } catch (StaticsUnavailableException e) {
                     LOG.debug("{}", e.getMessage());
-                    last.clear();
-                    Thread.sleep(recheck);
-                    wake(watched);
+                    lastIds.clear();
+                    Thread.sleep(recheckInterval);
+                    wake(subscribedTopics);
                 }
             }
         } catch (InterruptedException e) {
@@ -121,9 +121,9 @@ public final class StaticTopics implements AutoCloseable {
         return closed ? Set.of() : Set.copyOf(topics.keySet());
     }
 
-    private synchronized void wake(Set<String> changed) {
-        for (String name : changed) {
-            Topic topic = topics.get(name);
+    private synchronized void wake(Set<String> changedTopics) {
+        for (String name : changedTopics) {
+            TopicState topic = topics.get(name);
             if (topic != null) {
                 topic.version++;
             }
@@ -131,8 +131,8 @@ public final class StaticTopics implements AutoCloseable {
         notifyAll();
     }
 
-    private static final class Topic {
-        int subscribers;
+    private static final class TopicState {
+        int subscriberCount;
         /** Increases whenever the topic may have new entries. */
         volatile long version;
     }
@@ -141,15 +141,15 @@ public final class StaticTopics implements AutoCloseable {
     public final class Subscription implements AutoCloseable {
 
         private final String topic;
-        private final Topic state;
-        private String after;
-        private boolean established;
+        private final TopicState state;
+        private String afterId;
+        private boolean hasReadOnce;
         private boolean ended;
 
-        private Subscription(String topic, Topic state, String after) {
+        private Subscription(String topic, TopicState state, String afterId) {
             this.topic = topic;
             this.state = state;
-            this.after = after;
+            this.afterId = afterId;
         }
 
         /**
@@ -157,16 +157,16 @@ public final class StaticTopics implements AutoCloseable {
          *
          * @throws StaticsUnavailableException if Redis is unreachable on the first read; later reads wait for it to recover
          */
-        public List<StaticEntry> next(Duration wait) throws InterruptedException {
-            long deadline = System.nanoTime() + wait.toNanos();
+        public List<StaticEntry> poll(Duration timeout) throws InterruptedException {
+            long deadlineNanos = System.nanoTime() + timeout.toNanos();
             while (true) {
-                long seen = state.version;
+                long seenVersion = state.version;
                 List<StaticEntry> entries = read();
                 if (!entries.isEmpty()) {
-                    after = entries.getLast().id();
+                    afterId = entries.getLast().id();
                     return entries;
                 }
-                if (!awaitChange(seen, deadline)) {
+                if (!awaitChange(seenVersion, deadlineNanos)) {
                     return List.of();
                 }
             }
@@ -186,8 +186,8 @@ public final class StaticTopics implements AutoCloseable {
                     return;
                 }
                 ended = true;
-                subscribers--;
-                if (--state.subscribers == 0) {
+                subscriberCount--;
+                if (--state.subscriberCount == 0) {
                     topics.remove(topic);
                 }
                 StaticTopics.this.notifyAll();
@@ -196,21 +196,21 @@ public final class StaticTopics implements AutoCloseable {
 
         private List<StaticEntry> read() {
             try {
-                List<StaticEntry> entries = store.read(topic, after, BATCH);
-                established = true;
+                List<StaticEntry> entries = store.read(topic, afterId, BATCH_SIZE);
+                hasReadOnce = true;
                 return entries;
             } catch (StaticsUnavailableException e) {
-                if (!established) {
+                if (!hasReadOnce) {
                     throw e;
                 }
                 return List.of();
             }
         }
 
-        private boolean awaitChange(long seen, long deadline) throws InterruptedException {
+        private boolean awaitChange(long seenVersion, long deadlineNanos) throws InterruptedException {
             synchronized (StaticTopics.this) {
-                Duration left = Duration.ofNanos(deadline - System.nanoTime());
-                return Monitors.await(StaticTopics.this, left, () -> isClosed() || state.version != seen)
+                Duration remaining = Duration.ofNanos(deadlineNanos - System.nanoTime());
+                return Monitors.await(StaticTopics.this, remaining, () -> isClosed() || state.version != seenVersion)
                         && !isClosed();
             }
         }

@@ -6,7 +6,7 @@ import org.springframework.core.NestedExceptionUtils;
 public final class StaticsUnavailableException extends RuntimeException {
 
     StaticsUnavailableException(Throwable cause) {
-        super("static kanban are kept in Redis, which does not answer now (" + reason(cause) + "); try again", cause);
+        super("static kanban are kept in Redis, which does not answer now (" + rootMessage(cause) + "); try again", cause);
     }
 
     StaticsUnavailableException(String reason) {
@@ -14,7 +14,7 @@ public final class StaticsUnavailableException extends RuntimeException {
         super(reason, null, false, false);
     }
 
-    private static String reason(Throwable cause) {
+    private static String rootMessage(Throwable cause) {
         Throwable root = NestedExceptionUtils.getMostSpecificCause(cause);
         return root.getMessage() == null ? root.getClass().getSimpleName() : root.getMessage();
     }

@@ -24,25 +24,25 @@ import java.util.function.Predicate;
 public final class CyclePrecedence {
 
     /** The shortest slice that Linux allows. */
-    static final long CYCLE_NANOS = 100_000;
+    static final long CYCLE_SLICE_NANOS = 100_000;
     /** The slice for background work, 20 ms. With only 5 ms, twice as many waking threads have to wait. */
-    static final long BACKGROUND_NANOS = 20_000_000;
+    static final long BACKGROUND_SLICE_NANOS = 20_000_000;
 
     /** The lowest real-time priority. If RabbitMQ has any other, the user has set it and it is left unchanged. */
     private static final int RABBITMQ_PRIORITY = 1;
 
     private static final String OWN_PID = Long.toString(ProcessHandle.current().pid());
 
-    private final String storePidFile;
+    private final String databasePidFile;
     private final String rabbitmqPidFile;
-    private Set<String> adjusted = Set.of();
+    private Set<String> adjustedThreads = Set.of();
 
     /**
      * Creates the object, which changes nothing until {@link #apply}. Each PID file contains a process ID and its start
      * time. An empty path means that the server runs elsewhere.
      */
-    public CyclePrecedence(String storePidFile, String rabbitmqPidFile) {
-        this.storePidFile = storePidFile;
+    public CyclePrecedence(String databasePidFile, String rabbitmqPidFile) {
+        this.databasePidFile = databasePidFile;
         this.rabbitmqPidFile = rabbitmqPidFile;
     }
 
@@ -53,60 +53,60 @@ public final class CyclePrecedence {
      * @param cyclePids the process IDs of the microservices with a short cycle
      */
     void apply(Collection<String> cyclePids) {
-        Set<String> current = new HashSet<>();
-        cyclePids.forEach(pid -> setSlices(pid, CYCLE_NANOS, _ -> true, current));
-        setSlices(OWN_PID, BACKGROUND_NANOS, thread -> !carriesKanban(ProcFolder.name(thread)), current);
-        pidIn(storePidFile).ifPresent(pid -> setSlices(pid, BACKGROUND_NANOS, _ -> true, current));
-        restoreOthers(current);
-        prioritizeRabbitmq(cyclePids.stream().anyMatch(pid -> ProcFolder.priority(pid) > 0));
+        Set<String> currentThreads = new HashSet<>();
+        cyclePids.forEach(pid -> setSlices(pid, CYCLE_SLICE_NANOS, _ -> true, currentThreads));
+        setSlices(OWN_PID, BACKGROUND_SLICE_NANOS, thread -> !carriesKanban(ProcFs.threadName(thread)), currentThreads);
+        pidIn(databasePidFile).ifPresent(pid -> setSlices(pid, BACKGROUND_SLICE_NANOS, _ -> true, currentThreads));
+        restoreAllExcept(currentThreads);
+        prioritizeRabbitmq(cyclePids.stream().anyMatch(pid -> ProcFs.realTimePriority(pid) > 0));
     }
 
     /** Restores all default slices and priorities. */
     void reset() {
-        restoreOthers(Set.of());
+        restoreAllExcept(Set.of());
         prioritizeRabbitmq(false);
     }
 
     /**
      * Sets or clears the real-time priority of RabbitMQ's Erlang VM, which is a child of the script in the PID file.
      */
-    private void prioritizeRabbitmq(boolean wanted) {
-        pidIn(rabbitmqPidFile).map(ProcFolder::children).orElse(List.of()).stream()
-                .filter(pid -> ProcFolder.priority(pid) == (wanted ? 0 : RABBITMQ_PRIORITY))
-                .flatMap(pid -> ProcFolder.threads(pid).stream())
-                .forEach(thread -> TimeSlices.setPriority(thread, wanted ? RABBITMQ_PRIORITY : 0));
+    private void prioritizeRabbitmq(boolean isRealTime) {
+        pidIn(rabbitmqPidFile).map(ProcFs::children).orElse(List.of()).stream()
+                .filter(pid -> ProcFs.realTimePriority(pid) == (isRealTime ? 0 : RABBITMQ_PRIORITY))
+                .flatMap(pid -> ProcFs.threadIds(pid).stream())
+                .forEach(thread -> TimeSlices.setPriority(thread, isRealTime ? RABBITMQ_PRIORITY : 0));
     }
 
     private static Optional<String> pidIn(String file) {
-        return file.isEmpty() ? Optional.empty() : ProcFolder.pidIn(Path.of(file));
+        return file.isEmpty() ? Optional.empty() : ProcFs.livePidIn(Path.of(file));
     }
 
-    private void setSlices(String pid, long nanos, Predicate<String> wanted, Set<String> current) {
-        for (String thread : ProcFolder.threads(pid)) {
-            if (adjusted.contains(thread)) {
-                current.add(thread);
-            } else if (wanted.test(thread)) {
+    private void setSlices(String pid, long sliceNanos, Predicate<String> threadFilter, Set<String> currentThreads) {
+        for (String thread : ProcFs.threadIds(pid)) {
+            if (adjustedThreads.contains(thread)) {
+                currentThreads.add(thread);
+            } else if (threadFilter.test(thread)) {
                 // Let children inherit only the short slice. This process starts the microservices, and they must not
                 // inherit its long slice.
-                TimeSlices.set(thread, nanos, nanos == CYCLE_NANOS);
-                current.add(thread);
+                TimeSlices.setSlice(thread, sliceNanos, sliceNanos == CYCLE_SLICE_NANOS);
+                currentThreads.add(thread);
             }
         }
     }
 
-    /** Restores the default slice (0) of the adjusted threads that are not in {@code current}. */
-    private void restoreOthers(Set<String> current) {
-        adjusted.stream()
-                .filter(thread -> !current.contains(thread))
-                .forEach(thread -> TimeSlices.set(thread, 0, true));
-        adjusted = current;
+    /** Restores the default slice (0) of the adjusted threads that are not in {@code currentThreads}. */
+    private void restoreAllExcept(Set<String> currentThreads) {
+        adjustedThreads.stream()
+                .filter(thread -> !currentThreads.contains(thread))
+                .forEach(thread -> TimeSlices.setSlice(thread, 0, true));
+        adjustedThreads = currentThreads;
     }
 
     /**
      * Returns whether a thread with this name belongs to the gRPC gateway, which carries kanban and is therefore not
      * background work. Linux truncates thread names to 15 characters.
      */
-    private static boolean carriesKanban(String thread) {
-        return thread.startsWith("grpc-") || thread.startsWith("rabbitmq-status");
+    private static boolean carriesKanban(String threadName) {
+        return threadName.startsWith("grpc-") || threadName.startsWith("rabbitmq-status");
     }
 }

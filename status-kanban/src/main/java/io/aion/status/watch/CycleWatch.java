@@ -36,40 +36,40 @@ public final class CycleWatch implements AutoCloseable {
      * If the wall clock and the monotonic clock diverge by more than this, the wall clock was set. Gradual corrections
      * by NTP cause no divergence, because Linux applies them to both clocks.
      */
-    private static final long MAX_DRIFT = 1_000;
+    private static final long MAX_DRIFT_MICROS = 1_000;
     /** How long after a late cycle to keep looking for the other program that uses the most CPU time. */
-    private static final long RIVAL_SECONDS = 60;
+    private static final long COMPETITOR_SEARCH_SECONDS = 60;
 
     private final LiveBoard board;
-    private final BooleanSupplier reading;
+    private final BooleanSupplier isReadingLog;
     private final InstanceProcesses processes;
     private final CyclePrecedence precedence;
     private final Clock clock;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("cycles").factory());
-    private Set<String> withShortCycle = Set.of();
-    private @Nullable Future<?> ticks;
-    private @Nullable Reading last;
+    private Set<String> shortCycleServices = Set.of();
+    private @Nullable Future<?> tickTask;
+    private @Nullable ClockReading lastReading;
 
     /**
-     * A reading of the wall clock and the monotonic clock, in microseconds. {@code error} is the maximum time between
+     * A reading of the wall clock and the monotonic clock, in microseconds. {@code uncertainty} is the maximum time between
      * the two reads.
      */
-    private record Reading(long wall, long steady, long error) {}
+    private record ClockReading(long wall, long monotonic, long uncertainty) {}
 
     /**
      * Creates the watcher.
      *
-     * @param reading returns whether the board is reading the log
+     * @param isReadingLog returns whether the board is reading the log
      */
     public CycleWatch(
             LiveBoard board,
-            BooleanSupplier reading,
+            BooleanSupplier isReadingLog,
             InstanceProcesses processes,
             CyclePrecedence precedence,
             Clock clock) {
         this.board = board;
-        this.reading = reading;
+        this.isReadingLog = isReadingLog;
         this.processes = processes;
         this.precedence = precedence;
         this.clock = clock;
@@ -77,21 +77,21 @@ public final class CycleWatch implements AutoCloseable {
 
     /** Starts or stops watching, depending on whether {@code services.yml} declares a cycle. */
     public synchronized void configure(ServicesFile file) {
-        withShortCycle = file.microservices().values().stream()
+        shortCycleServices = file.microservices().values().stream()
                 .filter(service -> service.cycle().filter(Cycle::isShort).isPresent())
                 .map(Microservice::name)
                 .collect(Collectors.toSet());
-        if (withShortCycle.isEmpty()) {
+        if (shortCycleServices.isEmpty()) {
             precedence.reset();
         }
-        boolean needed = file.microservices().values().stream()
+        boolean hasCycles = file.microservices().values().stream()
                 .anyMatch(service -> service.cycle().isPresent());
-        if (needed && ticks == null && !timer.isShutdown()) {
-            ticks = timer.scheduleWithFixedDelay(this::tick, 0, 1, TimeUnit.SECONDS);
-        } else if (!needed && ticks != null) {
-            ticks.cancel(false);
-            ticks = null;
-            last = null;
+        if (hasCycles && tickTask == null && !timer.isShutdown()) {
+            tickTask = timer.scheduleWithFixedDelay(this::tick, 0, 1, TimeUnit.SECONDS);
+        } else if (!hasCycles && tickTask != null) {
+            tickTask.cancel(false);
+            tickTask = null;
+            lastReading = null;
         }
     }
 
@@ -101,19 +101,19 @@ public final class CycleWatch implements AutoCloseable {
             Set<Instance> instances = states.stream()
                     .map(state -> new Instance(state.service(), state.number()))
                     .collect(Collectors.toSet());
-            Reading now = read();
-            Reading before = last == null ? now : last;
-            last = now;
-            long elapsed = now.steady() - before.steady();
-            long jump = now.wall() - before.wall() - elapsed;
-            if (Math.abs(jump) > MAX_DRIFT + now.error() + before.error()) {
+            ClockReading now = readClocks();
+            ClockReading previous = lastReading == null ? now : lastReading;
+            lastReading = now;
+            long elapsed = now.monotonic() - previous.monotonic();
+            long jump = now.wall() - previous.wall() - elapsed;
+            if (Math.abs(jump) > MAX_DRIFT_MICROS + now.uncertainty() + previous.uncertainty()) {
                 LOG.warn("the clock jumped by {} ms; the cycles of the last seconds are not counted", jump / 1_000);
-                board.clockJumped();
+                board.recordClockJump();
             }
-            boolean findRival = states.stream().anyMatch(this::lacksCores);
-            board.tick(now.wall(), elapsed, reading.getAsBoolean(), processes.sample(instances, findRival));
-            if (!withShortCycle.isEmpty()) {
-                precedence.apply(processes.pidsOf(withShortCycle));
+            boolean findCompetitor = states.stream().anyMatch(this::isShortOfCpu);
+            board.tick(now.wall(), elapsed, isReadingLog.getAsBoolean(), processes.sample(instances, findCompetitor));
+            if (!shortCycleServices.isEmpty()) {
+                precedence.apply(processes.pidsOf(shortCycleServices));
             }
         } catch (RuntimeException e) {
             LOG.warn("the cycles miss a second: {}", e, e);
@@ -121,23 +121,23 @@ public final class CycleWatch implements AutoCloseable {
     }
 
     /** Returns whether the instance was late recently, and some of its cycles were late for lack of a free CPU core. */
-    private boolean lacksCores(CycleState state) {
-        Instant late = state.lastLateAt();
-        return state.lateBy(DelayCause.CORE) > 0
-                && late != null
-                && late.plusSeconds(RIVAL_SECONDS).isAfter(clock.instant());
+    private boolean isShortOfCpu(CycleState state) {
+        Instant lastLateAt = state.lastLateAt();
+        return state.lateCount(DelayCause.CORE) > 0
+                && lastLateAt != null
+                && lastLateAt.plusSeconds(COMPETITOR_SEARCH_SECONDS).isAfter(clock.instant());
     }
 
-    private Reading read() {
-        long before = System.nanoTime();
+    private ClockReading readClocks() {
+        long startNanos = System.nanoTime();
         long wall = Micros.now(clock);
-        return new Reading(wall, before / 1_000, (System.nanoTime() - before) / 1_000);
+        return new ClockReading(wall, startNanos / 1_000, (System.nanoTime() - startNanos) / 1_000);
     }
 
     @Override
     public synchronized void close() {
         timer.shutdownNow();
-        withShortCycle = Set.of();
+        shortCycleServices = Set.of();
         precedence.reset();
     }
 }

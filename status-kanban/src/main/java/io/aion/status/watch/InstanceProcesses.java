@@ -18,30 +18,30 @@ import java.util.Set;
 public final class InstanceProcesses {
 
     /** The number of samples between process scans. A scan reads one file for every process on the host. */
-    private static final int SCAN_INTERVAL = 30;
+    private static final int SAMPLES_PER_SCAN = 30;
     /**
      * The number of samples between scans while an instance has no known process, and between searches for the busiest
      * program.
      */
-    private static final int FAST_SCAN_INTERVAL = 3;
+    private static final int SAMPLES_PER_FAST_SCAN = 3;
     /** The fraction of a core that a program must use to count as competing for the CPU. */
-    private static final double BUSY = 0.2;
+    private static final double MIN_BUSY_FRACTION = 0.2;
 
     private static final String OWN_PID = Long.toString(ProcessHandle.current().pid());
 
-    private record Counters(Map<String, Long> coreWaits, long pauses) {}
+    private record WaitCounters(Map<String, Long> cpuWaitMicrosByThread, long gcPauseMicros) {}
 
-    private record BusyProcess(String pid, String name, long micros) {}
+    private record BusyProcess(String pid, String name, long cpuMicros) {}
 
     private final String home;
-    private Map<String, Instance> owners = Map.of();
-    private Map<String, Counters> counters = Map.of();
-    private Map<String, Long> usedMicros = Map.of();
-    private List<BusyProcess> busy = List.of();
+    private Map<String, Instance> instanceByPid = Map.of();
+    private Map<String, WaitCounters> countersByPid = Map.of();
+    private Map<String, Long> cpuMicrosByPid = Map.of();
+    private List<BusyProcess> busyProcesses = List.of();
 
-    private long usedAt;
-    private long samples;
-    private boolean missing = true;
+    private long cpuSampledAtMicros;
+    private long sampleCount;
+    private boolean isProcessMissing = true;
 
     /**
      * Creates the sampler.
@@ -56,75 +56,75 @@ public final class InstanceProcesses {
      * Returns the instances' wait times since the last call. An instance is omitted unless its process was found both
      * times.
      *
-     * @param findRival whether to look for the busiest other program
+     * @param findCompetitor whether to look for the busiest other program
      */
-    Map<Instance, ProcessWaits> sample(Set<Instance> instances, boolean findRival) {
-        if (samples % (missing ? FAST_SCAN_INTERVAL : SCAN_INTERVAL) == 0) {
-            owners = scan();
+    Map<Instance, ProcessWaits> sample(Set<Instance> instances, boolean findCompetitor) {
+        if (sampleCount % (isProcessMissing ? SAMPLES_PER_FAST_SCAN : SAMPLES_PER_SCAN) == 0) {
+            instanceByPid = scanProcesses();
         }
-        if (!findRival) {
-            usedMicros = Map.of();
-            busy = List.of();
-        } else if (samples % FAST_SCAN_INTERVAL == 0) {
-            findBusy();
+        if (!findCompetitor) {
+            cpuMicrosByPid = Map.of();
+            busyProcesses = List.of();
+        } else if (sampleCount % SAMPLES_PER_FAST_SCAN == 0) {
+            updateBusyProcesses();
         }
-        samples++;
-        Map<String, Counters> before = counters;
-        Map<String, Counters> now = new HashMap<>();
+        sampleCount++;
+        Map<String, WaitCounters> previousByPid = countersByPid;
+        Map<String, WaitCounters> currentByPid = new HashMap<>();
         Map<Instance, ProcessWaits> waits = new HashMap<>();
-        missing = !owners.values().containsAll(instances);
-        owners.forEach((pid, instance) -> {
+        isProcessMissing = !instanceByPid.values().containsAll(instances);
+        instanceByPid.forEach((pid, instance) -> {
             if (!instances.contains(instance)) {
                 return;
             }
-            Counters read = new Counters(ProcFolder.coreWaits(pid), CollectorPauses.micros(pid));
+            WaitCounters current = new WaitCounters(ProcFs.cpuWaitMicros(pid), GcPauses.totalMicros(pid));
             // A process without threads has ended.
-            if (read.coreWaits().isEmpty()) {
-                missing = true;
+            if (current.cpuWaitMicrosByThread().isEmpty()) {
+                isProcessMissing = true;
                 return;
             }
-            now.put(pid, read);
-            Counters earlier = before.get(pid);
-            if (earlier != null) {
-                waits.merge(instance, delta(earlier, read, rivalOf(instance)), InstanceProcesses::max);
+            currentByPid.put(pid, current);
+            WaitCounters previous = previousByPid.get(pid);
+            if (previous != null) {
+                waits.merge(instance, delta(previous, current, competitorOf(instance)), InstanceProcesses::max);
             }
         });
-        counters = now;
+        countersByPid = currentByPid;
         return waits;
     }
 
     /** Returns the IDs of these microservices' processes that {@link #sample} has found so far. */
     List<String> pidsOf(Set<String> services) {
-        return owners.entrySet().stream()
+        return instanceByPid.entrySet().stream()
                 .filter(owner -> services.contains(owner.getValue().service()))
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
     /** Returns the waits between two samples. The CPU wait is that of the thread that waited longest. */
-    private static ProcessWaits delta(Counters before, Counters now, String rival) {
-        long core = now.coreWaits().entrySet().stream()
-                .mapToLong(thread -> thread.getValue() - before.coreWaits().getOrDefault(thread.getKey(), 0L))
+    private static ProcessWaits delta(WaitCounters before, WaitCounters after, String competitor) {
+        long cpuWaitMicros = after.cpuWaitMicrosByThread().entrySet().stream()
+                .mapToLong(thread -> thread.getValue() - before.cpuWaitMicrosByThread().getOrDefault(thread.getKey(), 0L))
                 .max()
                 .orElse(0);
-        return new ProcessWaits(core, Math.max(0, now.pauses() - before.pauses()), rival);
+        return new ProcessWaits(cpuWaitMicros, Math.max(0, after.gcPauseMicros() - before.gcPauseMicros()), competitor);
     }
 
-    private static ProcessWaits max(ProcessWaits one, ProcessWaits other) {
+    private static ProcessWaits max(ProcessWaits first, ProcessWaits second) {
         return new ProcessWaits(
-                Math.max(one.coreMicros(), other.coreMicros()),
-                Math.max(one.collectorMicros(), other.collectorMicros()),
-                one.rival());
+                Math.max(first.cpuWaitMicros(), second.cpuWaitMicros()),
+                Math.max(first.gcPauseMicros(), second.gcPauseMicros()),
+                first.competingProgram());
     }
 
-    private Map<String, Instance> scan() {
+    private Map<String, Instance> scanProcesses() {
         Map<String, Instance> found = new HashMap<>();
-        ProcFolder.pids().forEach(pid -> owner(pid).ifPresent(instance -> found.put(pid, instance)));
+        ProcFs.pids().forEach(pid -> instanceOf(pid).ifPresent(instance -> found.put(pid, instance)));
         return found;
     }
 
-    private Optional<Instance> owner(String pid) {
-        Map<String, String> variables = ProcFolder.environment(pid);
+    private Optional<Instance> instanceOf(String pid) {
+        Map<String, String> variables = ProcFs.environment(pid);
         String service = variables.get("SERVICE_NAME");
         String number = variables.getOrDefault("MS_NUMBER", "");
         return service != null && number.matches("[0-9]{1,3}") && home.equals(variables.get("AION_HOME"))
@@ -132,30 +132,30 @@ public final class InstanceProcesses {
                 : Optional.empty();
     }
 
-    private void findBusy() {
-        long now = System.nanoTime() / 1_000;
-        Map<String, Long> used = new HashMap<>();
+    private void updateBusyProcesses() {
+        long nowMicros = System.nanoTime() / 1_000;
+        Map<String, Long> cpuTotals = new HashMap<>();
         List<BusyProcess> found = new ArrayList<>();
-        for (String pid : ProcFolder.pids()) {
-            ProcFolder.usage(pid).ifPresent(usage -> {
-                used.put(pid, usage.micros());
-                long micros = usage.micros() - usedMicros.getOrDefault(pid, usage.micros());
-                if (micros > 0 && micros >= BUSY * (now - usedAt)) {
-                    String name = owner(pid).map(Instance::service).orElse(usage.name());
-                    found.add(new BusyProcess(pid, pid.equals(OWN_PID) ? "AION" : name, micros));
+        for (String pid : ProcFs.pids()) {
+            ProcFs.cpuUsage(pid).ifPresent(usage -> {
+                cpuTotals.put(pid, usage.cpuMicros());
+                long cpuMicros = usage.cpuMicros() - cpuMicrosByPid.getOrDefault(pid, usage.cpuMicros());
+                if (cpuMicros > 0 && cpuMicros >= MIN_BUSY_FRACTION * (nowMicros - cpuSampledAtMicros)) {
+                    String name = instanceOf(pid).map(Instance::service).orElse(usage.name());
+                    found.add(new BusyProcess(pid, pid.equals(OWN_PID) ? "AION" : name, cpuMicros));
                 }
             });
         }
-        busy = found;
-        usedMicros = used;
-        usedAt = now;
+        busyProcesses = found;
+        cpuMicrosByPid = cpuTotals;
+        cpuSampledAtMicros = nowMicros;
     }
 
     /** Returns the name of the busiest process that does not belong to the instance, or empty if none is busy. */
-    private String rivalOf(Instance instance) {
-        return busy.stream()
-                .filter(process -> !instance.equals(owners.get(process.pid())))
-                .max(Comparator.comparingLong(BusyProcess::micros))
+    private String competitorOf(Instance instance) {
+        return busyProcesses.stream()
+                .filter(process -> !instance.equals(instanceByPid.get(process.pid())))
+                .max(Comparator.comparingLong(BusyProcess::cpuMicros))
                 .map(BusyProcess::name)
                 .orElse("");
     }

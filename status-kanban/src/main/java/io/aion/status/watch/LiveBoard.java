@@ -9,7 +9,7 @@ import io.aion.messaging.message.Micros;
 import io.aion.services.ServicesFile;
 import io.aion.status.board.Board;
 import io.aion.status.board.BoardState;
-import io.aion.status.board.Depths;
+import io.aion.status.board.ReportedDepths;
 import io.aion.status.board.FinishedKanban;
 import io.aion.status.cycle.CycleState;
 import io.aion.status.cycle.ProcessWaits;
@@ -30,40 +30,40 @@ import java.util.function.BiFunction;
  */
 public final class LiveBoard {
 
-    /** How long queue depths are polled frequently after the last call to {@link #view}. */
-    private static final long WATCHED_NANOS = Duration.ofSeconds(10).toNanos();
+    /** How long queue depths are polled frequently after the last call to {@link #snapshotForViewer}. */
+    private static final long VIEW_TIMEOUT_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final Board board;
     private final Clock clock;
-    private BiFunction<Instance, Long, Long> stillWaiting = (_, held) -> held;
-    private long lastViewed = System.nanoTime() - WATCHED_NANOS;
+    private BiFunction<Instance, Long, Long> countUnprocessed = (_, unacked) -> unacked;
+    private long lastViewed = System.nanoTime() - VIEW_TIMEOUT_NANOS;
 
-    public LiveBoard(Board.Limits limits, Clock clock) {
+    public LiveBoard(Board.MemoryLimits limits, Clock clock) {
         this.board = new Board(limits);
         this.clock = clock;
     }
 
     /** Returns a snapshot and marks the board as being viewed. */
-    public synchronized BoardState view() {
+    public synchronized BoardState snapshotForViewer() {
         lastViewed = System.nanoTime();
-        return board.state(now());
+        return board.snapshot(nowMicros());
     }
 
     /** Returns a snapshot without triggering frequent polling. Queue depths may be as old as RabbitMQ's counts. */
     public synchronized BoardState snapshot() {
-        return board.state(now());
+        return board.snapshot(nowMicros());
     }
 
     /** Returns the queues in which kanban have waited too long without any being handled. */
-    public synchronized List<StuckQueue> stuck() {
-        return board.stuck(now());
+    public synchronized List<StuckQueue> stuckQueues() {
+        return board.stuckQueues(nowMicros());
     }
 
     /**
      * Returns when the flow of an instance's oldest unfinished kanban began, in epoch milliseconds, or
      * {@link Long#MAX_VALUE} if there is no such kanban.
      */
-    public synchronized long oldestUnfinished(Instance instance) {
+    public synchronized long oldestUnfinishedFlowStart(Instance instance) {
         return board.oldestUnfinished(instance);
     }
 
@@ -71,11 +71,11 @@ public final class LiveBoard {
      * Sets the function that corrects the queue depths of rules (built-in microservices). A rule acknowledges kanban
      * only seconds after processing them, so its queue looks fuller than it is.
      *
-     * @param stillWaiting given an instance and its number of unacknowledged kanban, returns how many are still
+     * @param countUnprocessed given an instance and its number of unacknowledged kanban, returns how many are still
      *     unprocessed
      */
-    public synchronized void countHeldWith(BiFunction<Instance, Long, Long> stillWaiting) {
-        this.stillWaiting = stillWaiting;
+    public synchronized void setUnprocessedCounter(BiFunction<Instance, Long, Long> countUnprocessed) {
+        this.countUnprocessed = countUnprocessed;
     }
 
     /** Returns the statistics of the instances that declare a {@code cycle}. */
@@ -84,57 +84,57 @@ public final class LiveBoard {
     }
 
     /** Records a kanban that an operator sent to this instance. */
-    public synchronized void sentByHand(Instance instance, String id, String flow) {
-        board.sentByHand(instance, id, flow);
+    public synchronized void recordManualSend(Instance instance, String id, String flowId) {
+        board.recordManualSend(instance, id, flowId);
     }
 
     /** Applies a changed {@code services.yml}. */
     public synchronized void updateRoutes(ServicesFile file) {
-        board.updateRoutes(file, now());
+        board.updateRoutes(file, nowMicros());
     }
 
     /** Records a kanban that the gateway considers handled although the microservice sent no output. */
-    public synchronized void handled(Instance instance, String id, String flow, long entered) {
-        board.handled(instance, id, flow, entered);
+    public synchronized void recordHandledWithoutOutput(Instance instance, String id, String flowId, long deliveredAt) {
+        board.recordHandled(instance, id, flowId, deliveredAt);
     }
 
     /** Adds the next entries of the log. */
-    synchronized void read(List<LogEntry> entries) {
-        long now = now();
+    synchronized void recordEntries(List<LogEntry> entries) {
+        long now = nowMicros();
         for (LogEntry entry : entries) {
             if (Names.isProgressKey(entry.routingKey())) {
-                LogRecord.progress(entry, clock).ifPresent(board::progress);
-                PurgeNotice.read(entry).ifPresent(board::emptied);
+                LogEntryMapper.toProgressReport(entry, clock).ifPresent(board::recordProgress);
+                PurgeNotice.read(entry).ifPresent(board::recordBacklogRemoved);
             }
             Trail trail = entry.trail();
             // An operator has resent or dropped a dead-lettered kanban. The entry names that kanban as its first
             // parent.
-            LogRecord.byHand(entry, ManualAction.SENT_AGAIN)
+            LogEntryMapper.instanceOfOperatorAction(entry, ManualAction.SENT_AGAIN)
                     .filter(_ -> entry.hasId())
-                    .ifPresent(to -> board.sentAgain(to, trail.parents().getFirst(), trail.flow(), trail.sent()));
-            LogRecord.byHand(entry, ManualAction.DROPPED)
+                    .ifPresent(instance -> board.recordResend(instance, trail.parents().getFirst(), trail.flow(), trail.sent()));
+            LogEntryMapper.instanceOfOperatorAction(entry, ManualAction.DROPPED)
                     .ifPresent(
-                            instance -> board.dropped(instance, trail.parents().getFirst()));
+                            instance -> board.recordDropped(instance, trail.parents().getFirst()));
             String receiver = DirectCopy.targetOf(entry);
             if (!receiver.isEmpty()) {
-                board.sentDirectly(receiver, entry.id());
+                board.recordDirectSend(receiver, entry.id());
             }
-            for (FinishedKanban kanban : LogRecord.read(entry)) {
-                board.finished(kanban, now);
+            for (FinishedKanban kanban : LogEntryMapper.toFinishedKanban(entry)) {
+                board.recordFinished(kanban, now);
                 if (entry.wasQueuedInBatch()) {
-                    board.batched(kanban, entry.offset(), now);
+                    board.recordBatched(kanban, entry.offset(), now);
                 }
             }
         }
     }
 
-    synchronized void finished(FinishedKanban kanban) {
-        board.finished(kanban, now());
+    synchronized void recordFinished(FinishedKanban kanban) {
+        board.recordFinished(kanban, nowMicros());
     }
 
-    synchronized void updateDepths(Optional<Depths> depths) {
+    synchronized void updateDepths(Optional<ReportedDepths> depths) {
         depths.ifPresentOrElse(
-                newest -> board.updateDepths(newest.withHeld(stillWaiting), now()), board::depthsUnknown);
+                current -> board.updateDepths(current.withoutProcessed(countUnprocessed), nowMicros()), board::markDepthsUnknown);
     }
 
     /** Suspends the detection of lost kanban while some wait in a temporary queue, where they would look lost. */
@@ -143,15 +143,15 @@ public final class LiveBoard {
     }
 
     /**
-     * Updates the cycle statistics. Must be called once a second. Times are in microseconds. {@code reading} says
+     * Updates the cycle statistics. Must be called once a second. Times are in microseconds. {@code isReadingLog} says
      * whether the kanban log is being read; if not, absent kanban don't count as missed cycles.
      */
-    synchronized void tick(long now, long elapsed, boolean reading, Map<Instance, ProcessWaits> waits) {
-        board.cycles().tick(now, elapsed, reading, waits);
+    synchronized void tick(long now, long elapsedMicros, boolean isReadingLog, Map<Instance, ProcessWaits> waits) {
+        board.cycles().tick(now, elapsedMicros, isReadingLog, waits);
     }
 
-    synchronized void clockJumped() {
-        board.cycles().clockJumped(now());
+    synchronized void recordClockJump() {
+        board.cycles().recordClockJump(nowMicros());
     }
 
     synchronized Set<Instance> queuedInstances() {
@@ -159,10 +159,10 @@ public final class LiveBoard {
     }
 
     synchronized boolean isViewed() {
-        return System.nanoTime() - lastViewed < WATCHED_NANOS;
+        return System.nanoTime() - lastViewed < VIEW_TIMEOUT_NANOS;
     }
 
-    private long now() {
+    private long nowMicros() {
         return Micros.now(clock);
     }
 }

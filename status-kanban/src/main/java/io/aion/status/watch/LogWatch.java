@@ -22,11 +22,11 @@ public final class LogWatch implements AutoCloseable {
     /** How long entries are batched. It is well below the board's update interval. */
     private static final Duration READ_DELAY = Duration.ofMillis(100);
 
-    private static final int BATCH_BYTES = 1 << 20;
+    private static final int MAX_BATCH_BYTES = 1 << 20;
     /**
      * How long to wait for the entry at the last position when resuming. If it exists, it arrives within milliseconds.
      */
-    private static final Duration FIRST_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration RESUME_TIMEOUT = Duration.ofSeconds(20);
 
     /** Other read-only watchers may share this reader's connection. */
     final LogReader reader;
@@ -40,16 +40,16 @@ public final class LogWatch implements AutoCloseable {
      * Creates the watcher.
      *
      * @param lookBack how far in the past to start reading, so that the board isn't empty
-     * @param retry the delay before retrying after a failure
+     * @param retryDelay the delay before retrying after a failure
      */
-    public LogWatch(LogReaderFactory readers, LiveBoard board, Duration lookBack, Duration retry, Clock clock) {
+    public LogWatch(LogReaderFactory readerFactory, LiveBoard board, Duration lookBack, Duration retryDelay, Clock clock) {
         this.board = board;
         this.lookBack = lookBack;
         this.clock = clock;
         // A batch holds up to one prefetch of entries, and does not wait to fill. The retry delay is constant.
         LogReaderSettings settings = new LogReaderSettings(
-                Names.LOG_STREAM, PREFETCH, READ_DELAY, PREFETCH, BATCH_BYTES, Duration.ZERO, FIRST_TIMEOUT, retry, retry);
-        reader = readers.createReader("status-kanban board", settings);
+                Names.LOG_STREAM, PREFETCH, READ_DELAY, PREFETCH, MAX_BATCH_BYTES, Duration.ZERO, RESUME_TIMEOUT, retryDelay, retryDelay);
+        reader = readerFactory.createReader("status-kanban board", settings);
         follower = new LogFollower(reader, new BoardHandler(), clock);
     }
 
@@ -70,18 +70,18 @@ public final class LogWatch implements AutoCloseable {
 
     private final class BoardHandler implements LogHandler {
 
-        private @Nullable LogPosition last;
+        private @Nullable LogPosition lastPosition;
 
         @Override
         public LogStart startPoint() {
             LogStart fallback = new LogStart.Since(clock.instant().minus(lookBack));
-            return last == null ? fallback : new LogStart.After(last, fallback);
+            return lastPosition == null ? fallback : new LogStart.After(lastPosition, fallback);
         }
 
         @Override
         public void handle(List<LogEntry> entries) {
-            board.read(entries);
-            last = LogPosition.of(entries.getLast());
+            board.recordEntries(entries);
+            lastPosition = LogPosition.of(entries.getLast());
         }
     }
 }

@@ -21,7 +21,7 @@ final class TimeSlices {
      * The system call number of sched_setattr, which the C library does not wrap, or 0 if it is unavailable.
      * sched_getattr has the next number.
      */
-    private static final long SET_ATTRIBUTES = System.getProperty("os.name").equals("Linux")
+    private static final long SYS_SCHED_SETATTR = System.getProperty("os.name").equals("Linux")
                     && TimeSlices.class.getModule().isNativeAccessEnabled()
             ? Map.of("amd64", 314, "aarch64", 274).getOrDefault(System.getProperty("os.arch"), 0)
             : 0;
@@ -30,18 +30,18 @@ final class TimeSlices {
      * The size of {@code struct sched_attr}, and the offsets of its fields. The field {@code sched_runtime} holds the
      * slice.
      */
-    private static final int SIZE = 48;
+    private static final int STRUCT_SIZE = 48;
 
-    private static final int POLICY = 4;
-    private static final int FLAGS = 8;
-    private static final int NICE = 16;
-    private static final int PRIORITY = 20;
-    private static final int RUNTIME = 24;
+    private static final int POLICY_OFFSET = 4;
+    private static final int FLAGS_OFFSET = 8;
+    private static final int NICE_OFFSET = 16;
+    private static final int PRIORITY_OFFSET = 20;
+    private static final int RUNTIME_OFFSET = 24;
 
     private static final int SCHED_OTHER = 0;
     private static final int SCHED_RR = 2;
-    private static final long RESET_ON_FORK = 0x01;
-    private static final long KEEP_POLICY = 0x08;
+    private static final long FLAG_RESET_ON_FORK = 0x01;
+    private static final long FLAG_KEEP_POLICY = 0x08;
 
     private TimeSlices() {}
 
@@ -55,9 +55,9 @@ final class TimeSlices {
     }
 
     /** Returns a thread's slice in nanoseconds, or 0 if the kernel does not report it. */
-    static long get(String thread) {
+    static long getSlice(String threadId) {
         try (Arena arena = Arena.ofConfined()) {
-            return read(arena, thread).get(JAVA_LONG, RUNTIME);
+            return readAttributes(arena, threadId).get(JAVA_LONG, RUNTIME_OFFSET);
         }
     }
 
@@ -65,19 +65,19 @@ final class TimeSlices {
      * Sets a thread's slice. Does nothing if the thread has ended, belongs to another user, or has another policy or a
      * raised priority.
      *
-     * @param nanos the slice, or 0 for the kernel's default
-     * @param inherited whether new child threads and processes inherit the slice
+     * @param sliceNanos the slice, or 0 for the kernel's default
+     * @param isInherited whether new child threads and processes inherit the slice
      */
-    static void set(String thread, long nanos, boolean inherited) {
+    static void setSlice(String threadId, long sliceNanos, boolean isInherited) {
         try (Arena arena = Arena.ofConfined()) {
-            MemorySegment attributes = read(arena, thread);
+            MemorySegment attributes = readAttributes(arena, threadId);
             if (attributes.get(JAVA_INT, 0) > 0
-                    && attributes.get(JAVA_INT, POLICY) == SCHED_OTHER
-                    && attributes.get(JAVA_INT, NICE) >= 0) {
-                attributes.set(JAVA_LONG, RUNTIME, nanos);
+                    && attributes.get(JAVA_INT, POLICY_OFFSET) == SCHED_OTHER
+                    && attributes.get(JAVA_INT, NICE_OFFSET) >= 0) {
+                attributes.set(JAVA_LONG, RUNTIME_OFFSET, sliceNanos);
                 // Set only one of the two flags, because Linux ignores "reset on fork" together with "keep policy".
-                attributes.set(JAVA_LONG, FLAGS, inherited ? KEEP_POLICY : RESET_ON_FORK);
-                call(SET_ATTRIBUTES, thread, attributes, 0);
+                attributes.set(JAVA_LONG, FLAGS_OFFSET, isInherited ? FLAG_KEEP_POLICY : FLAG_RESET_ON_FORK);
+                syscall(SYS_SCHED_SETATTR, threadId, attributes, 0);
             }
         }
     }
@@ -87,14 +87,14 @@ final class TimeSlices {
      *
      * @param priority the {@code SCHED_RR} priority, starting at 1, or 0 for normal scheduling
      */
-    static void setPriority(String thread, int priority) {
+    static void setPriority(String threadId, int priority) {
         try (Arena arena = Arena.ofConfined()) {
-            MemorySegment attributes = read(arena, thread);
+            MemorySegment attributes = readAttributes(arena, threadId);
             if (attributes.get(JAVA_INT, 0) > 0) {
-                attributes.set(JAVA_INT, POLICY, priority == 0 ? SCHED_OTHER : SCHED_RR);
-                attributes.set(JAVA_INT, PRIORITY, priority);
-                attributes.set(JAVA_LONG, RUNTIME, 0);
-                call(SET_ATTRIBUTES, thread, attributes, 0);
+                attributes.set(JAVA_INT, POLICY_OFFSET, priority == 0 ? SCHED_OTHER : SCHED_RR);
+                attributes.set(JAVA_INT, PRIORITY_OFFSET, priority);
+                attributes.set(JAVA_LONG, RUNTIME_OFFSET, 0);
+                syscall(SYS_SCHED_SETATTR, threadId, attributes, 0);
             }
         }
     }
@@ -103,18 +103,18 @@ final class TimeSlices {
      * Returns a thread's {@code sched_attr}, or all zeros if the call fails. Its first field, the size, thus indicates
      * success.
      */
-    private static MemorySegment read(Arena arena, String thread) {
-        MemorySegment attributes = arena.allocate(SIZE, Long.BYTES);
-        if (SET_ATTRIBUTES > 0) {
-            call(SET_ATTRIBUTES + 1, thread, attributes, SIZE);
+    private static MemorySegment readAttributes(Arena arena, String threadId) {
+        MemorySegment attributes = arena.allocate(STRUCT_SIZE, Long.BYTES);
+        if (SYS_SCHED_SETATTR > 0) {
+            syscall(SYS_SCHED_SETATTR + 1, threadId, attributes, STRUCT_SIZE);
         }
         return attributes;
     }
 
-    private static void call(long number, String thread, MemorySegment attributes, long third) {
+    private static void syscall(long syscallNumber, String threadId, MemorySegment attributes, long thirdArgument) {
         try {
             long unused = (long)
-                    SystemCall.HANDLE.invokeExact(number, Long.parseLong(thread), attributes.address(), third, 0L);
+                    SystemCall.HANDLE.invokeExact(syscallNumber, Long.parseLong(threadId), attributes.address(), thirdArgument, 0L);
         } catch (Throwable e) {
             throw new IllegalStateException("a call of Linux threw", e);
         }

@@ -30,11 +30,11 @@ import org.jspecify.annotations.Nullable;
 public final class DeliveryLedger<T> {
 
     private final String service;
-    private final int number;
+    private final int instanceNumber;
     private final DeliveryLimits limits;
     private final List<OutstandingKanban<T>> outstanding = new ArrayList<>();
-    private final SequencedMap<String, PendingOutput<T>> unconfirmed = new LinkedHashMap<>();
-    private final CrashWindow throttle;
+    private final SequencedMap<String, PendingOutput<T>> unconfirmedByHash = new LinkedHashMap<>();
+    private final RedeliveryThrottle throttle;
 
     /** Whether the microservice is known to handle some kanban without sending an output. */
     private boolean omitsOutputs;
@@ -44,15 +44,15 @@ public final class DeliveryLedger<T> {
     private long lastOutputAt;
     private @Nullable OutstandingKanban<T> lastHandled;
 
-    public DeliveryLedger(String service, int number, DeliveryLimits limits) {
+    public DeliveryLedger(String service, int instanceNumber, DeliveryLimits limits) {
         this.service = service;
-        this.number = number;
+        this.instanceNumber = instanceNumber;
         this.limits = limits;
-        throttle = new CrashWindow(micros(limits.patience()));
+        throttle = new RedeliveryThrottle(toMicros(limits.outputTimeout()));
     }
 
     /** Records a new connection and resets the state of the previous one. */
-    public void connected() {
+    public void recordConnect() {
         hasOutput = false;
         lastHandled = null;
     }
@@ -61,26 +61,26 @@ public final class DeliveryLedger<T> {
      * Returns whether the stream's window, the limit on the number and size of its outstanding kanban, has room for one
      * of this size. An empty window takes any size.
      */
-    public boolean hasRoom(long stream, int bytes) {
+    public boolean hasRoom(long streamId, int bytes) {
         int count = 0;
-        long held = bytes;
+        long totalBytes = bytes;
         for (OutstandingKanban<T> kanban : outstanding) {
-            if (kanban.stream == stream) {
+            if (kanban.streamId == streamId) {
                 count++;
-                held += kanban.bytes;
+                totalBytes += kanban.sizeBytes;
             }
         }
-        return count == 0 || (count < limits.size() && held <= limits.bytes());
+        return count == 0 || (count < limits.maxKanban() && totalBytes <= limits.maxBytes());
     }
 
     /**
      * Returns whether a kanban may be delivered now. The window must have room, and suspects must not be mixed with
      * other kanban.
      *
-     * @param suspect whether the microservice has disconnected several times while holding this kanban
+     * @param isSuspect whether the microservice has disconnected several times while holding this kanban
      */
-    public boolean mayDeliver(long stream, int bytes, boolean suspect, long now) {
-        return throttle.allows(outstanding, stream, suspect, now) && hasRoom(stream, bytes);
+    public boolean mayDeliver(long streamId, int bytes, boolean isSuspect, long now) {
+        return throttle.mayDeliver(outstanding, streamId, isSuspect, now) && hasRoom(streamId, bytes);
     }
 
     /**
@@ -88,23 +88,23 @@ public final class DeliveryLedger<T> {
      *
      * @param bytes the size of the gRPC message
      */
-    public OutstandingKanban<T> delivered(long stream, T item, int bytes, Trail trail, boolean suspect, long now) {
-        return add(new OutstandingKanban<>(stream, item, bytes, trail, suspect, false, now));
+    public OutstandingKanban<T> recordDelivery(long streamId, T attachment, int bytes, Trail trail, boolean isSuspect, long now) {
+        return add(new OutstandingKanban<>(streamId, attachment, bytes, trail, isSuspect, false, now));
     }
 
     /**
      * Records that a start kanban was written to a stream. The gateway creates one for a microservice that starts
      * without an input.
      */
-    public OutstandingKanban<T> started(long stream, T item, int bytes, Trail trail, long now) {
-        return add(new OutstandingKanban<>(stream, item, bytes, trail, false, true, now));
+    public OutstandingKanban<T> recordStartKanban(long streamId, T attachment, int bytes, Trail trail, long now) {
+        return add(new OutstandingKanban<>(streamId, attachment, bytes, trail, false, true, now));
     }
 
     /** Records that the transport has sent everything written to this stream. */
-    public void flushed(long stream) {
+    public void recordFlush(long streamId) {
         for (OutstandingKanban<T> kanban : outstanding) {
-            if (kanban.stream == stream) {
-                kanban.flushed = true;
+            if (kanban.streamId == streamId) {
+                kanban.isFlushed = true;
             }
         }
     }
@@ -114,32 +114,32 @@ public final class DeliveryLedger<T> {
      * has sent it, and the microservice evidently omits outputs. That is assumed if it has omitted them before, or if
      * the output timeout has passed since the last delivery and the last output.
      */
-    public List<OutstandingKanban<T>> makeRoom(long stream, int bytes, long now) {
-        Optional<OutstandingKanban<T>> oldest = oldest(stream);
-        if (hasRoom(stream, bytes) || oldest.isEmpty() || !oldest.get().flushed) {
+    public List<OutstandingKanban<T>> makeRoom(long streamId, int bytes, long now) {
+        Optional<OutstandingKanban<T>> oldest = oldest(streamId);
+        if (hasRoom(streamId, bytes) || oldest.isEmpty() || !oldest.get().isFlushed) {
             return List.of();
         }
-        if (!omitsOutputs && now - Math.max(lastWritten(stream), lastOutputAt) < micros(limits.patience())) {
+        if (!omitsOutputs && now - Math.max(lastWrittenAt(streamId), lastOutputAt) < toMicros(limits.outputTimeout())) {
             return List.of();
         }
         omitsOutputs = true;
-        return handled(oldest.get());
+        return markHandled(oldest.get());
     }
 
     /** Removes and returns the kanban that count as handled because their timeout has expired. */
     public List<OutstandingKanban<T>> expire(long now) {
         List<OutstandingKanban<T>> expired = new ArrayList<>();
         for (OutstandingKanban<T> kanban : outstanding) {
-            if (kanban.flushed && !kanban.hasPendingOutput() && now - kanban.written >= micros(timeout(kanban))) {
+            if (kanban.isFlushed && !kanban.hasPendingOutput() && now - kanban.written >= toMicros(timeout(kanban))) {
                 expired.add(kanban);
             }
         }
         for (OutstandingKanban<T> kanban : expired) {
             omitsOutputs = true;
-            handled(kanban);
+            markHandled(kanban);
         }
-        if (expired.stream().anyMatch(one -> one.suspect)) {
-            throttle.survived();
+        if (expired.stream().anyMatch(kanban -> kanban.isSuspect)) {
+            throttle.recordSuspectSurvived();
         }
         return expired;
     }
@@ -149,7 +149,7 @@ public final class DeliveryLedger<T> {
      * is known to omit outputs.
      */
     private Duration timeout(OutstandingKanban<T> kanban) {
-        return omitsOutputs && kanban.suspect ? limits.patience() : limits.handledAfter();
+        return omitsOutputs && kanban.isSuspect ? limits.outputTimeout() : limits.handledTimeout();
     }
 
     /**
@@ -157,32 +157,32 @@ public final class DeliveryLedger<T> {
      * output, or else the newest outstanding one, or else the last handled one. The output starts a new flow if it has
      * no parent, or if the parent has reached its limit of outputs. The send time is left for the caller to fill in.
      *
-     * @param content the hash of the message, used to recognize retries
-     * @param firstId generates the ID for a new flow
+     * @param contentHash the hash of the message, used to recognize retries
+     * @param newFlowId generates the ID for a new flow
      */
-    public PendingOutput<T> output(String content, Supplier<String> firstId, long now) {
-        PendingOutput<T> output = findRetry(content, now).orElseGet(() -> newOutput(content, firstId, now));
+    public PendingOutput<T> recordOutput(String contentHash, Supplier<String> newFlowId, long now) {
+        PendingOutput<T> output = takeRetriedOutput(contentHash, now).orElseGet(() -> newOutput(contentHash, newFlowId, now));
         if (output.parent() != null) {
-            output.parent().pendingOutputs++;
+            output.parent().pendingOutputCount++;
         }
         return output;
     }
 
     /** Records that RabbitMQ confirmed an output in time, so that its parent counts as handled. */
-    public List<OutstandingKanban<T>> confirmed(PendingOutput<T> output, long now) {
-        unconfirmed.remove(output.content());
+    public List<OutstandingKanban<T>> recordConfirm(PendingOutput<T> output, long now) {
+        unconfirmedByHash.remove(output.contentHash());
         lastOutputAt = now;
         hasOutput = true;
-        throttle.outputSent();
+        throttle.recordOutput();
         OutstandingKanban<T> parent = output.parent();
         if (parent == null) {
             return List.of();
         }
-        parent.pendingOutputs--;
+        parent.pendingOutputCount--;
         if (!outstanding.contains(parent)) {
             return List.of();
         }
-        List<OutstandingKanban<T>> handled = handled(parent);
+        List<OutstandingKanban<T>> handled = markHandled(parent);
         // No kanban is left unanswered, so assume again that each gets an output.
         if (outstanding.isEmpty()) {
             omitsOutputs = false;
@@ -194,13 +194,13 @@ public final class DeliveryLedger<T> {
      * Records that an output was not confirmed in time. If the microservice retries with the same content, the output
      * keeps its ID.
      */
-    public void unconfirmed(PendingOutput<T> output) {
+    public void recordUnconfirmed(PendingOutput<T> output) {
         if (output.parent() != null) {
-            output.parent().pendingOutputs--;
+            output.parent().pendingOutputCount--;
         }
-        unconfirmed.put(output.content(), output);
-        if (unconfirmed.size() > limits.size()) {
-            unconfirmed.pollFirstEntry();
+        unconfirmedByHash.put(output.contentHash(), output);
+        if (unconfirmedByHash.size() > limits.maxKanban()) {
+            unconfirmedByHash.pollFirstEntry();
         }
     }
 
@@ -209,33 +209,33 @@ public final class DeliveryLedger<T> {
      * as handled, because the last step of a pipeline has no output. The other kanban stay outstanding, and are
      * requeued when their streams end.
      */
-    public List<OutstandingKanban<T>> terminated() {
-        if (hasOutput || outstanding.isEmpty() || !outstanding.getFirst().flushed) {
+    public List<OutstandingKanban<T>> recordTerminate() {
+        if (hasOutput || outstanding.isEmpty() || !outstanding.getFirst().isFlushed) {
             return List.of();
         }
-        return handled(outstanding.getFirst());
+        return markHandled(outstanding.getFirst());
     }
 
     /** Records that a stream's client disconnected unexpectedly. Returns the kanban to requeue, oldest first. */
-    public List<OutstandingKanban<T>> disconnected(long stream) {
-        List<OutstandingKanban<T>> requeued = ended(stream);
-        if (requeued.stream().anyMatch(kanban -> !kanban.isStart)) {
-            throttle.disconnected(lastHandled != null);
+    public List<OutstandingKanban<T>> recordDisconnect(long streamId) {
+        List<OutstandingKanban<T>> requeued = recordStreamEnd(streamId);
+        if (requeued.stream().anyMatch(kanban -> !kanban.isStartKanban)) {
+            throttle.recordDisconnect(lastHandled != null);
         }
         return requeued;
     }
 
     /** Records that a stream has ended. Returns the kanban to requeue, oldest first. */
-    public List<OutstandingKanban<T>> ended(long stream) {
+    public List<OutstandingKanban<T>> recordStreamEnd(long streamId) {
         List<OutstandingKanban<T>> requeued =
-                outstanding.stream().filter(kanban -> kanban.stream == stream).toList();
+                outstanding.stream().filter(kanban -> kanban.streamId == streamId).toList();
         outstanding.removeAll(requeued);
-        unconfirmed.values().removeIf(output -> output.parent() != null && requeued.contains(output.parent()));
+        unconfirmedByHash.values().removeIf(output -> output.parent() != null && requeued.contains(output.parent()));
         return requeued;
     }
 
     /** Returns the number of outstanding kanban. */
-    public int size() {
+    public int outstandingCount() {
         return outstanding.size();
     }
 
@@ -244,26 +244,26 @@ public final class DeliveryLedger<T> {
         return kanban;
     }
 
-    private List<OutstandingKanban<T>> handled(OutstandingKanban<T> kanban) {
+    private List<OutstandingKanban<T>> markHandled(OutstandingKanban<T> kanban) {
         outstanding.remove(kanban);
-        lastHandled = kanban.isStart ? null : kanban;
+        lastHandled = kanban.isStartKanban ? null : kanban;
         return List.of(kanban);
     }
 
-    private Optional<PendingOutput<T>> findRetry(String content, long now) {
-        PendingOutput<T> output = unconfirmed.remove(content);
-        return output != null && now - output.begun() < micros(limits.resendWithin())
+    private Optional<PendingOutput<T>> takeRetriedOutput(String contentHash, long now) {
+        PendingOutput<T> output = unconfirmedByHash.remove(contentHash);
+        return output != null && now - output.firstSentAt() < toMicros(limits.retryWindow())
                 ? Optional.of(output)
                 : Optional.empty();
     }
 
-    private PendingOutput<T> newOutput(String content, Supplier<String> firstId, long now) {
-        OutstandingKanban<T> parent = parent();
+    private PendingOutput<T> newOutput(String contentHash, Supplier<String> newFlowId, long now) {
+        OutstandingKanban<T> parent = findParent();
         OutstandingKanban<T> origin = parent == null ? lastHandled : parent;
-        if (origin == null || origin.outputCount >= limits.outputs()) {
-            return new PendingOutput<>(Trail.first(firstId.get(), service, number, 0), parent, content, now);
+        if (origin == null || origin.outputCount >= limits.maxOutputsPerKanban()) {
+            return new PendingOutput<>(Trail.first(newFlowId.get(), service, instanceNumber, 0), parent, contentHash, now);
         }
-        String id = KanbanId.derive(origin.trail.id(), service, number, origin.outputCount++);
+        String id = KanbanId.derive(origin.trail.id(), service, instanceNumber, origin.outputCount++);
         // The handler's start is estimated as the delivery or the previous output, whichever is later.
         long entered = Math.min(now, Math.max(origin.written, lastOutputAt));
         Trail trail = new Trail(
@@ -271,15 +271,15 @@ public final class DeliveryLedger<T> {
                 origin.trail.flow(),
                 List.of(origin.trail.id()),
                 service,
-                number,
+                instanceNumber,
                 0,
                 entered,
                 now,
                 origin.trail.traceparent());
-        return new PendingOutput<>(trail, parent, content, now);
+        return new PendingOutput<>(trail, parent, contentHash, now);
     }
 
-    private @Nullable OutstandingKanban<T> parent() {
+    private @Nullable OutstandingKanban<T> findParent() {
         for (OutstandingKanban<T> kanban : outstanding) {
             if (!kanban.hasPendingOutput()) {
                 return kanban;
@@ -288,21 +288,21 @@ public final class DeliveryLedger<T> {
         return outstanding.isEmpty() ? null : outstanding.getLast();
     }
 
-    private Optional<OutstandingKanban<T>> oldest(long stream) {
-        return outstanding.stream().filter(kanban -> kanban.stream == stream).findFirst();
+    private Optional<OutstandingKanban<T>> oldest(long streamId) {
+        return outstanding.stream().filter(kanban -> kanban.streamId == streamId).findFirst();
     }
 
-    private long lastWritten(long stream) {
+    private long lastWrittenAt(long streamId) {
         long last = 0;
         for (OutstandingKanban<T> kanban : outstanding) {
-            if (kanban.stream == stream) {
+            if (kanban.streamId == streamId) {
                 last = kanban.written;
             }
         }
         return last;
     }
 
-    private static long micros(Duration duration) {
+    private static long toMicros(Duration duration) {
         return TimeUnit.NANOSECONDS.toMicros(duration.toNanos());
     }
 }

@@ -18,39 +18,39 @@ public final class OutstandingKanban<T> {
     public final long written;
 
     /** The ID of the stream that the kanban was written to. */
-    final long stream;
+    final long streamId;
     /** The size of the gRPC message. */
-    final int bytes;
+    final int sizeBytes;
     /**
      * Whether the microservice has disconnected several times while holding this kanban. Suspects are not delivered
      * together with other kanban.
      */
-    final boolean suspect;
+    final boolean isSuspect;
     /**
      * Whether this is the initial kanban that a microservice can request when it starts. Once it is handled, further
      * outputs begin new flows.
      */
-    final boolean isStart;
+    final boolean isStartKanban;
 
     /** Whether the transport has sent the kanban. */
-    boolean flushed;
+    boolean isFlushed;
 
-    int pendingOutputs;
+    int pendingOutputCount;
     /** The number of outputs attributed to this kanban so far. Each output's ID is derived from this count. */
     int outputCount;
 
-    OutstandingKanban(long stream, T item, int bytes, Trail trail, boolean suspect, boolean isStart, long writtenAt) {
-        this.stream = stream;
+    OutstandingKanban(long streamId, T item, int sizeBytes, Trail trail, boolean isSuspect, boolean isStartKanban, long writtenAt) {
+        this.streamId = streamId;
         this.item = item;
-        this.bytes = bytes;
+        this.sizeBytes = sizeBytes;
         this.trail = trail;
-        this.suspect = suspect;
-        this.isStart = isStart;
+        this.isSuspect = isSuspect;
+        this.isStartKanban = isStartKanban;
         this.written = writtenAt;
     }
 
     /** Returns whether an output for this kanban is awaiting RabbitMQ's confirm. */
     boolean hasPendingOutput() {
-        return pendingOutputs > 0;
+        return pendingOutputCount > 0;
     }
 }

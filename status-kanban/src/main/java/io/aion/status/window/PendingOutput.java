@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param trail the output's ID, flow, parent and timestamps
  * @param parent the outstanding kanban that it responds to, or {@code null} if there is none
- * @param content the hash of the message, used to recognize retries
- * @param begun when it was first sent, in microseconds on the caller's clock
+ * @param contentHash the hash of the message, used to recognize retries
+ * @param firstSentAt when it was first sent, in microseconds on the caller's clock
  */
-public record PendingOutput<T>(Trail trail, @Nullable OutstandingKanban<T> parent, String content, long begun) {}
+public record PendingOutput<T>(Trail trail, @Nullable OutstandingKanban<T> parent, String contentHash, long firstSentAt) {}

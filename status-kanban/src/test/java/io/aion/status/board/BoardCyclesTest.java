@@ -26,9 +26,9 @@ class BoardCyclesTest {
     private static final long CYCLE = 10 * MS;
     private static final long START = 1_800_000_000L * SECOND;
 
-    private final Board board = new Board(Board.Limits.DEFAULT);
+    private final Board board = new Board(Board.MemoryLimits.DEFAULT);
     private final PriorityQueue<FinishedKanban> log =
-            new PriorityQueue<>(Comparator.comparingLong(FinishedKanban::sent));
+            new PriorityQueue<>(Comparator.comparingLong(FinishedKanban::sentAt));
     /** What the processes waited for, by the second at whose end it is sampled. */
     private final Map<Integer, ProcessWaits> waits = new HashMap<>();
 
@@ -85,9 +85,9 @@ class BoardCyclesTest {
     private void runUntil(int end) {
         while (second < end) {
             long now = START + ++second * SECOND;
-            while (!log.isEmpty() && log.peek().sent() + 100 * MS <= now) {
+            while (!log.isEmpty() && log.peek().sentAt() + 100 * MS <= now) {
                 FinishedKanban next = log.remove();
-                board.finished(next, next.sent() + 100 * MS);
+                board.recordFinished(next, next.sentAt() + 100 * MS);
             }
             ProcessWaits sample = waits.getOrDefault(second, usual);
             board.cycles()
@@ -100,11 +100,11 @@ class BoardCyclesTest {
     }
 
     private CycleState sensor() {
-        return board.state(START).cycles().getFirst();
+        return board.snapshot(START).cycles().getFirst();
     }
 
     private CycleState control() {
-        return board.state(START).cycles().getLast();
+        return board.snapshot(START).cycles().getLast();
     }
 
     private static Delays delays(CycleState state) {
@@ -179,8 +179,8 @@ class BoardCyclesTest {
         passAll(3_000, _ -> MS, _ -> MS);
         for (int tick = 1; tick <= 62; tick++) {
             long now = START + tick * SECOND;
-            while (!log.isEmpty() && log.peek().sent() < START + tick * SECOND / 2) {
-                board.finished(log.remove(), now);
+            while (!log.isEmpty() && log.peek().sentAt() < START + tick * SECOND / 2) {
+                board.recordFinished(log.remove(), now);
             }
             board.cycles().tick(now, SECOND, true, Map.of());
         }
@@ -241,7 +241,7 @@ class BoardCyclesTest {
     void aProgramWhoseClockJumpsIsNotLate() {
         sendAll(300, n -> n * CYCLE);
         runUntil(4);
-        board.finished(
+        board.recordFinished(
                 new FinishedKanban("x", "x", List.of(), "sensor", 1, "default", START + 3_600 * SECOND, 0, 0),
                 START + 4 * SECOND);
         runUntil(20);

@@ -15,7 +15,7 @@ abstract class BoardFixture {
     static final long START = 1_800_000_000L * SECOND;
     static final Instance B = new Instance("b", 1);
 
-    final Board board = new Board(new Board.Limits(10, 1_000, 100, Duration.ofSeconds(15)));
+    final Board board = new Board(new Board.MemoryLimits(10, 1_000, 100, Duration.ofSeconds(15)));
     final Map<Instance, Long> waiting = new HashMap<>(Map.of(B, 0L, new Instance("c", 1), 0L));
     /** Kanban that have left each queue. */
     long left;
@@ -29,13 +29,13 @@ abstract class BoardFixture {
 
     String send(String service, long sent) {
         String id = "k" + next++;
-        board.finished(new FinishedKanban(id, id, List.of(), service, 1, "default", sent, 0, 0), START);
+        board.recordFinished(new FinishedKanban(id, id, List.of(), service, 1, "default", sent, 0, 0), START);
         return id;
     }
 
     void handle(String service, String parent, long entered, long left) {
         String id = "k" + next++;
-        board.finished(
+        board.recordFinished(
                 new FinishedKanban(id, parent, List.of(parent), service, 1, "default", left, entered, left), START);
     }
 
@@ -48,15 +48,15 @@ abstract class BoardFixture {
         board.updateDepths(counts(3 + dead), now);
     }
 
-    Depths counts(long dead) {
-        Map<Instance, Depths.Count> counted = new HashMap<>();
+    ReportedDepths counts(long dead) {
+        Map<Instance, ReportedDepths.ApiCounts> counted = new HashMap<>();
         waiting.forEach(
-                (instance, length) -> counted.put(instance, new Depths.Count(length, Math.min(1, length), left)));
-        return new Depths(waiting, counted, dead, 0, Map.of(), Optional.empty());
+                (instance, length) -> counted.put(instance, new ReportedDepths.ApiCounts(length, Math.min(1, length), left)));
+        return new ReportedDepths(waiting, counted, dead, 0, Map.of(), Optional.empty());
     }
 
     long lost(long now) {
-        return board.state(now).totals().lost();
+        return board.snapshot(now).totals().lost();
     }
 
     static BoardState.Line line(BoardState state, String service) {

@@ -11,13 +11,13 @@ class BoardTest extends BoardFixture {
     void theWaitForAProgramToStartIsShownOnlyUntilThereIsAHop() {
         handle("b", send("a", START), START + SECOND, START + SECOND);
         String queued = send("a", START + SECOND / 2);
-        assertThat(board.state(START).totals())
+        assertThat(board.snapshot(START).totals())
                 .extracting(BoardState.Totals::hopP99Ms, BoardState.Totals::hopsAreStarts)
                 .containsExactly(1_000.0, true);
 
         handle("b", send("a", START + 2 * SECOND), START + 2 * SECOND + 400, START + 3 * SECOND);
         handle("b", queued, START + 3 * SECOND, START + 3 * SECOND);
-        assertThat(board.state(START).totals())
+        assertThat(board.snapshot(START).totals())
                 .extracting(BoardState.Totals::hopP99Ms, BoardState.Totals::hopsAreStarts)
                 .containsExactly(0.4, false);
     }
@@ -26,7 +26,7 @@ class BoardTest extends BoardFixture {
     void showsTheLastKanbanInAndOutAndTheHop() {
         String k = send("a", START);
         handle("b", k, START + 2_000, START + 5_000);
-        BoardState state = board.state(START + SECOND);
+        BoardState state = board.snapshot(START + SECOND);
         BoardState.Line line = line(state, "b");
         assertThat(line.in()).isEqualTo(1);
         assertThat(line.out()).isEqualTo(1);
@@ -40,10 +40,10 @@ class BoardTest extends BoardFixture {
     @Test
     void theTimeForWhichAKanbanWasParkedIsNoHop() {
         String k = send("a", START);
-        board.sentAgain(B, k, k, START + 360 * SECOND);
+        board.recordResend(B, k, k, START + 360 * SECOND);
         handle("b", k, START + 360 * SECOND + 2_000, START + 361 * SECOND);
 
-        assertThat(board.state(START + 361 * SECOND).totals().hopP99Ms()).isEqualTo(2.0);
+        assertThat(board.snapshot(START + 361 * SECOND).totals().hopP99Ms()).isEqualTo(2.0);
     }
 
     @Test
@@ -51,7 +51,7 @@ class BoardTest extends BoardFixture {
         String k = send("a", START);
         handle("b", k, START + 1, START + 2);
         handle("b", k, START + 1, START + 3);
-        BoardState.Line line = line(board.state(START + SECOND), "b");
+        BoardState.Line line = line(board.snapshot(START + SECOND), "b");
         assertThat(line.in()).isEqualTo(1);
         assertThat(line.out()).isEqualTo(2);
     }
@@ -61,17 +61,17 @@ class BoardTest extends BoardFixture {
         for (int i = 0; i < 100; i++) {
             send("a", START + i * SECOND / 10);
         }
-        assertThat(line(board.state(START + 10 * SECOND), "a").outRate()).isEqualTo(10.0);
-        assertThat(line(board.state(START + 20 * SECOND), "a").outRate()).isZero();
+        assertThat(line(board.snapshot(START + 10 * SECOND), "a").outRate()).isEqualTo(10.0);
+        assertThat(line(board.snapshot(START + 20 * SECOND), "a").outRate()).isZero();
     }
 
     @Test
     void countsRepeatedOnceAndReorderedOnes() {
-        board.finished(new FinishedKanban("x", "x", List.of(), "a", 1, "default", START + 5, 0, 0), START);
-        board.finished(new FinishedKanban("x", "x", List.of(), "a", 1, "default", START + 5, 0, 0), START);
-        board.finished(new FinishedKanban("y", "y", List.of(), "a", 1, "default", START + 4, 0, 0), START);
-        board.finished(new FinishedKanban("z", "z", List.of(), "a", 1, "other", START + 3, 0, 0), START);
-        BoardState.Totals totals = board.state(START).totals();
+        board.recordFinished(new FinishedKanban("x", "x", List.of(), "a", 1, "default", START + 5, 0, 0), START);
+        board.recordFinished(new FinishedKanban("x", "x", List.of(), "a", 1, "default", START + 5, 0, 0), START);
+        board.recordFinished(new FinishedKanban("y", "y", List.of(), "a", 1, "default", START + 4, 0, 0), START);
+        board.recordFinished(new FinishedKanban("z", "z", List.of(), "a", 1, "other", START + 3, 0, 0), START);
+        BoardState.Totals totals = board.snapshot(START).totals();
         assertThat(totals.kanban()).isEqualTo(3);
         assertThat(totals.repeated()).isEqualTo(1);
         assertThat(totals.reordered()).isEqualTo(1);
@@ -81,8 +81,8 @@ class BoardTest extends BoardFixture {
     @Test
     void linesOfUnknownInstancesHaveALimit() {
         for (int number = 1; number < 1_000; number++) {
-            board.finished(new FinishedKanban("", "", List.of(), "stranger", number, "default", START, 0, 0), START);
+            board.recordFinished(new FinishedKanban("", "", List.of(), "stranger", number, "default", START, 0, 0), START);
         }
-        assertThat(board.state(START).services()).hasSizeLessThanOrEqualTo(16);
+        assertThat(board.snapshot(START).services()).hasSizeLessThanOrEqualTo(16);
     }
 }

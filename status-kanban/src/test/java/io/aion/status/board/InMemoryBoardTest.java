@@ -36,15 +36,15 @@ class InMemoryBoardTest extends BoardFixture {
     @Test
     void whatAKilledSourceHadNotLoggedIsUnlogged() {
         handle("b", "in its last batch", START, START);
-        assertThat(board.state(START + SECOND).totals().unlogged()).isZero();
+        assertThat(board.snapshot(START + SECOND).totals().unlogged()).isZero();
         assertThat(lostAndUnlogged()).containsExactly(0L, 1L);
     }
 
     @Test
     void aLateBatchAndAKanbanSentByHandAreNeither() {
         handle("b", "late", START, START);
-        board.finished(new FinishedKanban("late", "late", List.of(), "a", 1, "default", START, 0, 0), START);
-        board.sentDirectly("b", "by hand");
+        board.recordFinished(new FinishedKanban("late", "late", List.of(), "a", 1, "default", START, 0, 0), START);
+        board.recordDirectSend("b", "by hand");
         handle("b", "by hand", START, START);
         assertThat(lostAndUnlogged()).containsExactly(0L, 0L);
     }
@@ -56,7 +56,7 @@ class InMemoryBoardTest extends BoardFixture {
     }
 
     private List<Long> lostAndUnlogged() {
-        BoardState.Totals totals = board.state(LATER).totals();
+        BoardState.Totals totals = board.snapshot(LATER).totals();
         return List.of(totals.lost(), totals.unlogged());
     }
 }

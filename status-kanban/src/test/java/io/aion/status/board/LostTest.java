@@ -15,30 +15,30 @@ class LostTest extends BoardFixture {
     @Test
     void aFullNamedQueueMakesTheLossUnknownAlsoWhileRabbitMqIsDown() {
         String since = "2026-03-02T08:00:00Z";
-        board.updateDepths(new Depths(Map.of(), Map.of(), 0, 0, Map.of(), Optional.of(Instant.parse(since))), START);
-        board.depthsUnknown();
-        assertThat(board.state(START).totals().lossUnknownSince()).isEqualTo(since);
+        board.updateDepths(new ReportedDepths(Map.of(), Map.of(), 0, 0, Map.of(), Optional.of(Instant.parse(since))), START);
+        board.markDepthsUnknown();
+        assertThat(board.snapshot(START).totals().lossUnknownSince()).isEqualTo(since);
     }
 
     @Test
     void whatWasSentToANamedQueueIsCountedAndExpectedNowhere() {
-        board.finished(new FinishedKanban("x", "x", List.of(), "a", 1, "my.queue", "", true, START, 0, 0), START);
+        board.recordFinished(new FinishedKanban("x", "x", List.of(), "a", 1, "my.queue", "", true, START, 0, 0), START);
         depths(0);
         assertThat(lost(START + 16 * SECOND)).isZero();
-        BoardState.Line line = line(board.state(START + SECOND), "a");
+        BoardState.Line line = line(board.snapshot(START + SECOND), "a");
         assertThat(line.out()).isEqualTo(1);
     }
 
     @Test
     void whatLeftForAnotherDeviceIsExpectedNowhere() {
         handle("b", send("a", START), START, START);
-        board.finished(new FinishedKanban("x", "x", List.of(), "a", 1, "default", "edge-2", false, START, 0, 0), START);
+        board.recordFinished(new FinishedKanban("x", "x", List.of(), "a", 1, "default", "edge-2", false, START, 0, 0), START);
         depths(0);
         assertThat(lost(START + 16 * SECOND)).isZero();
-        assertThat(line(board.state(START), "a").out()).isEqualTo(2);
-        assertThat(line(board.state(START), "a").lastOut())
-                .isEqualTo(new BoardState.LastOut("x", "x", "default", "edge-2", IsoTimes.micros(START)));
-        board.finished(new FinishedKanban("y", "y", List.of(), "a", 1, "default", "", false, START, 0, 0), START);
+        assertThat(line(board.snapshot(START), "a").out()).isEqualTo(2);
+        assertThat(line(board.snapshot(START), "a").lastOut())
+                .isEqualTo(new BoardState.LastOut("x", "x", "default", "edge-2", IsoTimes.formatMicros(START)));
+        board.recordFinished(new FinishedKanban("y", "y", List.of(), "a", 1, "default", "", false, START, 0, 0), START);
         assertThat(lost(START + 16 * SECOND)).as("one that stays here").isEqualTo(1);
     }
 
@@ -47,8 +47,8 @@ class LostTest extends BoardFixture {
         handle("b", send("a", START), START, START);
         for (int n = 0; n < 30; n++) {
             FinishedKanban reading = new FinishedKanban("r" + n, "r" + n, List.of(), "a", 1, "default", START, 0, 0);
-            board.finished(reading, START);
-            board.batched(reading, n / 10, START);
+            board.recordFinished(reading, START);
+            board.recordBatched(reading, n / 10, START);
         }
         for (int n = 0; n < 10; n++) {
             handle("b", "r" + n, START, START);
@@ -58,12 +58,12 @@ class LostTest extends BoardFixture {
 
         waiting.put(B, 3L);
         depths(0, later);
-        assertThat(board.state(later).totals().waiting()).isEqualTo(21);
+        assertThat(board.snapshot(later).totals().waiting()).isEqualTo(21);
         assertThat(lost(later)).isZero();
 
         waiting.put(B, 0L);
         depths(0, later);
-        assertThat(board.state(later).totals().waiting()).isZero();
+        assertThat(board.snapshot(later).totals().waiting()).isZero();
         assertThat(lost(later)).isEqualTo(21);
     }
 
@@ -85,7 +85,7 @@ class LostTest extends BoardFixture {
         for (int i = 0; i < 50; i++) {
             send("a", back + i * SECOND / 10);
         }
-        assertThat(line(board.state(back + 5 * SECOND), "a").outRate()).isEqualTo(10.0);
+        assertThat(line(board.snapshot(back + 5 * SECOND), "a").outRate()).isEqualTo(10.0);
         assertThat(lost(back + 5 * SECOND)).isEqualTo(1);
     }
 
@@ -94,7 +94,7 @@ class LostTest extends BoardFixture {
         handle("b", send("a", START), START, START);
         send("a", START);
         send("a", START);
-        board.emptied("b");
+        board.recordBacklogRemoved("b");
         send("a", START);
         depths(0);
         assertThat(lost(START + 16 * SECOND)).as("only the one after it").isEqualTo(1);
@@ -116,17 +116,17 @@ class LostTest extends BoardFixture {
 
     @Test
     void whatWasSentBeforeTheFirstCountIsUnknownNotLost() {
-        Board restarted = new Board(Board.Limits.DEFAULT);
+        Board restarted = new Board(Board.MemoryLimits.DEFAULT);
         restarted.updateRoutes(chain(), START);
         long before = START - 30 * SECOND;
-        restarted.finished(new FinishedKanban("x", "x", List.of(), "a", 1, "default", before, 0, 0), START);
+        restarted.recordFinished(new FinishedKanban("x", "x", List.of(), "a", 1, "default", before, 0, 0), START);
         restarted.updateDepths(counts(0), START);
-        restarted.finished(new FinishedKanban("y", "y", List.of(), "a", 1, "default", before, 0, 0), START);
-        restarted.finished(new FinishedKanban("z", "z", List.of("w"), "b", 1, "", START, START, START), START);
-        assertThat(restarted.state(START + 60 * SECOND).totals().lost()).isZero();
+        restarted.recordFinished(new FinishedKanban("y", "y", List.of(), "a", 1, "default", before, 0, 0), START);
+        restarted.recordFinished(new FinishedKanban("z", "z", List.of("w"), "b", 1, "", START, START, START), START);
+        assertThat(restarted.snapshot(START + 60 * SECOND).totals().lost()).isZero();
         long later = START + 60 * SECOND;
-        restarted.finished(new FinishedKanban("n", "n", List.of(), "a", 1, "default", later, 0, 0), later);
-        assertThat(restarted.state(later + 16 * SECOND).totals().lost()).isEqualTo(1);
+        restarted.recordFinished(new FinishedKanban("n", "n", List.of(), "a", 1, "default", later, 0, 0), later);
+        assertThat(restarted.snapshot(later + 16 * SECOND).totals().lost()).isEqualTo(1);
     }
 
     @Test
@@ -135,7 +135,7 @@ class LostTest extends BoardFixture {
         send("a", START);
         depths(0);
         assertThat(lost(START + 16 * SECOND)).isEqualTo(1);
-        board.depthsUnknown();
+        board.markDepthsUnknown();
         String k = send("a", START + 20 * SECOND);
         assertThat(lost(START + 60 * SECOND)).as("as before").isEqualTo(1);
         long back = START + 70 * SECOND;
@@ -161,20 +161,20 @@ class LostTest extends BoardFixture {
     void saysWhenTheLostHaveBecomeMore() {
         handle("b", send("a", START), START, START);
         depths(0);
-        assertThat(board.state(START + 16 * SECOND).totals().lostAt()).isNull();
+        assertThat(board.snapshot(START + 16 * SECOND).totals().lostAt()).isNull();
         send("a", START);
-        String first = IsoTimes.micros(START + 17 * SECOND);
-        assertThat(board.state(START + 17 * SECOND).totals().lostAt()).isEqualTo(first);
+        String first = IsoTimes.formatMicros(START + 17 * SECOND);
+        assertThat(board.snapshot(START + 17 * SECOND).totals().lostAt()).isEqualTo(first);
         waiting.put(B, 1L);
         depths(0, START + 18 * SECOND);
         waiting.put(B, 0L);
         depths(0, START + 19 * SECOND);
-        assertThat(board.state(START + 20 * SECOND).totals().lostAt())
+        assertThat(board.snapshot(START + 20 * SECOND).totals().lostAt())
                 .as("one that waited has hidden it")
                 .isEqualTo(first);
         send("a", START);
         depths(0, START + 30 * SECOND);
-        assertThat(board.state(START + 90 * SECOND).totals().lostAt()).isEqualTo(IsoTimes.micros(START + 30 * SECOND));
+        assertThat(board.snapshot(START + 90 * SECOND).totals().lostAt()).isEqualTo(IsoTimes.formatMicros(START + 30 * SECOND));
     }
 
     @Test
@@ -188,7 +188,7 @@ class LostTest extends BoardFixture {
         }
         assertThat(lost(START + 18 * SECOND)).isZero();
         send("a", START + 20 * SECOND);
-        assertThat(board.state(START + 40 * SECOND).totals().lostAt()).isEqualTo(IsoTimes.micros(START + 40 * SECOND));
+        assertThat(board.snapshot(START + 40 * SECOND).totals().lostAt()).isEqualTo(IsoTimes.formatMicros(START + 40 * SECOND));
     }
 
     @Test
@@ -196,7 +196,7 @@ class LostTest extends BoardFixture {
         handle("b", send("a", START), START, START);
         send("a", START);
         board.updateDepths(
-                new Depths(Map.of(B, 0L), Map.of(B, new Depths.Count(1, 0, 0)), 3, 0, Map.of(), Optional.empty()),
+                new ReportedDepths(Map.of(B, 0L), Map.of(B, new ReportedDepths.ApiCounts(1, 0, 0)), 3, 0, Map.of(), Optional.empty()),
                 START + 16 * SECOND);
         assertThat(lost(START + 16 * SECOND)).isZero();
     }
@@ -226,9 +226,9 @@ class LostTest extends BoardFixture {
         handle("b", send("a", START), START, START);
         String k = send("a", START);
         depths(0);
-        board.handled(B, k, k, START + 3);
+        board.recordHandled(B, k, k, START + 3);
         assertThat(lost(START + 16 * SECOND)).isZero();
-        assertThat(line(board.state(START + SECOND), "b").in()).isEqualTo(2);
+        assertThat(line(board.snapshot(START + SECOND), "b").in()).isEqualTo(2);
     }
 
     @Test
@@ -250,7 +250,7 @@ class LostTest extends BoardFixture {
     @Test
     void anAnswerThatOvertakesItsParentInTheLogIsNotLost() {
         handle("b", "late", START, START);
-        board.finished(new FinishedKanban("late", "late", List.of(), "a", 1, "default", START, 0, 0), START);
+        board.recordFinished(new FinishedKanban("late", "late", List.of(), "a", 1, "default", START, 0, 0), START);
         depths(0);
         assertThat(lost(START + 60 * SECOND)).isZero();
     }
@@ -289,7 +289,7 @@ class LostTest extends BoardFixture {
     void whatWasDroppedBeforeItWasCountedAsDeadIsNotLost() {
         handle("b", send("a", START), START, START);
 
-        board.dropped(B, send("a", START));
+        board.recordDropped(B, send("a", START));
 
         assertThat(lost(START + 60 * SECOND)).isZero();
     }
@@ -314,12 +314,12 @@ class LostTest extends BoardFixture {
         String second = send("a", START);
         long later = START + 60 * SECOND;
 
-        board.finished(new FinishedKanban("x", first, List.of(first), "b", 1, "", later, later, later), later);
+        board.recordFinished(new FinishedKanban("x", first, List.of(first), "b", 1, "", later, later, later), later);
 
         assertThat(lost(later + SECOND)).isZero();
         assertThat(lost(later + 16 * SECOND)).isEqualTo(1);
         handle("b", second, later, later);
-        assertThat(board.state(later + 17 * SECOND).totals().lostAt())
+        assertThat(board.snapshot(later + 17 * SECOND).totals().lostAt())
                 .as("it has arrived after all")
                 .isNull();
     }
@@ -334,7 +334,7 @@ class LostTest extends BoardFixture {
         handle("b", k, START + 1, START + 1);
         depths(0);
         assertThat(lost(START + 60 * SECOND)).isZero();
-        board.finished(new FinishedKanban("n", "n", List.of(), "a", 1, "default", START, 0, 0), START + 16 * SECOND);
+        board.recordFinished(new FinishedKanban("n", "n", List.of(), "a", 1, "default", START, 0, 0), START + 16 * SECOND);
         handle("b", "n", START + 1, START + 1);
         assertThat(lost(START + 60 * SECOND)).isEqualTo(1);
     }

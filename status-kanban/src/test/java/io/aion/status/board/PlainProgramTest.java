@@ -12,14 +12,14 @@ class PlainProgramTest extends BoardFixture {
     @Test
     void aSourceIsDatedByItsArrival() {
         for (int i = 0; i < 5; i++) {
-            board.finished(new FinishedKanban("", "", List.of(), "a", 1, "default", 0, 0, 0), START);
+            board.recordFinished(new FinishedKanban("", "", List.of(), "a", 1, "default", 0, 0, 0), START);
         }
 
-        BoardState.Line source = line(board.state(START + SECOND), "a");
+        BoardState.Line source = line(board.snapshot(START + SECOND), "a");
         assertThat(source.lastOut())
                 .isNotNull()
                 .extracting(BoardState.LastOut::at)
-                .isEqualTo(IsoTimes.micros(START));
+                .isEqualTo(IsoTimes.formatMicros(START));
         assertThat(source.ageMs()).isEqualTo(1_000);
         assertThat(source.outRate()).isEqualTo(1);
     }
@@ -28,11 +28,11 @@ class PlainProgramTest extends BoardFixture {
     void whatASinkTakesIsCountedOverARestartOfRabbitMq() {
         left = 12;
         depths(0);
-        board.depthsUnknown();
+        board.markDepthsUnknown();
         left = 3;
         depths(0);
 
-        assertThat(line(board.state(START), "b").unreported()).isEqualTo(15);
+        assertThat(line(board.snapshot(START), "b").unreported()).isEqualTo(15);
     }
 
     @Test
@@ -41,12 +41,12 @@ class PlainProgramTest extends BoardFixture {
         left = 1;
         depths(0);
 
-        assertThat(line(board.state(START), "b").unreported()).isZero();
+        assertThat(line(board.snapshot(START), "b").unreported()).isZero();
     }
 
     @Test
     void onlyWhatLeftSinceTheBoardBeganCounts() {
-        Board restarted = new Board(Board.Limits.DEFAULT);
+        Board restarted = new Board(Board.MemoryLimits.DEFAULT);
         restarted.updateRoutes(chain(), START);
         left = 500;
         waiting.remove(new Instance("c", 1));
@@ -54,7 +54,7 @@ class PlainProgramTest extends BoardFixture {
         waiting.put(new Instance("c", 1), 0L);
         restarted.updateDepths(counts(0), START);
 
-        assertThat(line(restarted.state(START), "b").unreported()).isZero();
-        assertThat(line(restarted.state(START), "c").unreported()).isEqualTo(500);
+        assertThat(line(restarted.snapshot(START), "b").unreported()).isZero();
+        assertThat(line(restarted.snapshot(START), "c").unreported()).isEqualTo(500);
     }
 }

@@ -18,7 +18,7 @@ class QueueHealthTest extends BoardFixture {
         waiting.put(new Instance("empty", 1), 0L);
         pass(5);
 
-        BoardState state = board.state(now);
+        BoardState state = board.snapshot(now);
         assertThat(state.totals().waiting()).isEqualTo(245);
         assertThat(line(state, "gone").waiting()).isEqualTo(245);
         assertThat(state.services()).noneMatch(line -> line.service().equals("empty"));
@@ -30,7 +30,7 @@ class QueueHealthTest extends BoardFixture {
         assertThat(b().growingSince()).isNull();
 
         grow(245, 10);
-        assertThat(b().growingSince()).isEqualTo(IsoTimes.micros(START + 5 * SECOND));
+        assertThat(b().growingSince()).isEqualTo(IsoTimes.formatMicros(START + 5 * SECOND));
         assertThat(b().growth()).isEqualTo(2);
     }
 
@@ -61,13 +61,13 @@ class QueueHealthTest extends BoardFixture {
 
     @Test
     void aHandlerThatNeverEndsIsStuckAfterAMinuteWithItsFirstKanban() {
-        board.sentByHand(B, "first", "first");
+        board.recordManualSend(B, "first", "first");
         waiting.put(B, 1L);
         pass(60);
-        assertThat(board.stuck(now)).isEmpty();
+        assertThat(board.stuckQueues(now)).isEmpty();
 
         pass(5);
-        assertThat(board.stuck(now))
+        assertThat(board.stuckQueues(now))
                 .containsExactly(new StuckQueue("b", 1, 60_000, 60_000, 1, 1, "first", "first", ""));
     }
 
@@ -80,7 +80,7 @@ class QueueHealthTest extends BoardFixture {
         waiting.put(B, 2L);
         pass(70);
 
-        assertThat(board.stuck(now)).extracting(StuckQueue::kanban).containsExactly(hangs);
+        assertThat(board.stuckQueues(now)).extracting(StuckQueue::kanban).containsExactly(hangs);
     }
 
     @Test
@@ -89,7 +89,7 @@ class QueueHealthTest extends BoardFixture {
         waiting.put(B, 5L);
         pass(70);
 
-        assertThat(board.stuck(now)).extracting(StuckQueue::kanban).containsExactly("");
+        assertThat(board.stuckQueues(now)).extracting(StuckQueue::kanban).containsExactly("");
     }
 
     @Test
@@ -97,12 +97,12 @@ class QueueHealthTest extends BoardFixture {
         waiting.put(B, 4L);
         for (int round = 0; round < 6; round++) {
             if (round < 3) {
-                board.progress(new ProgressReport(B, "k", "k", 0.5, "", now));
+                board.recordProgress(new ProgressReport(B, "k", "k", 0.5, "", now));
             } else {
                 left++;
             }
             pass(55);
-            assertThat(board.stuck(now)).isEmpty();
+            assertThat(board.stuckQueues(now)).isEmpty();
         }
     }
 
@@ -111,18 +111,18 @@ class QueueHealthTest extends BoardFixture {
         reportOutage("away", 1);
         reportOutage("", 1);
         reportOutage("away", 1);
-        assertThat(board.stuck(now)).isEmpty();
+        assertThat(board.stuckQueues(now)).isEmpty();
 
         reportOutage("refused", 19);
-        assertThat(board.stuck(now)).containsExactly(new StuckQueue("b", 1, 100_000, 10_000, 0, 0, "", "", "refused"));
+        assertThat(board.stuckQueues(now)).containsExactly(new StuckQueue("b", 1, 100_000, 10_000, 0, 0, "", "", "refused"));
         assertThat(b().progress()).isNull();
         reportOutage("", 1);
-        assertThat(board.stuck(now)).isEmpty();
+        assertThat(board.stuckQueues(now)).isEmpty();
 
         reportOutage("away", 3);
-        assertThat(board.stuck(now)).hasSize(1);
+        assertThat(board.stuckQueues(now)).hasSize(1);
         pass(20);
-        assertThat(board.stuck(now)).isEmpty();
+        assertThat(board.stuckQueues(now)).isEmpty();
     }
 
     @Test
@@ -131,11 +131,11 @@ class QueueHealthTest extends BoardFixture {
         for (long frames : new long[] {0, 4}) {
             waiting.put(B, frames);
             for (int report = 0; report < 3; report++) {
-                board.progress(new ProgressReport(
+                board.recordProgress(new ProgressReport(
                         new Instance("a", 1), Progress.OUTAGE, Progress.OUTAGE, 0, "a later service is too slow", now));
                 pass(5);
             }
-            assertThat(board.stuck(now))
+            assertThat(board.stuckQueues(now))
                     .extracting(StuckQueue::outage)
                     .containsExactly(frames == 0 ? "a later service is too slow" : "b is too slow");
         }
@@ -147,10 +147,10 @@ class QueueHealthTest extends BoardFixture {
         handle("b", send("a", START), START, START + 1);
         waiting.put(B, 4L);
         pass(900);
-        assertThat(board.stuck(now)).isEmpty();
+        assertThat(board.stuckQueues(now)).isEmpty();
 
         pass(5);
-        assertThat(board.stuck(now)).hasSize(1);
+        assertThat(board.stuckQueues(now)).hasSize(1);
     }
 
     @Test
@@ -160,7 +160,7 @@ class QueueHealthTest extends BoardFixture {
         left++;
         pass(250);
 
-        assertThat(board.stuck(now)).isEmpty();
+        assertThat(board.stuckQueues(now)).isEmpty();
     }
 
     @Test
@@ -169,24 +169,24 @@ class QueueHealthTest extends BoardFixture {
         pass(70);
         now += 5 * SECOND;
         pass(5);
-        assertThat(board.stuck(now)).hasSize(1);
+        assertThat(board.stuckQueues(now)).hasSize(1);
 
-        board.depthsUnknown();
-        assertThat(board.state(now + 90 * SECOND).totals().uncountedSince()).isEqualTo(IsoTimes.micros(now));
+        board.markDepthsUnknown();
+        assertThat(board.snapshot(now + 90 * SECOND).totals().uncountedSince()).isEqualTo(IsoTimes.formatMicros(now));
         now += 90 * SECOND;
-        assertThat(board.stuck(now)).isEmpty();
+        assertThat(board.stuckQueues(now)).isEmpty();
         pass(60);
-        assertThat(board.stuck(now)).isEmpty();
-        assertThat(board.state(now).totals().uncountedSince()).isNull();
+        assertThat(board.stuckQueues(now)).isEmpty();
+        assertThat(board.snapshot(now).totals().uncountedSince()).isNull();
     }
 
     private BoardState.Line b() {
-        return line(board.state(now), "b");
+        return line(board.snapshot(now), "b");
     }
 
     private void reportOutage(String reason, int times) {
         for (int time = 0; time < times; time++) {
-            board.progress(new ProgressReport(B, Progress.OUTAGE, Progress.OUTAGE, 0, reason, now));
+            board.recordProgress(new ProgressReport(B, Progress.OUTAGE, Progress.OUTAGE, 0, reason, now));
             pass(5);
         }
     }

@@ -9,7 +9,7 @@ public final class TestTemplates {
     private TestTemplates() {}
 
     public static StringRedisTemplate of(String url) {
-        JedisConnectionFactory factory = RedisConnections.factory(url, Duration.ofSeconds(30));
+        JedisConnectionFactory factory = RedisConnections.createFactory(url, Duration.ofSeconds(30));
         factory.afterPropertiesSet();
         return new StringRedisTemplate(factory);
     }

@@ -40,7 +40,7 @@ final class Gateway implements AutoCloseable {
     }
 
     private static final Duration PATIENT = Duration.ofSeconds(20);
-    private static final StaticStore.Limits STATICS = new StaticStore.Limits(100, 100, 10_000_000);
+    private static final StaticStore.StorageLimits STATICS = new StaticStore.StorageLimits(100, 100, 10_000_000);
 
     final WallClock clock = new WallClock();
     final List<String> silently = new CopyOnWriteArrayList<>();
@@ -73,7 +73,7 @@ final class Gateway implements AutoCloseable {
                 STATICS);
     }
 
-    Gateway(Wires wires, String servicesYml, String redis, StaticStore.Limits limits) throws IOException {
+    Gateway(Wires wires, String servicesYml, String redis, StaticStore.StorageLimits limits) throws IOException {
         this(wires, RULES, PATIENT, Pings.QUICK, servicesYml, redis, limits);
     }
 
@@ -84,7 +84,7 @@ final class Gateway implements AutoCloseable {
             Pings pings,
             String servicesYml,
             String redis,
-            StaticStore.Limits limits)
+            StaticStore.StorageLimits limits)
             throws IOException {
         file = Files.createTempFile("services", ".yml");
         Files.writeString(file, servicesYml);
@@ -114,7 +114,7 @@ final class Gateway implements AutoCloseable {
                         pings.permitEvery(),
                         pings.after(),
                         pings.timeout()),
-                new KanbanCalls(instances, new GatewaySending(instances, strangers, view, settings), store, topics),
+                new KanbanGrpcService(instances, new OutputDispatcher(instances, strangers, view, settings), store, topics),
                 List.of());
         topics.start();
         server.start();

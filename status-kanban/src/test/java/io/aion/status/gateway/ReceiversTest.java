@@ -20,20 +20,20 @@ class ReceiversTest {
     void theInstanceOfThePodThatSends() throws Exception {
         add(ONE, 1);
         add(TWO, 2);
-        assertThat(receivers.sender(ONE, pod(2))).isEqualTo(TWO);
-        assertThat(receivers.sender(ONE, pod(1))).isEqualTo(ONE);
-        assertThat(receivers.sender(TWO, pod(1))).as("told by the client").isEqualTo(TWO);
+        assertThat(receivers.resolveSender(ONE, pod(2))).isEqualTo(TWO);
+        assertThat(receivers.resolveSender(ONE, pod(1))).isEqualTo(ONE);
+        assertThat(receivers.resolveSender(TWO, pod(1))).as("told by the client").isEqualTo(TWO);
     }
 
     @Test
     void theNamedOneWhereAddressesDoNotTellThemApart() throws Exception {
         add(ONE, 1);
         add(TWO, 1);
-        assertThat(receivers.sender(ONE, pod(1))).isEqualTo(ONE);
+        assertThat(receivers.resolveSender(ONE, pod(1))).isEqualTo(ONE);
         add(TWO, 2);
         add(new Instance("a", 3), 2);
-        assertThat(receivers.sender(ONE, pod(2))).as("two instances").isEqualTo(ONE);
-        assertThat(receivers.sender(ONE, pod(3))).as("nobody receives there").isEqualTo(ONE);
+        assertThat(receivers.resolveSender(ONE, pod(2))).as("two instances").isEqualTo(ONE);
+        assertThat(receivers.resolveSender(ONE, pod(3))).as("nobody receives there").isEqualTo(ONE);
     }
 
     @Test
@@ -42,7 +42,7 @@ class ReceiversTest {
         add(TWO, 2);
         add(TWO, 2);
         receivers.remove(one);
-        assertThat(receivers.sender(ONE, pod(2))).isEqualTo(ONE);
+        assertThat(receivers.resolveSender(ONE, pod(2))).isEqualTo(ONE);
     }
 
     private Receiver add(Instance instance, int pod) throws Exception {

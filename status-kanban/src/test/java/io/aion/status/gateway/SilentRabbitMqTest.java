@@ -45,7 +45,7 @@ class SilentRabbitMqTest {
                         Clock.systemUTC());
                 await().until(reader::isReading);
                 hose.freezeAnswers();
-                ReceiveStream.requeue(reader);
+                ReceiveStream.closeAndRequeue(reader);
                 assertThat(connection.isOpen()).isTrue();
             }
         }

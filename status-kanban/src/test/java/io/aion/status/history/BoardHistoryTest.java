@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.services.parser.ServicesParser;
 import io.aion.status.board.Board;
-import io.aion.status.board.Depths;
+import io.aion.status.board.ReportedDepths;
 import io.aion.status.board.FinishedKanban;
 import io.aion.status.cache.TestTemplates;
 import io.aion.status.history.LastDay.ServiceDay;
@@ -28,7 +28,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 class BoardHistoryTest {
 
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
-    private static final int NOW = Period.PER_DAY - 1;
+    private static final int NOW = HistoryPeriod.PERIODS_PER_DAY - 1;
 
     private final String namespace = UUID.randomUUID().toString();
     private final StringRedisTemplate redis = TestTemplates.of(TestRedis.get().url());
@@ -60,10 +60,10 @@ class BoardHistoryTest {
     @Test
     void keepsTheBestResultOfACycleThatWasMeasuredForAMinute() {
         sendEachSecond(30, 1_000_000);
-        assertThat(new KeptCycles(redis, namespace).all()).isEmpty();
+        assertThat(new BestCycleStore(redis, namespace).all()).isEmpty();
         sendEachSecond(101, 1_250_000);
         sendEachSecond(101, 2_000_000);
-        assertThat(new KeptCycles(redis, namespace).all()).singleElement().satisfies(kept -> {
+        assertThat(new BestCycleStore(redis, namespace).all()).singleElement().satisfies(kept -> {
             assertThat(kept.cycleMs()).isEqualTo(1_000);
             assertThat(kept.onTime()).isBetween(79.0, 82.0);
         });
@@ -71,14 +71,14 @@ class BoardHistoryTest {
 
     /** An AION that starts, with a source that should send each second and does so at this pace. */
     private void sendEachSecond(int count, long micros) {
-        Board board = new Board(Board.Limits.DEFAULT);
+        Board board = new Board(Board.MemoryLimits.DEFAULT);
         board.updateRoutes(
                 ServicesParser.parse("microservices: {a: {cycle: 1s}}".getBytes(StandardCharsets.UTF_8), "services.yml")
                         .file()
                         .orElseThrow(),
                 1);
         for (int i = 1; i <= count; i++) {
-            board.finished(
+            board.recordFinished(
                     new FinishedKanban("k" + i, "k" + i, List.of(), "a", 1, "default", i * micros, 0, 0), i * micros);
             board.cycles().tick(i * micros, micros, true, Map.of());
         }
@@ -89,7 +89,7 @@ class BoardHistoryTest {
 
     /** An AION that starts, and in which the reader handles so many kanban in 10 s. */
     private void run(Instant at, int handled, long waitingAtEach) {
-        Board board = new Board(Board.Limits.DEFAULT);
+        Board board = new Board(Board.MemoryLimits.DEFAULT);
         board.updateRoutes(
                 ServicesParser.parse(
                                 "microservices:\n  reader:\n    scale: 2\n".getBytes(StandardCharsets.UTF_8),
@@ -105,22 +105,22 @@ class BoardHistoryTest {
             }
             Map<Instance, Long> waiting =
                     Map.of(new Instance("reader", 1), waitingAtEach, new Instance("reader", 2), waitingAtEach);
-            board.updateDepths(new Depths(waiting, Map.of(), 0, 0, Map.of(), Optional.empty()), 1);
+            board.updateDepths(new ReportedDepths(waiting, Map.of(), 0, 0, Map.of(), Optional.empty()), 1);
             history.sample(Duration.ofSeconds(10).toNanos());
         }
     }
 
     private static void finish(Board board, String id) {
-        board.finished(new FinishedKanban(id, id, List.of("parent of " + id), "reader", 1, "", 1, 1, 1), 1);
+        board.recordFinished(new FinishedKanban(id, id, List.of("parent of " + id), "reader", 1, "", 1, 1, 1), 1);
     }
 
     private LastDay read(Instant at) {
-        try (BoardHistory history = history(new Board(Board.Limits.DEFAULT), at)) {
+        try (BoardHistory history = history(new Board(Board.MemoryLimits.DEFAULT), at)) {
             return history.lastDay(name -> true);
         }
     }
 
     private BoardHistory history(Board board, Instant at) {
-        return new BoardHistory(() -> board.state(1), redis, namespace, Clock.fixed(at, ZoneOffset.UTC));
+        return new BoardHistory(() -> board.snapshot(1), redis, namespace, Clock.fixed(at, ZoneOffset.UTC));
     }
 }

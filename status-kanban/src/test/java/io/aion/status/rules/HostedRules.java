@@ -85,7 +85,7 @@ abstract class HostedRules {
         final BrokerAddress address;
         final ServicesView file = new ServicesView(home.resolve("services.yml"));
         final RuleHost host;
-        final LiveBoard board = new LiveBoard(Board.Limits.DEFAULT, Clock.systemUTC());
+        final LiveBoard board = new LiveBoard(Board.MemoryLimits.DEFAULT, Clock.systemUTC());
 
         Running(Wires wires, TestRedis server) {
             this(wires, server, Clock.systemUTC());
@@ -102,7 +102,7 @@ abstract class HostedRules {
                     new RuleHost.Settings(address, new AionHome(home), home, "", CacheSettings.NONE),
                     file,
                     redis,
-                    board::oldestUnfinished,
+                    board::oldestUnfinishedFlowStart,
                     clock);
             file.onChange(board::updateRoutes);
             host.start();
@@ -130,7 +130,7 @@ abstract class HostedRules {
         void awaitAlarms(String service, String... alarms) {
             await().atMost(SOON)
                     .until(
-                            () -> host.read(new Instance(service, 1), HostedRules::alarms)
+                            () -> host.readState(new Instance(service, 1), HostedRules::alarms)
                                     .map(all -> all.stream()
                                             .filter(one -> one.state().equals("raised"))
                                             .map(one -> one.text() + " " + one.since())

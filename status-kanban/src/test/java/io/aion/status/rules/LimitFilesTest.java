@@ -49,11 +49,11 @@ class LimitFilesTest extends HostedRules {
                         - Instant.parse("2025-03-02T08:00:00Z").toEpochMilli());
                 await().untilAsserted(() -> {
                     put(wires, "beyond", time.addAndGet(40_000), Map.of("machine", Map.of("name", "p"), "bar", 6));
-                    assertThat(host.host.read(new Instance("beyond", 1), HostedRules::alarms))
+                    assertThat(host.host.readState(new Instance("beyond", 1), HostedRules::alarms))
                             .hasValueSatisfying(alarms -> assertThat(alarms).hasSize(1));
                 });
                 assertThat(host.host
-                                .read(new Instance("beyond", 1), HostedRules::alarms)
+                                .readState(new Instance("beyond", 1), HostedRules::alarms)
                                 .toString())
                         .contains("{machine.name=p, tag=bar}");
             }

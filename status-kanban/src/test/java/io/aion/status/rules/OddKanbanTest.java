@@ -149,7 +149,7 @@ class OddKanbanTest extends HostedRules {
 
             assertThat(take(wires, rows, 1).getFirst().kanban().metadata())
                     .containsEntry("n", Map.of("list", List.of(0L, 1L, 2L)));
-            await().until(() -> host.host.waiting(new Names.Instance("all", 1), 4) == 0);
+            await().until(() -> host.host.waitingCount(new Names.Instance("all", 1), 4) == 0);
         }
     }
 

@@ -235,7 +235,7 @@ class RuleChangeTest extends HostedRules {
             host.follow(rules.replace("sum: {", "total: {renamedFrom: sum, ")
                     .replace("warm: {", "hot: {renamedFrom: warm, "));
             host.awaitTrouble("total UPSTREAM", "hot UPSTREAM");
-            assertThat(host.host.troubles(List.of()).asStuck()).hasSize(2);
+            assertThat(host.host.troubles(List.of()).asStuckQueues()).hasSize(2);
 
             wires.delete(Names.beforeQueue("sum", 1));
             wires.delete(Names.beforeQueue("warm", 1));
@@ -371,7 +371,7 @@ class RuleChangeTest extends HostedRules {
     private static void awaitGone(Running host, String service) {
         await().atMost(SOON)
                 .until(() -> host.host
-                        .read(new Instance(service, 1), HostedRules::alarms)
+                        .readState(new Instance(service, 1), HostedRules::alarms)
                         .isEmpty());
     }
 }

@@ -55,11 +55,11 @@ class RuleGroupTest extends HostedRules {
             host.follow(SUM);
             await().atMost(SOON)
                     .untilAsserted(
-                            () -> assertThat(watch.addTo(List.of()).toString()).contains("it mixes 'n' of p1 and p2"));
+                            () -> assertThat(watch.withCoverageProblems(List.of()).toString()).contains("it mixes 'n' of p1 and p2"));
 
             host.follow(SUM.replace("every", "combine: yes, every"));
 
-            await().atMost(SOON).until(() -> watch.addTo(List.of()).isEmpty());
+            await().atMost(SOON).until(() -> watch.withCoverageProblems(List.of()).isEmpty());
         }
     }
 
@@ -236,7 +236,7 @@ class RuleGroupTest extends HostedRules {
             wires.put("first", 0, 3);
 
             host.awaitTrouble("first GIVES_UP", "sum UPSTREAM");
-            assertThat(host.host.troubles(List.of()).asStuck().getFirst().outage())
+            assertThat(host.host.troubles(List.of()).asStuckQueues().getFirst().outage())
                     .contains("can't judge", "no field raw");
             put(wires, "first", 0, Map.of("raw", 1));
             host.awaitTrouble();

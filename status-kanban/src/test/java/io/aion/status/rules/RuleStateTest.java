@@ -71,12 +71,12 @@ class RuleStateTest extends HostedRules {
                     """);
             Instance lookup = new Instance("lookup", 1);
             String held = KanbanId.newFlowId(at(1));
-            host.board.sentByHand(lookup, held, held);
+            host.board.recordManualSend(lookup, held, held);
             put(wires, "sums", 0, Map.of("n", 1));
 
             take(wires, control, 1);
             put(wires, "sums", 1, Map.of("n", 4));
-            host.board.handled(lookup, held, held, 1);
+            host.board.recordHandledWithoutOutput(lookup, held, held, 1);
             assertThat(take(wires, rows, 1).getFirst().kanban().metadata()).containsEntry("n", Map.of("sum", 5L));
         }
     }

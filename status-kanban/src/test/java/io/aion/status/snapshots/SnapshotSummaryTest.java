@@ -29,7 +29,7 @@ class SnapshotSummaryTest {
         List<SnapshotSummary> kept = new ArrayList<>();
         for (int hour = 0; hour < 2_400; hour++) {
             kept.add(new SnapshotSummary(hour * HOUR, false, false));
-            kept.removeAll(SnapshotSummary.surplus(kept, _ -> bytes));
+            kept.removeAll(SnapshotSummary.selectForDeletion(kept, _ -> bytes));
         }
         return kept.stream().map(one -> one.at() / HOUR).toList();
     }

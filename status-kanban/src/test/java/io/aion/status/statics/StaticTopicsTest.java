@@ -28,7 +28,7 @@ import redis.clients.jedis.Jedis;
 class StaticTopicsTest {
 
     private static final Duration WAIT = Duration.ofSeconds(60);
-    private static final StaticStore.Limits LIMITS = new StaticStore.Limits(3, 200, 100_000);
+    private static final StaticStore.StorageLimits LIMITS = new StaticStore.StorageLimits(3, 200, 100_000);
 
     private final String namespace = UUID.randomUUID().toString();
     private final StaticStore store = open(TestRedis.get().url());
@@ -43,12 +43,12 @@ class StaticTopicsTest {
     void everySubscriberHasEveryKeptEntryAndThenTheNewOnes() throws Exception {
         store.add("t", kanban(0));
         store.add("t", kanban(1));
-        Subscription early = topics.subscribe("t", StaticStore.BEGINNING);
+        Subscription early = topics.subscribe("t", StaticStore.START_ID);
         assertThat(read(early, 2)).containsExactly(0, 1);
         store.add("t", kanban(2));
         topics.notifyAdded("t");
         assertThat(read(early, 1)).containsExactly(2);
-        Subscription late = topics.subscribe("t", StaticStore.BEGINNING);
+        Subscription late = topics.subscribe("t", StaticStore.START_ID);
         assertThat(read(late, 3)).as("also what others had before").containsExactly(0, 1, 2);
     }
 
@@ -74,7 +74,7 @@ class StaticTopicsTest {
             });
             List<Future<List<Integer>>> readers = new ArrayList<>();
             for (int i = 0; i < 4; i++) {
-                Subscription subscription = topics.subscribe("t", StaticStore.BEGINNING);
+                Subscription subscription = topics.subscribe("t", StaticStore.START_ID);
                 readers.add(pool.submit(() -> read(subscription, 200)));
             }
             writer.get();
@@ -88,7 +88,7 @@ class StaticTopicsTest {
 
     @Test
     void whatAnotherProcessKeepsIsHeardToo() throws Exception {
-        Subscription subscription = topics.subscribe("t", StaticStore.BEGINNING);
+        Subscription subscription = topics.subscribe("t", StaticStore.START_ID);
         StaticStore other = open(TestRedis.get().url());
         other.add("t", kanban(7));
         assertThat(read(subscription, 1)).containsExactly(7);
@@ -97,7 +97,7 @@ class StaticTopicsTest {
     @Test
     void whatIsKeptWhileTheWatcherIsNotLookingWakesASubscriber() throws Exception {
         try (StaticTopics late = new StaticTopics(store, 5, Duration.ofMillis(500))) {
-            Subscription subscription = late.subscribe("t", StaticStore.BEGINNING);
+            Subscription subscription = late.subscribe("t", StaticStore.START_ID);
             FutureTask<List<Integer>> read = new FutureTask<>(() -> read(subscription, 1));
             Thread reader = Thread.ofPlatform().start(read);
             await().atMost(WAIT).until(() -> reader.getState() == Thread.State.TIMED_WAITING);
@@ -111,14 +111,14 @@ class StaticTopicsTest {
     void isKeptUntilDeletedAndDeletingTwiceIsFine() {
         String id = store.add("t", kanban(1));
         assertThat(id).matches("\\d+-\\d+");
-        assertThat(store.read("t", StaticStore.BEGINNING, 10))
+        assertThat(store.read("t", StaticStore.START_ID, 10))
                 .extracting(StaticEntry::id)
                 .containsExactly(id);
         assertThat(store.delete("t", id)).isTrue();
         assertThat(store.delete("t", id)).isFalse();
         assertThat(store.delete("t", "no id at all")).isFalse();
         assertThat(store.delete("unknown", "1-0")).isFalse();
-        assertThat(store.read("t", StaticStore.BEGINNING, 10)).isEmpty();
+        assertThat(store.read("t", StaticStore.START_ID, 10)).isEmpty();
     }
 
     @Test
@@ -158,19 +158,19 @@ class StaticTopicsTest {
     void subscriptionsHaveALimit() {
         List<Subscription> open = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
-            open.add(topics.subscribe("t", StaticStore.BEGINNING));
+            open.add(topics.subscribe("t", StaticStore.START_ID));
         }
-        assertThatThrownBy(() -> topics.subscribe("u", StaticStore.BEGINNING)).isInstanceOf(StaticsFullException.class);
+        assertThatThrownBy(() -> topics.subscribe("u", StaticStore.START_ID)).isInstanceOf(StaticsFullException.class);
         open.getFirst().close();
         open.getFirst().close();
-        topics.subscribe("u", StaticStore.BEGINNING);
-        assertThatThrownBy(() -> topics.subscribe("u", StaticStore.BEGINNING)).isInstanceOf(StaticsFullException.class);
+        topics.subscribe("u", StaticStore.START_ID);
+        assertThatThrownBy(() -> topics.subscribe("u", StaticStore.START_ID)).isInstanceOf(StaticsFullException.class);
     }
 
     @Test
     void whoSubscribesWhileItStopsIsToldToTryAgain() {
         topics.close();
-        assertThatThrownBy(() -> topics.subscribe("t", StaticStore.BEGINNING))
+        assertThatThrownBy(() -> topics.subscribe("t", StaticStore.START_ID))
                 .isInstanceOf(StaticsUnavailableException.class)
                 .hasMessageContaining("stopping");
     }
@@ -182,9 +182,9 @@ class StaticTopicsTest {
             StaticStore mine = open(redis.url());
             microservice.set("camera:last", "x".repeat(2_000));
             microservice.setex("camera:preview", 60, "x");
-            assertThat(mine.usage()).hasValueSatisfying(use -> {
-                assertThat(use.endless()).isEqualTo(1);
-                assertThat(use.bytes()).isPositive();
+            assertThat(mine.memoryUsage()).hasValueSatisfying(use -> {
+                assertThat(use.keysWithoutExpiry()).isEqualTo(1);
+                assertThat(use.usedBytes()).isPositive();
             });
             microservice.configSet("maxmemory", "1");
             assertThatThrownBy(() -> mine.add("t", kanban(1)))
@@ -193,7 +193,7 @@ class StaticTopicsTest {
             microservice.configSet("maxmemory", "0");
             mine.add("t", kanban(1));
             redis.kill();
-            assertThat(mine.usage()).isEmpty();
+            assertThat(mine.memoryUsage()).isEmpty();
         }
     }
 
@@ -203,22 +203,22 @@ class StaticTopicsTest {
             StaticStore mine = open(redis.url());
             StaticTopics listening = started(mine);
             mine.add("t", kanban(1));
-            Subscription subscription = listening.subscribe("t", StaticStore.BEGINNING);
+            Subscription subscription = listening.subscribe("t", StaticStore.START_ID);
             assertThat(read(subscription, 1)).containsExactly(1);
             redis.kill();
             assertThatThrownBy(() -> mine.add("t", kanban(2)))
                     .isInstanceOf(StaticsUnavailableException.class)
                     .hasMessageContaining("Redis");
             assertThatThrownBy(() ->
-                            listening.subscribe("t", StaticStore.BEGINNING).next(WAIT))
+                            listening.subscribe("t", StaticStore.START_ID).poll(WAIT))
                     .isInstanceOf(StaticsUnavailableException.class);
-            assertThat(subscription.next(Duration.ofMillis(100)))
+            assertThat(subscription.poll(Duration.ofMillis(100)))
                     .as("one that is established waits")
                     .isEmpty();
             redis.restart();
             await().atMost(WAIT).ignoreExceptions().until(() -> mine.add("t", kanban(3)) != null);
             assertThat(read(subscription, 1)).containsExactly(3);
-            assertThat(mine.read("t", StaticStore.BEGINNING, 10))
+            assertThat(mine.read("t", StaticStore.START_ID, 10))
                     .as("what was kept is still there")
                     .hasSize(2);
             listening.close();
@@ -228,7 +228,7 @@ class StaticTopicsTest {
     private static List<Integer> read(Subscription subscription, int count) throws InterruptedException {
         List<Integer> read = new ArrayList<>();
         while (read.size() < count) {
-            List<StaticEntry> entries = subscription.next(WAIT);
+            List<StaticEntry> entries = subscription.poll(WAIT);
             assertThat(entries).as("after %s", read).isNotEmpty();
             entries.forEach(entry -> read.add(((Long) entry.kanban().metadata().getOrDefault("n", -1L)).intValue()));
         }

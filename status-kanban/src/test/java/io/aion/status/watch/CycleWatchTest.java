@@ -35,7 +35,7 @@ class CycleWatchTest {
         AtomicLong hours = new AtomicLong();
         InstantSource source = () -> Instant.now().plus(Duration.ofHours(hours.get()));
         Clock clock = source.withZone(ZoneOffset.UTC);
-        LiveBoard board = new LiveBoard(Board.Limits.DEFAULT, clock);
+        LiveBoard board = new LiveBoard(Board.MemoryLimits.DEFAULT, clock);
         board.updateRoutes(file("microservices: {a: {cycle: 1ms}}"));
         try (CycleWatch watch =
                 new CycleWatch(board, () -> true, new InstanceProcesses(home), new CyclePrecedence("", ""), clock)) {
@@ -68,13 +68,13 @@ class CycleWatchTest {
     @Test
     void aShortCycleGetsShortSlicesAndAionLongOnesUntilItIsGone(@TempDir Path home) throws Exception {
         String own = Long.toString(ProcessHandle.current().pid());
-        long usual = TimeSlices.get(own);
+        long usual = TimeSlices.getSlice(own);
         assumeTrue(usual > 0, "time slices need Linux 6.12");
         List<Process> all = List.of(start(home, "short"), start(home, "long"), start(home, "store"));
         List<String> pids =
                 all.stream().map(process -> Long.toString(process.pid())).toList();
         Clock clock = Clock.systemUTC();
-        LiveBoard board = new LiveBoard(Board.Limits.DEFAULT, clock);
+        LiveBoard board = new LiveBoard(Board.MemoryLimits.DEFAULT, clock);
         ServicesFile file = file("microservices: {short: {cycle: 10ms}, long: {cycle: 11ms}}");
         board.updateRoutes(file);
         try (CycleWatch watch = new CycleWatch(
@@ -86,18 +86,18 @@ class CycleWatchTest {
             watch.configure(file);
             await().atMost(Duration.ofSeconds(60))
                     .untilAsserted(() -> assertThat(pids)
-                            .map(TimeSlices::get)
-                            .containsExactly(CyclePrecedence.CYCLE_NANOS, usual, CyclePrecedence.BACKGROUND_NANOS));
+                            .map(TimeSlices::getSlice)
+                            .containsExactly(CyclePrecedence.CYCLE_SLICE_NANOS, usual, CyclePrecedence.BACKGROUND_SLICE_NANOS));
             watch.tick();
-            assertThat(TimeSlices.get(own)).isEqualTo(CyclePrecedence.BACKGROUND_NANOS);
+            assertThat(TimeSlices.getSlice(own)).isEqualTo(CyclePrecedence.BACKGROUND_SLICE_NANOS);
             Process child = start(home, "child");
-            long inherited = TimeSlices.get(Long.toString(child.pid()));
+            long inherited = TimeSlices.getSlice(Long.toString(child.pid()));
             child.destroyForcibly();
             assertThat(inherited).isEqualTo(usual);
 
             watch.configure(file("microservices: {short: {cycle: 1s}}"));
-            assertThat(pids).map(TimeSlices::get).containsOnly(usual);
-            assertThat(TimeSlices.get(own)).isEqualTo(usual);
+            assertThat(pids).map(TimeSlices::getSlice).containsOnly(usual);
+            assertThat(TimeSlices.getSlice(own)).isEqualTo(usual);
         } finally {
             all.forEach(Process::destroyForcibly);
         }
@@ -113,19 +113,19 @@ class CycleWatchTest {
         CyclePrecedence precedence = new CyclePrecedence("", pidFile(home, Long.toString(script.pid())));
         try {
             precedence.apply(inCycle);
-            assertThat(ProcFolder.priority(rabbitmq)).isZero();
+            assertThat(ProcFs.realTimePriority(rabbitmq)).isZero();
 
             assumeTrue(chrt(10, inCycle.getFirst()), "a real-time priority needs root");
             precedence.apply(inCycle);
-            assertThat(ProcFolder.priority(rabbitmq)).isOne();
+            assertThat(ProcFs.realTimePriority(rabbitmq)).isOne();
 
             precedence.reset();
-            assertThat(ProcFolder.priority(rabbitmq)).isZero();
+            assertThat(ProcFs.realTimePriority(rabbitmq)).isZero();
 
             assertThat(chrt(5, rabbitmq)).isTrue();
             precedence.apply(inCycle);
             precedence.reset();
-            assertThat(ProcFolder.priority(rabbitmq)).as("the user's own").isEqualTo(5);
+            assertThat(ProcFs.realTimePriority(rabbitmq)).as("the user's own").isEqualTo(5);
         } finally {
             precedence.reset();
             service.destroyForcibly();
@@ -156,7 +156,7 @@ class CycleWatchTest {
     void readsThePausesThatTheJvmItselfReports() {
         System.gc();
         long before = collectedMillis();
-        long read = CollectorPauses.micros(Long.toString(ProcessHandle.current().pid()));
+        long read = GcPauses.totalMicros(Long.toString(ProcessHandle.current().pid()));
         // The two are taken at slightly different points of a pause.
         assertThat(read).isPositive().isBetween(before * 1_000 / 10, (collectedMillis() + 100) * 1_000 * 10);
     }

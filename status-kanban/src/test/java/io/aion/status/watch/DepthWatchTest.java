@@ -49,7 +49,7 @@ class DepthWatchTest {
 
     private final Wires wires = new Wires("a", "b");
     private final BrokerAddress address = new BrokerAddress(wires.host().amqp());
-    private final LiveBoard board = new LiveBoard(new Board.Limits(10, 100, 100, Duration.ofMillis(1)), CLOCK);
+    private final LiveBoard board = new LiveBoard(new Board.MemoryLimits(10, 100, 100, Duration.ofMillis(1)), CLOCK);
     private final LogWatch log = new LogWatch(
             LogReaderFactory.unshared(address), board, Duration.ofSeconds(60), Duration.ofMillis(100), CLOCK);
     private final HttpServer management =
@@ -93,14 +93,14 @@ class DepthWatchTest {
         depths.start();
         await().atMost(SOON)
                 .until(() ->
-                        Long.valueOf(0).equals(board.view().services().getLast().waiting()));
+                        Long.valueOf(0).equals(board.snapshotForViewer().services().getLast().waiting()));
         finish("k1", "a", "k0");
         finish("k2", "b", "k1");
         finish("k3", "a", "k0");
         awaitCounts();
-        assertThat(board.view().totals().lost()).isZero();
+        assertThat(board.snapshotForViewer().totals().lost()).isZero();
         counts = "[" + counted(Names.beforeQueue("b", 1), 0) + "]";
-        await().atMost(SOON).until(() -> board.view().totals().lost() == 1);
+        await().atMost(SOON).until(() -> board.snapshotForViewer().totals().lost() == 1);
     }
 
     @Test
@@ -108,10 +108,10 @@ class DepthWatchTest {
         counts = "[" + counted(Names.DEAD, 3) + "]";
         depths.start();
         await().atMost(SOON)
-                .until(() -> Long.valueOf(3).equals(board.view().totals().dead()));
+                .until(() -> Long.valueOf(3).equals(board.snapshotForViewer().totals().dead()));
         counts = "[{\"name\": \"" + Names.DEAD + "\"}]";
         awaitCounts();
-        assertThat(board.view().totals().dead()).isEqualTo(3);
+        assertThat(board.snapshotForViewer().totals().dead()).isEqualTo(3);
     }
 
     @Test
@@ -119,7 +119,7 @@ class DepthWatchTest {
         counts = "[" + counted(Names.beforeQueue("gone", 1), 245) + "]";
         depths.start();
 
-        await().atMost(SOON).until(() -> board.view().totals().waiting() == 245);
+        await().atMost(SOON).until(() -> board.snapshotForViewer().totals().waiting() == 245);
     }
 
     @Test
@@ -129,11 +129,11 @@ class DepthWatchTest {
         note(new SpillFile.State(List.of(spill), false));
         counts = "[" + counted(queue, 3) + "," + counted(Names.intakeQueue(queue), 20) + "]";
         depths.start();
-        await().atMost(SOON).until(() -> board.view().totals().waiting() == 73);
+        await().atMost(SOON).until(() -> board.snapshotForViewer().totals().waiting() == 73);
         finish("k2", "b", "k1");
         IntStream.range(0, 74).forEach(n -> finish("n" + n, "a", "k0"));
 
-        await().atMost(SOON).until(() -> board.view().totals().lost() == 1);
+        await().atMost(SOON).until(() -> board.snapshotForViewer().totals().lost() == 1);
     }
 
     @Test
@@ -142,20 +142,20 @@ class DepthWatchTest {
         counts = "[" + counted(Names.beforeQueue("b", 1), 0) + "]";
         // As on a device: 5 s from count to count, and a grace of 15 s.
         InstantSource byCounts = () -> Instant.EPOCH.plusSeconds(1_000 + 5L * asked.get());
-        LiveBoard slow = new LiveBoard(Board.Limits.DEFAULT, byCounts.withZone(ZoneOffset.UTC));
+        LiveBoard slow = new LiveBoard(Board.MemoryLimits.DEFAULT, byCounts.withZone(ZoneOffset.UTC));
         slow.updateRoutes(FILE);
         try (DepthWatch watch = watch(slow)) {
             watch.start();
             awaitCounts();
             long now = byCounts.millis() * 1_000;
-            slow.finished(new FinishedKanban("k2", "f", List.of("k1"), "b", 1, "default", now, now, now));
-            slow.finished(new FinishedKanban("k3", "f", List.of("k0"), "a", 1, "default", now, now, now));
+            slow.recordFinished(new FinishedKanban("k2", "f", List.of("k1"), "b", 1, "default", now, now, now));
+            slow.recordFinished(new FinishedKanban("k3", "f", List.of("k0"), "a", 1, "default", now, now, now));
             awaitCounts();
             awaitCounts();
-            assertThat(slow.view().totals().lost()).isZero();
+            assertThat(slow.snapshotForViewer().totals().lost()).isZero();
 
             note(SpillFile.State.NONE);
-            await().atMost(SOON).until(() -> slow.view().totals().lost() == 1);
+            await().atMost(SOON).until(() -> slow.snapshotForViewer().totals().lost() == 1);
         }
     }
 
@@ -181,7 +181,7 @@ class DepthWatchTest {
 
     private void finish(String id, String service, String parent) {
         long now = CLOCK.millis() * 1_000;
-        board.finished(new FinishedKanban(id, "f", List.of(parent), service, 1, "default", now, now, now));
+        board.recordFinished(new FinishedKanban(id, "f", List.of(parent), service, 1, "default", now, now, now));
     }
 
     /** Until the board has what the management answers now. */

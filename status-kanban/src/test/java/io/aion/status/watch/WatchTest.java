@@ -46,7 +46,7 @@ class WatchTest {
             .orElseThrow();
 
     private final Wires wires = new Wires("a.x", "b");
-    private final LiveBoard board = new LiveBoard(Board.Limits.DEFAULT, CLOCK);
+    private final LiveBoard board = new LiveBoard(Board.MemoryLimits.DEFAULT, CLOCK);
     private final BrokerAddress address = new BrokerAddress(wires.host().amqp());
     private final LogWatch log = new LogWatch(
             LogReaderFactory.unshared(address), board, Duration.ofSeconds(60), Duration.ofMillis(100), CLOCK);
@@ -76,14 +76,14 @@ class WatchTest {
         board.updateRoutes(FILE);
         finish(50);
         log.start();
-        await().atMost(SOON).until(() -> board.view().totals().kanban() == 50);
+        await().atMost(SOON).until(() -> board.snapshotForViewer().totals().kanban() == 50);
         finish(50);
-        await().atMost(SOON).until(() -> board.view().totals().kanban() == 100);
+        await().atMost(SOON).until(() -> board.snapshotForViewer().totals().kanban() == 100);
         wires.host().closeConnections();
         wires.connect();
         finish(50);
-        await().atMost(SOON).until(() -> board.view().totals().kanban() == 150);
-        BoardState state = board.view();
+        await().atMost(SOON).until(() -> board.snapshotForViewer().totals().kanban() == 150);
+        BoardState state = board.snapshotForViewer();
         assertThat(state.totals().repeated()).isZero();
         assertThat(state.totals().reordered()).isZero();
         assertThat(state.services()).extracting(BoardState.Line::service).containsExactly("a.x", "b");
@@ -103,8 +103,8 @@ class WatchTest {
         wires.publish(Names.afterExchange("a.x"), Names.receiptKey(1), properties, handled.getBytes(StandardCharsets.UTF_8));
         wires.publish(Names.afterExchange("a.x"), Names.receiptKey(1), properties, new byte[0]);
         finish(1);
-        await().atMost(SOON).until(() -> board.view().totals().kanban() == 3);
-        BoardState.Line line = board.view().services().getFirst();
+        await().atMost(SOON).until(() -> board.snapshotForViewer().totals().kanban() == 3);
+        BoardState.Line line = board.snapshotForViewer().services().getFirst();
         assertThat(line.in()).isEqualTo(3);
         assertThat(line.out()).as("a receipt is no output").isEqualTo(1);
     }
@@ -119,8 +119,8 @@ class WatchTest {
         String half = "{\"parent\":\"k1\",\"flow\":\"f\",\"done\":0.5,\"text\":\"tile 4 of 8\"}";
         wires.publish(Names.afterExchange("a.x"), Names.progressKey(1), properties, new byte[0]);
         wires.publish(Names.afterExchange("a.x"), Names.progressKey(1), properties, half.getBytes(StandardCharsets.UTF_8));
-        await().atMost(SOON).until(() -> board.view().services().getFirst().progress() != null);
-        BoardState.Line line = board.view().services().getFirst();
+        await().atMost(SOON).until(() -> board.snapshotForViewer().services().getFirst().progress() != null);
+        BoardState.Line line = board.snapshotForViewer().services().getFirst();
         BoardState.Progress progress = Objects.requireNonNull(line.progress());
         assertThat(progress.id()).isEqualTo("k1");
         assertThat(progress.done()).isEqualTo(0.5);
@@ -134,8 +134,8 @@ class WatchTest {
         wires.publish(Names.afterExchange("a.x"), Names.receiptKey(1), receipt, handled.getBytes(StandardCharsets.UTF_8));
         wires.publish(Names.afterExchange("a.x"), Names.progressKey(1), properties, half.getBytes(StandardCharsets.UTF_8));
         finish(1);
-        await().atMost(SOON).until(() -> board.view().totals().kanban() == 2);
-        assertThat(board.view().services().getFirst().progress()).isNull();
+        await().atMost(SOON).until(() -> board.snapshotForViewer().totals().kanban() == 2);
+        assertThat(board.snapshotForViewer().services().getFirst().progress()).isNull();
     }
 
     @Test
@@ -147,7 +147,7 @@ class WatchTest {
         wires.publish(Names.DEAD, "", new AMQP.BasicProperties(), new byte[0]);
         wires.publish(Names.UNROUTED, "", new AMQP.BasicProperties(), new byte[0]);
         await().atMost(SOON).untilAsserted(() -> {
-            BoardState state = board.view();
+            BoardState state = board.snapshotForViewer();
             assertThat(state.services().getLast().waiting()).isEqualTo(7);
             assertThat(state.totals().waiting()).isEqualTo(7);
             assertThat(state.totals().dead()).isEqualTo(1);
@@ -157,7 +157,7 @@ class WatchTest {
         wires.put("b", 0, 2);
         await().atMost(SOON)
                 .until(() ->
-                        Long.valueOf(2).equals(board.view().services().getLast().waiting()));
+                        Long.valueOf(2).equals(board.snapshotForViewer().services().getLast().waiting()));
     }
 
     @Test
@@ -170,8 +170,8 @@ class WatchTest {
         wires.publish(Names.afterExchange("b"), "default.1", new AMQP.BasicProperties(), "{}".getBytes(StandardCharsets.UTF_8));
         wires.publish(Names.afterExchange("b"), "no number", new AMQP.BasicProperties(), new byte[] {1, 2, 3});
         finishAs("b", 1);
-        await().atMost(SOON).until(() -> board.view().totals().kanban() == 2);
-        assertThat(board.view().services().getFirst().out()).isEqualTo(2);
+        await().atMost(SOON).until(() -> board.snapshotForViewer().totals().kanban() == 2);
+        assertThat(board.snapshotForViewer().services().getFirst().out()).isEqualTo(2);
     }
 
     private void finish(int count) throws Exception {

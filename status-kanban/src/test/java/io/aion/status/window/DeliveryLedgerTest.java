@@ -26,7 +26,7 @@ class DeliveryLedgerTest {
         assertThat(output.trail().parents()).containsExactly("k1");
         assertThat(output.trail().flow()).isEqualTo("flow-k1");
         assertThat(output.trail().id()).isEqualTo(KanbanId.derive("k1", "b", 1, 0));
-        assertThat(items(ledger.confirmed(output, SECOND))).containsExactly("k1");
+        assertThat(items(ledger.recordConfirm(output, SECOND))).containsExactly("k1");
         assertThat(answer("p", 2 * SECOND).trail().parents()).containsExactly("k2");
     }
 
@@ -34,7 +34,7 @@ class DeliveryLedgerTest {
     void entersTheNextWhenThePreviousWasAnswered() {
         hand("k1", 10);
         hand("k2", 20);
-        ledger.confirmed(answer("o", SECOND), SECOND + 5);
+        ledger.recordConfirm(answer("o", SECOND), SECOND + 5);
         Trail second = answer("p", 3 * SECOND).trail();
         assertThat(second.entered()).isEqualTo(SECOND + 5);
         assertThat(second.left()).isEqualTo(3 * SECOND);
@@ -47,57 +47,57 @@ class DeliveryLedgerTest {
         PendingOutput<String> first = answer("o", 1);
         PendingOutput<String> second = answer("p", 1);
         assertThat(second.trail().parents()).containsExactly("k2");
-        assertThat(items(ledger.confirmed(second, 2))).containsExactly("k2");
-        assertThat(items(ledger.confirmed(first, 2))).containsExactly("k1");
+        assertThat(items(ledger.recordConfirm(second, 2))).containsExactly("k2");
+        assertThat(items(ledger.recordConfirm(first, 2))).containsExactly("k1");
     }
 
     @Test
     void anUnconfirmedAnswerHandlesNothingAndKeepsItsIdentityWhenSentAgain() {
         hand("k1", 0);
         PendingOutput<String> lost = answer("o", 1);
-        ledger.unconfirmed(lost);
-        assertThat(ledger.size()).isEqualTo(1);
+        ledger.recordUnconfirmed(lost);
+        assertThat(ledger.outstandingCount()).isEqualTo(1);
         PendingOutput<String> again = answer("o", 2);
         assertThat(again.trail()).isEqualTo(lost.trail());
-        assertThat(items(ledger.confirmed(again, 3))).containsExactly("k1");
+        assertThat(items(ledger.recordConfirm(again, 3))).containsExactly("k1");
     }
 
     @Test
     void anotherAnswerAfterAnUnconfirmedOneHasItsOwnIdentity() {
         hand("k1", 0);
         PendingOutput<String> lost = answer("o", 1);
-        ledger.unconfirmed(lost);
+        ledger.recordUnconfirmed(lost);
         assertThat(answer("p", 2).trail().id()).isNotEqualTo(lost.trail().id());
     }
 
     @Test
     void aSecondOutputOfTheSameKanbanStaysInItsFlow() {
         hand("k1", 0);
-        ledger.confirmed(answer("o", 1), 1);
+        ledger.recordConfirm(answer("o", 1), 1);
         PendingOutput<String> second = answer("p", 2);
         assertThat(second.trail().flow()).isEqualTo("flow-k1");
         assertThat(second.trail().id()).isEqualTo(KanbanId.derive("k1", "b", 1, 1));
-        assertThat(ledger.confirmed(second, 2)).isEmpty();
+        assertThat(ledger.recordConfirm(second, 2)).isEmpty();
     }
 
     @Test
     void aSourceBeginsANewFlowWithEachOutput() {
         assertThat(answer("o", 1).trail().parents()).isEmpty();
-        ledger.started(STREAM, "start", 1, Trail.first("s", "b", 1, 1), 1);
-        ledger.flushed(STREAM);
+        ledger.recordStartKanban(STREAM, "start", 1, Trail.first("s", "b", 1, 1), 1);
+        ledger.recordFlush(STREAM);
         PendingOutput<String> first = answer("p", 2);
         assertThat(first.trail().flow()).isEqualTo("s");
-        assertThat(items(ledger.confirmed(first, 2))).containsExactly("start");
+        assertThat(items(ledger.recordConfirm(first, 2))).containsExactly("start");
         assertThat(answer("q", 3).trail().parents()).isEmpty();
     }
 
     @Test
     void oneKanbanWithMoreOutputsThanTheLimitIsTheStartOfASource() {
         hand("k1", 0);
-        for (int i = 0; i < RULES.outputs(); i++) {
+        for (int i = 0; i < RULES.maxOutputsPerKanban(); i++) {
             PendingOutput<String> output = answer("o" + i, i);
             assertThat(output.trail().flow()).isEqualTo("flow-k1");
-            ledger.confirmed(output, i);
+            ledger.recordConfirm(output, i);
         }
         assertThat(answer("one more", 9).trail().parents()).isEmpty();
     }
@@ -107,7 +107,7 @@ class DeliveryLedgerTest {
         fill(0);
         assertThat(ledger.hasRoom(STREAM, 1)).isFalse();
         assertThat(ledger.makeRoom(STREAM, 1, 10 * SECOND)).as("not taken").isEmpty();
-        ledger.flushed(STREAM);
+        ledger.recordFlush(STREAM);
         assertThat(ledger.makeRoom(STREAM, 1, SECOND)).as("may still answer").isEmpty();
         assertThat(items(ledger.makeRoom(STREAM, 1, 2 * SECOND))).containsExactly("k1");
         hand("k4", 2 * SECOND);
@@ -118,17 +118,17 @@ class DeliveryLedgerTest {
 
     @Test
     void theWindowIsFullByBytesAsWellAndTheLargestGoesAlone() {
-        ledger.delivered(STREAM, "k1", 60, trail("k1"), false, 0);
+        ledger.recordDelivery(STREAM, "k1", 60, trail("k1"), false, 0);
         assertThat(ledger.hasRoom(STREAM, 40)).isTrue();
         assertThat(ledger.mayDeliver(STREAM, 41, false, 0)).isFalse();
-        ledger.flushed(STREAM);
+        ledger.recordFlush(STREAM);
         assertThat(items(ledger.makeRoom(STREAM, 41, 2 * SECOND)))
                 .as("nobody answers")
                 .containsExactly("k1");
         assertThat(ledger.mayDeliver(STREAM, 500, false, 2 * SECOND))
                 .as("larger than the window, and nothing else in it")
                 .isTrue();
-        ledger.delivered(STREAM, "k2", 500, trail("k2"), false, 2 * SECOND);
+        ledger.recordDelivery(STREAM, "k2", 500, trail("k2"), false, 2 * SECOND);
         assertThat(ledger.mayDeliver(STREAM, 1, false, 2 * SECOND)).isFalse();
         assertThat(ledger.mayDeliver(2, 90, false, 2 * SECOND))
                 .as("another stream")
@@ -138,10 +138,10 @@ class DeliveryLedgerTest {
     @Test
     void aSlowMicroserviceThatAnswersHasNothingPushedPastTheWindow() {
         fill(0);
-        ledger.flushed(STREAM);
+        ledger.recordFlush(STREAM);
         for (int k = 4; k < 100; k++) {
             long now = k * SECOND;
-            ledger.confirmed(answer("o" + k, now), now);
+            ledger.recordConfirm(answer("o" + k, now), now);
             hand("k" + k, now);
             assertThat(ledger.makeRoom(STREAM, 1, now + SECOND)).isEmpty();
         }
@@ -150,12 +150,12 @@ class DeliveryLedgerTest {
     @Test
     void oneThatSkippedIsTrustedAgainOnceItHasAnsweredAll() {
         fill(0);
-        ledger.flushed(STREAM);
+        ledger.recordFlush(STREAM);
         assertThat(ledger.makeRoom(STREAM, 1, 2 * SECOND)).isNotEmpty();
-        ledger.confirmed(answer("o", 3 * SECOND), 3 * SECOND);
-        ledger.confirmed(answer("p", 3 * SECOND), 3 * SECOND);
+        ledger.recordConfirm(answer("o", 3 * SECOND), 3 * SECOND);
+        ledger.recordConfirm(answer("p", 3 * SECOND), 3 * SECOND);
         fill(4 * SECOND);
-        ledger.flushed(STREAM);
+        ledger.recordFlush(STREAM);
         assertThat(ledger.makeRoom(STREAM, 1, 5 * SECOND)).isEmpty();
     }
 
@@ -163,38 +163,38 @@ class DeliveryLedgerTest {
     void countsAsHandledThirtySecondsAfterItLeft() {
         hand("k1", 0);
         assertThat(ledger.expire(40 * SECOND)).as("still in this process").isEmpty();
-        ledger.flushed(STREAM);
+        ledger.recordFlush(STREAM);
         assertThat(ledger.expire(29 * SECOND)).isEmpty();
         assertThat(items(ledger.expire(30 * SECOND))).containsExactly("k1");
     }
 
     @Test
     void oneThatWasRestartedHasEverythingAtOnce() {
-        ledger.connected();
+        ledger.recordConnect();
         fill(SECOND);
-        ledger.confirmed(answer("o", 2 * SECOND), 2 * SECOND);
-        ledger.disconnected(STREAM);
-        ledger.connected();
+        ledger.recordConfirm(answer("o", 2 * SECOND), 2 * SECOND);
+        ledger.recordDisconnect(STREAM);
+        ledger.recordConnect();
         hand("k2", 5 * SECOND);
         assertThat(ledger.mayDeliver(STREAM, 1, false, 5 * SECOND)).isTrue();
     }
 
     @Test
     void oneThatHadHandledNoneHasTheOldestAloneUntilItAnswersOrLives() {
-        ledger.connected();
+        ledger.recordConnect();
         fill(SECOND);
-        ledger.disconnected(STREAM);
-        ledger.connected();
+        ledger.recordDisconnect(STREAM);
+        ledger.recordConnect();
         hand("k1", 5 * SECOND);
         assertThat(ledger.mayDeliver(STREAM, 1, false, 6 * SECOND)).isFalse();
         assertThat(ledger.mayDeliver(STREAM, 1, false, 7 * SECOND)).isTrue();
         hand("k2", 7 * SECOND);
         assertThat(ledger.mayDeliver(STREAM, 1, false, 7 * SECOND)).isTrue();
 
-        ledger.disconnected(STREAM);
-        ledger.connected();
+        ledger.recordDisconnect(STREAM);
+        ledger.recordConnect();
         hand("k1", 9 * SECOND);
-        ledger.confirmed(answer("o", 9 * SECOND), 9 * SECOND);
+        ledger.recordConfirm(answer("o", 9 * SECOND), 9 * SECOND);
         hand("k2", 9 * SECOND);
         assertThat(ledger.mayDeliver(STREAM, 1, false, 9 * SECOND)).isTrue();
     }
@@ -217,35 +217,35 @@ class DeliveryLedgerTest {
     @Test
     void whatAStreamHeldGoesBackInOrder() {
         fill(0);
-        ledger.delivered(2, "other", 1, trail("other"), false, 0);
-        ledger.confirmed(answer("o", 1), 1);
-        assertThat(items(ledger.ended(STREAM))).containsExactly("k2", "k3");
-        assertThat(ledger.size()).isEqualTo(1);
+        ledger.recordDelivery(2, "other", 1, trail("other"), false, 0);
+        ledger.recordConfirm(answer("o", 1), 1);
+        assertThat(items(ledger.recordStreamEnd(STREAM))).containsExactly("k2", "k3");
+        assertThat(ledger.outstandingCount()).isEqualTo(1);
     }
 
     @Test
     void anAnswerOfWhatWentBackHandlesNothing() {
         hand("k1", 0);
         PendingOutput<String> late = answer("o", 1);
-        ledger.ended(STREAM);
-        assertThat(ledger.confirmed(late, 2)).isEmpty();
+        ledger.recordStreamEnd(STREAM);
+        assertThat(ledger.recordConfirm(late, 2)).isEmpty();
     }
 
     @Test
     void endingWithoutAnyAnswerHandlesTheOneItWasStartedFor() {
-        ledger.connected();
+        ledger.recordConnect();
         fill(0);
-        ledger.flushed(STREAM);
-        assertThat(items(ledger.terminated())).containsExactly("k1");
+        ledger.recordFlush(STREAM);
+        assertThat(items(ledger.recordTerminate())).containsExactly("k1");
     }
 
     @Test
     void endingAfterAnswersLeavesWhatIsOpen() {
-        ledger.connected();
+        ledger.recordConnect();
         fill(0);
-        ledger.flushed(STREAM);
-        ledger.confirmed(answer("o", 1), 1);
-        assertThat(ledger.terminated()).isEmpty();
+        ledger.recordFlush(STREAM);
+        ledger.recordConfirm(answer("o", 1), 1);
+        assertThat(ledger.recordTerminate()).isEmpty();
     }
 
     private void fill(long now) {
@@ -255,19 +255,19 @@ class DeliveryLedgerTest {
     }
 
     private void hand(String item, long now) {
-        ledger.delivered(STREAM, item, 1, trail(item), false, now);
+        ledger.recordDelivery(STREAM, item, 1, trail(item), false, now);
         if (now > 0) {
-            ledger.flushed(STREAM);
+            ledger.recordFlush(STREAM);
         }
     }
 
     private void suspect(String item, long now) {
-        ledger.delivered(STREAM, item, 1, trail(item), true, now);
-        ledger.flushed(STREAM);
+        ledger.recordDelivery(STREAM, item, 1, trail(item), true, now);
+        ledger.recordFlush(STREAM);
     }
 
     private PendingOutput<String> answer(String content, long now) {
-        return ledger.output(content, () -> "first-" + content, now);
+        return ledger.recordOutput(content, () -> "first-" + content, now);
     }
 
     private static Trail trail(String id) {

@@ -39,16 +39,16 @@ class LedgerPropertyTest {
                     int bytes = 1 + random.nextInt(random.nextInt(20) == 0 ? 200 : 40);
                     if (ledger.hasRoom(stream, bytes)) {
                         Trail trail = Trail.first("k" + next, "a", 1, now);
-                        open.add(ledger.delivered(stream, next, bytes, trail, random.nextBoolean(), now));
+                        open.add(ledger.recordDelivery(stream, next, bytes, trail, random.nextBoolean(), now));
                         next++;
                     } else {
                         settle(ledger.makeRoom(stream, bytes, now), done);
                     }
                 }
-                case 2 -> ledger.flushed(stream);
+                case 2 -> ledger.recordFlush(stream);
                 case 3 -> {
                     String content = "o" + step;
-                    PendingOutput<Integer> output = ledger.output(content, () -> content, now);
+                    PendingOutput<Integer> output = ledger.recordOutput(content, () -> content, now);
                     assertThat(ids.add(output.trail().id()))
                             .as("a new output has an id of its own")
                             .isTrue();
@@ -56,24 +56,24 @@ class LedgerPropertyTest {
                 }
                 case 4 -> {
                     if (!sending.isEmpty()) {
-                        settle(ledger.confirmed(sending.remove(random.nextInt(sending.size())), now), done);
+                        settle(ledger.recordConfirm(sending.remove(random.nextInt(sending.size())), now), done);
                     }
                 }
                 case 5 -> {
                     if (!sending.isEmpty()) {
-                        ledger.unconfirmed(sending.remove(random.nextInt(sending.size())));
+                        ledger.recordUnconfirmed(sending.remove(random.nextInt(sending.size())));
                     }
                 }
                 case 6 -> settle(ledger.expire(now), done);
                 default -> {
                     if (random.nextInt(5) == 0) {
-                        List<OutstandingKanban<Integer>> back = ledger.ended(stream);
+                        List<OutstandingKanban<Integer>> back = ledger.recordStreamEnd(stream);
                         assertThat(back).isSortedAccordingTo((a, b) -> a.item - b.item);
                         settle(back, done);
                     }
                 }
             }
-            assertThat(done.size() + ledger.size()).isEqualTo(next);
+            assertThat(done.size() + ledger.outstandingCount()).isEqualTo(next);
             open.removeIf(handed -> done.contains(handed.item));
             assertWithinWindow(open);
         }
@@ -83,13 +83,13 @@ class LedgerPropertyTest {
         for (long stream = 0; stream < 2; stream++) {
             long of = stream;
             List<OutstandingKanban<Integer>> window =
-                    open.stream().filter(handed -> handed.stream == of).toList();
-            assertThat(window).hasSizeLessThanOrEqualTo(RULES.size());
+                    open.stream().filter(handed -> handed.streamId == of).toList();
+            assertThat(window).hasSizeLessThanOrEqualTo(RULES.maxKanban());
             assertThat(window.size() < 2
-                            || window.stream().mapToLong(one -> one.bytes).sum() <= RULES.bytes())
+                            || window.stream().mapToLong(one -> one.sizeBytes).sum() <= RULES.maxBytes())
                     .as(
                             "bytes handed out: %s",
-                            window.stream().map(one -> one.bytes).toList())
+                            window.stream().map(one -> one.sizeBytes).toList())
                     .isTrue();
         }
     }

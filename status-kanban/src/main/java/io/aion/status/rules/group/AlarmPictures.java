@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saves the camera frame that raises an alarm. Before the alarm rule runs, {@link #withPath} adds to each kanban the
- * path at which its frame would be saved. Afterwards, {@link #attach} writes the file, but only if an output of the
+ * Saves the camera frame that raises an alarm. Before the alarm rule runs, {@link #withPicturePath} adds to each kanban the
+ * path at which its frame would be saved. Afterwards, {@link #saveAndAttach} writes the file, but only if an output of the
  * rule contains that path. A failure to save the picture never blocks the alarm.
  *
  * <p>A {@link Step} is the result of one call of the rule: its outputs, and the state entries that it wrote. An alarm
@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 final class AlarmPictures {
 
     private static final Logger LOG = LoggerFactory.getLogger(AlarmPictures.class);
-    private static final String FIELD = "aion-snapshot";
+    private static final String PATH_FIELD = "aion-snapshot";
     /** The maximum bytes of pictures in memory, enough for dozens of cameras with pending alarms. */
     private static final long MAX_BYTES = 8 << 20;
 
@@ -42,28 +42,28 @@ final class AlarmPictures {
 
     private final RuleDefinition rule;
     private final Payloads payloads;
-    private final Path data;
+    private final Path dataDir;
     /**
      * The pictures of pending alarms, by state entry. They are copied because a frame is freed long before the alarm's
      * delay ends.
      */
-    private final SequencedMap<String, Picture> pending = new LinkedHashMap<>();
+    private final SequencedMap<String, Picture> pendingPictures = new LinkedHashMap<>();
 
-    AlarmPictures(RuleDefinition rule, Payloads payloads, Path data) {
+    AlarmPictures(RuleDefinition rule, Payloads payloads, Path dataDir) {
         this.rule = rule;
         this.payloads = payloads;
-        this.data = data;
+        this.dataDir = dataDir;
     }
 
     /** Returns the kanban with the path of its picture added. Any path that the sender supplied is discarded. */
-    Kanban withPath(Kanban kanban) {
-        String path = path(kanban);
-        if (path == null && !kanban.metadata().containsKey(FIELD)) {
+    Kanban withPicturePath(Kanban kanban) {
+        String path = picturePath(kanban);
+        if (path == null && !kanban.metadata().containsKey(PATH_FIELD)) {
             return kanban;
         }
         Map<String, @Nullable Object> metadata = new LinkedHashMap<>(kanban.metadata());
         // A null path removes the field.
-        metadata.compute(FIELD, (_, _) -> path);
+        metadata.compute(PATH_FIELD, (_, _) -> path);
         return kanban.withMetadata(metadata);
     }
 
@@ -71,40 +71,40 @@ final class AlarmPictures {
      * Saves the pictures of the step's outputs and returns the outputs with those files attached. {@code received} is
      * null if a timer caused the step.
      */
-    List<RuleOutput> attach(@Nullable Kanban received, Step step) {
+    List<RuleOutput> saveAndAttach(@Nullable Kanban received, Step step) {
         List<RuleOutput> outputs =
-                step.outputs().stream().map(one -> withFile(one, received)).toList();
-        if (received != null && path(received) instanceof String path) {
+                step.outputs().stream().map(output -> withPictureFile(output, received)).toList();
+        if (received != null && picturePath(received) instanceof String path) {
             // An entry that stores this frame's path may raise its alarm later, so keep the picture for it.
             step.written().forEach((name, entry) -> {
-                if (entry.value().get("metadata") instanceof Map<?, ?> kept
-                        && path.equals(kept.get(FIELD))
-                        && Files.notExists(data.resolve(path))) {
-                    read(received, path).ifPresent(picture -> pending.putLast(name, picture));
+                if (entry.value().get("metadata") instanceof Map<?, ?> storedMetadata
+                        && path.equals(storedMetadata.get(PATH_FIELD))
+                        && Files.notExists(dataDir.resolve(path))) {
+                    readPicture(received, path).ifPresent(picture -> pendingPictures.putLast(name, picture));
                 }
             });
-            while (pending.values().stream().mapToLong(one -> one.jpeg().length).sum() > MAX_BYTES) {
-                pending.pollFirstEntry();
+            while (pendingPictures.values().stream().mapToLong(picture -> picture.jpeg().length).sum() > MAX_BYTES) {
+                pendingPictures.pollFirstEntry();
             }
         }
         return outputs;
     }
 
     /** Writes the picture that an output refers to, and moves its path from the metadata to the file list. */
-    private RuleOutput withFile(RuleOutput output, @Nullable Kanban received) {
-        if (!(output.metadata().get(FIELD) instanceof String path)) {
+    private RuleOutput withPictureFile(RuleOutput output, @Nullable Kanban received) {
+        if (!(output.metadata().get(PATH_FIELD) instanceof String path)) {
             return output;
         }
-        Path file = data.resolve(path);
-        pending.values().stream()
-                .filter(one -> one.path().equals(path))
+        Path file = dataDir.resolve(path);
+        pendingPictures.values().stream()
+                .filter(picture -> picture.path().equals(path))
                 .findAny()
-                .or(() -> received != null && path.equals(path(received)) ? read(received, path) : Optional.empty())
+                .or(() -> received != null && path.equals(picturePath(received)) ? readPicture(received, path) : Optional.empty())
                 .ifPresent(picture -> write(file, picture.jpeg()));
         // Forget the picture. Otherwise a later output could write it again after a user has erased the file.
-        pending.values().removeIf(one -> one.path().equals(path));
+        pendingPictures.values().removeIf(picture -> picture.path().equals(path));
         Map<String, @Nullable Object> metadata = new LinkedHashMap<>(output.metadata());
-        metadata.remove(FIELD);
+        metadata.remove(PATH_FIELD);
         List<String> files = new ArrayList<>(output.kanban().fileList());
         if (file.toFile().length() > 0) {
             files.add(file.toString());
@@ -118,16 +118,16 @@ final class AlarmPictures {
      * is in a microservice's directory, so that the microservice's {@code personalData} settings apply to the file. It
      * is in the subdirectory {@code received}, which data-sweeper clears when the disk fills.
      */
-    private @Nullable String path(Kanban kanban) {
+    private @Nullable String picturePath(Kanban kanban) {
         // The first test avoids parsing for a kanban without payloads.
         if (Payloads.handedOn(kanban) == null
                 || !(Payloads.usable(kanban).get(payloadName(kanban)) instanceof PayloadReference picture)) {
             return null;
         }
         // Prefer the directory of the instance that produced the frame.
-        String camera = Payloads.usable(kanban).getOrDefault("frame", picture).of();
-        String folder = rule.pictureFolders().contains(camera)
-                ? camera
+        String producerDir = Payloads.usable(kanban).getOrDefault("frame", picture).of();
+        String folder = rule.pictureFolders().contains(producerDir)
+                ? producerDir
                 : rule.pictureFolders().getFirst();
         return picture.bytes() > MAX_BYTES
                 ? null
@@ -138,14 +138,14 @@ final class AlarmPictures {
         return Payloads.usable(kanban).containsKey("snapshot") ? "snapshot" : "frame";
     }
 
-    private Optional<Picture> read(Kanban kanban, String path) {
+    private Optional<Picture> readPicture(Kanban kanban, String path) {
         try {
             byte[] bytes = payloads.read(kanban, payloadName(kanban));
             // Every JPEG file starts with the bytes FF D8.
-            boolean jpeg = bytes.length > 2 && bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xD8;
-            return jpeg ? Optional.of(new Picture(path, bytes)) : Optional.empty();
+            boolean isJpeg = bytes.length > 2 && bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xD8;
+            return isJpeg ? Optional.of(new Picture(path, bytes)) : Optional.empty();
         } catch (RuntimeException e) {
-            LOG.warn("the alarm {} has no picture: {}", rule.folder(), e.getMessage());
+            LOG.warn("the alarm {} has no picture: {}", rule.folderName(), e.getMessage());
             return Optional.empty();
         }
     }
@@ -158,7 +158,7 @@ final class AlarmPictures {
                 out.getFD().sync();
             }
         } catch (IOException e) {
-            LOG.warn("the alarm {} can't save its picture: {}", rule.folder(), e.toString());
+            LOG.warn("the alarm {} can't save its picture: {}", rule.folderName(), e.toString());
         }
     }
 }

@@ -24,25 +24,25 @@ import org.springframework.dao.DataAccessException;
  * The dependencies that all rule groups share. A rule is a built-in microservice, such as an alarm or a time window. A
  * {@link RuleGroup} runs connected rules on one thread, and passes kanban between them without a queue.
  *
- * @param payloads opens an instance's payloads, given the name of its directory
+ * @param payloadsFactory opens an instance's payloads, given the name of its directory
  * @param upstream tracks the kanban that are still in transit to a rule
- * @param repeated the outputs that rules have resent after a start
- * @param feedsState whether an instance's kanban reach a stateful rule
- * @param upToDate whether the running groups match the current {@code services.yml}
+ * @param resentOutputs the outputs that rules have resent after a start
+ * @param feedsStatefulRule whether an instance's kanban reach a stateful rule
+ * @param isUpToDate whether the running groups match the current {@code services.yml}
  */
 public record GroupContext(
         RuleConnections connections,
         RuleStore store,
         AionHome home,
-        Function<String, Payloads> payloads,
-        Upstream upstream,
-        RepeatedOutputs repeated,
-        Predicate<Instance> feedsState,
-        BooleanSupplier upToDate,
+        Function<String, Payloads> payloadsFactory,
+        UpstreamTracker upstream,
+        ResentOutputs resentOutputs,
+        Predicate<Instance> feedsStatefulRule,
+        BooleanSupplier isUpToDate,
         Clock clock) {
 
     /** Senders don't wait when they close, because a group waits for all its confirms together. */
-    private static final SenderSettings SENDING = SenderSettings.DEFAULT
+    private static final SenderSettings SENDER_SETTINGS = SenderSettings.DEFAULT
             .withLimits(KanbanLimits.GRPC)
             .withWaitForExchange(true)
             .withCloseWait(Duration.ZERO);
@@ -55,38 +55,38 @@ public record GroupContext(
      * detect that duplicate. Before the rules were regrouped, it may have received the original in memory, and it
      * records only the IDs of kanban from its queue.
      */
-    List<RuleJournal> journals(List<RuleDefinition> rules) {
-        List<Map<String, String>> stored;
+    List<RuleJournal> loadJournals(List<RuleDefinition> rules) {
+        List<Map<String, String>> storedFields;
         try {
-            stored = rules.stream().map(store::read).toList();
+            storedFields = rules.stream().map(store::load).toList();
         } catch (DataAccessException e) {
-            if (rules.stream().anyMatch(rule -> rule.rule().keepsState() || feedsState.test(rule.instance()))) {
+            if (rules.stream().anyMatch(rule -> rule.createRule().keepsState() || feedsStatefulRule.test(rule.instance()))) {
                 throw e;
             }
-            stored = Collections.nCopies(rules.size(), Map.of());
+            storedFields = Collections.nCopies(rules.size(), Map.of());
         }
         List<RuleJournal> journals = new ArrayList<>();
         for (int i = 0; i < rules.size(); i++) {
             journals.add(new RuleJournal(
                     rules.get(i),
-                    stored.get(i),
+                    storedFields.get(i),
                     clock.millis(),
                     UUID.randomUUID().toString()));
         }
         return journals;
     }
 
-    KanbanSender sender(boolean strictOrder) {
-        return KanbanSender.open(connections.sending, SENDING.withStrictOrder(strictOrder), clock);
+    KanbanSender openSender(boolean strictOrder) {
+        return KanbanSender.open(connections.sendConnection, SENDER_SETTINGS.withStrictOrder(strictOrder), clock);
     }
 
     /** Opens a sender that refuses a message for a missing or unbound exchange, instead of holding up all later ones. */
-    KanbanSender failFastSender() {
-        return KanbanSender.open(connections.sending, SENDING.withWaitForExchange(false), clock);
+    KanbanSender openFailFastSender() {
+        return KanbanSender.open(connections.sendConnection, SENDER_SETTINGS.withWaitForExchange(false), clock);
     }
 
     /** Opens a sender for the batches of copies that go to the kanban log. It uses a separate connection. */
-    KanbanSender batchSender() {
-        return KanbanSender.open(connections.logging(), SENDING, clock);
+    KanbanSender openBatchSender() {
+        return KanbanSender.open(connections.logConnection(), SENDER_SETTINGS, clock);
     }
 }

@@ -34,12 +34,12 @@ final class GroupLog implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GroupLog.class);
 
     /** The interval between batches of copies. It is short because dashboards show these kanban. */
-    private static final long COPIES_EVERY = 500;
+    private static final long COPY_INTERVAL_MILLIS = 500;
     /** Receipts are sent at every full second, because the live status computes its rates per full second. */
-    private static final long RECEIPTS_EVERY = 1_000;
+    private static final long RECEIPT_INTERVAL_MILLIS = 1_000;
 
-    private static final int FULL_ENTRIES = 1_000;
-    private static final int FULL_BYTES = 256 << 10;
+    private static final int MAX_BATCH_ENTRIES = 1_000;
+    private static final int MAX_BATCH_BYTES = 256 << 10;
 
     final LogRetries retries;
     private final KanbanSender sender;
@@ -47,12 +47,12 @@ final class GroupLog implements AutoCloseable {
     private final Map<Instance, List<LogBatch.KanbanCopy>> copies = new LinkedHashMap<>();
     private final Map<Instance, List<Trail>> receipts = new LinkedHashMap<>();
     private final Deque<CompletableFuture<Void>> confirms = new ArrayDeque<>();
-    private int entries;
-    private int bytes;
-    private long lastSent;
+    private int pendingEntries;
+    private int pendingBytes;
+    private long lastSentAt;
 
     GroupLog(GroupContext context) {
-        sender = context.failFastSender();
+        sender = context.openFailFastSender();
         retries = new LogRetries(context);
         clock = context.clock();
     }
@@ -60,23 +60,23 @@ final class GroupLog implements AutoCloseable {
     /**
      * Logs a copy of a kanban.
      *
-     * @param unbatched whether to publish it as a normal message instead of in a batch, so that users can bind their
+     * @param sendsUnbatched whether to publish it as a normal message instead of in a batch, so that users can bind their
      *     own queues to it. Allowed only if none of AION's queues would receive the message
      */
-    void copy(Instance instance, LogBatch.KanbanCopy copy, boolean unbatched) {
-        if (unbatched) {
+    void addCopy(Instance instance, LogBatch.KanbanCopy copy, boolean sendsUnbatched) {
+        if (sendsUnbatched) {
             PublishTarget target = new PublishTarget(Names.afterExchange(instance.service()), copy.routingKey());
-            send(instance, copy.body().length, to -> to.send(target, copy.body(), copy.trail()));
+            send(instance, copy.body().length, via -> via.send(target, copy.body(), copy.trail()));
             return;
         }
         copies.computeIfAbsent(instance, _ -> new ArrayList<>()).add(copy);
-        bytes += copy.body().length;
-        sendIfFull();
+        pendingBytes += copy.body().length;
+        countAndSendIfFull();
     }
 
-    void receipt(Instance instance, Trail trail) {
+    void addReceipt(Instance instance, Trail trail) {
         receipts.computeIfAbsent(instance, _ -> new ArrayList<>()).add(trail);
-        sendIfFull();
+        countAndSendIfFull();
     }
 
     /**
@@ -86,20 +86,20 @@ final class GroupLog implements AutoCloseable {
     long sendDue() {
         long now = clock.millis();
         // The divisions tell whether the clock has entered a new interval since the last send.
-        if (entries > 0 && now / COPIES_EVERY != lastSent / COPIES_EVERY) {
-            if (now / RECEIPTS_EVERY == lastSent / RECEIPTS_EVERY) {
+        if (pendingEntries > 0 && now / COPY_INTERVAL_MILLIS != lastSentAt / COPY_INTERVAL_MILLIS) {
+            if (now / RECEIPT_INTERVAL_MILLIS == lastSentAt / RECEIPT_INTERVAL_MILLIS) {
                 sendCopies();
             } else {
                 sendAll();
             }
-            lastSent = now;
+            lastSentAt = now;
         }
-        return entries == 0 ? Long.MAX_VALUE : COPIES_EVERY - Math.floorMod(now, COPIES_EVERY);
+        return pendingEntries == 0 ? Long.MAX_VALUE : COPY_INTERVAL_MILLIS - Math.floorMod(now, COPY_INTERVAL_MILLIS);
     }
 
     /**
      * Sends all entries and waits for their confirms. For messages that are being retried, it waits only a limited
-     * time; see {@link LogRetries#await}.
+     * time; see {@link LogRetries#awaitConfirms}.
      */
     void flush() throws InterruptedException {
         sendAll();
@@ -110,7 +110,7 @@ final class GroupLog implements AutoCloseable {
                 LOG.warn("the log lacks kanban of rules: {}", e.getMessage());
             }
         }
-        retries.await();
+        retries.awaitConfirms();
     }
 
     @Override
@@ -120,8 +120,8 @@ final class GroupLog implements AutoCloseable {
     }
 
     /** Counts a new entry, and sends all entries if there are too many or they are too large. */
-    private void sendIfFull() {
-        if (++entries >= FULL_ENTRIES || bytes >= FULL_BYTES) {
+    private void countAndSendIfFull() {
+        if (++pendingEntries >= MAX_BATCH_ENTRIES || pendingBytes >= MAX_BATCH_BYTES) {
             sendAll();
         }
     }
@@ -129,38 +129,38 @@ final class GroupLog implements AutoCloseable {
     private void sendAll() {
         sendCopies();
         receipts.forEach((from, trails) ->
-                sendNotice(from, Names.receiptKey(from.number()), Receipt.CONTENT_TYPE, Receipt.write(trails)));
+                sendBatch(from, Names.receiptKey(from.number()), Receipt.CONTENT_TYPE, Receipt.write(trails)));
         receipts.clear();
-        entries = 0;
+        pendingEntries = 0;
     }
 
     private void sendCopies() {
         copies.forEach((from, batch) ->
-                sendNotice(from, Names.batchKey(from.number()), LogBatch.CONTENT_TYPE, LogBatch.write(batch)));
+                sendBatch(from, Names.batchKey(from.number()), LogBatch.CONTENT_TYPE, LogBatch.write(batch)));
         copies.clear();
-        bytes = 0;
+        pendingBytes = 0;
     }
 
-    private void sendNotice(Instance from, String key, String type, byte[] body) {
-        boolean compress = GzippedBody.isCompressible(body);
-        PublishTarget target = new PublishTarget(Names.afterExchange(from.service()), key);
-        String sentType = compress ? type + GzippedBody.CONTENT_TYPE_SUFFIX : type;
-        byte[] sent = compress ? GzippedBody.compress(body) : body;
-        send(from, sent.length, to -> to.sendNotice(target, from.service(), from.number(), sentType, sent));
+    private void sendBatch(Instance from, String routingKey, String contentType, byte[] body) {
+        boolean shouldCompress = GzippedBody.isCompressible(body);
+        PublishTarget target = new PublishTarget(Names.afterExchange(from.service()), routingKey);
+        String sentType = shouldCompress ? contentType + GzippedBody.CONTENT_TYPE_SUFFIX : contentType;
+        byte[] sentBody = shouldCompress ? GzippedBody.compress(body) : body;
+        send(from, sentBody.length, via -> via.sendNotice(target, from.service(), from.number(), sentType, sentBody));
     }
 
     /**
      * Publishes a message, or queues it for a retry if that fails or earlier messages of the rule are still being
      * retried.
      */
-    private void send(Instance from, int size, Publish publish) {
-        Runnable retry = () -> retries.add(from, size, to -> publish.run(to.sender()));
+    private void send(Instance from, int sizeBytes, Publication publication) {
+        Runnable retry = () -> retries.add(from, sizeBytes, via -> publication.publish(via.sender()));
         if (retries.hasPending(from)) {
             retry.run();
             return;
         }
         try {
-            confirms.add(publish.run(sender).exceptionally(_ -> {
+            confirms.add(publication.publish(sender).exceptionally(_ -> {
                 retry.run();
                 return null;
             }));
@@ -169,7 +169,7 @@ final class GroupLog implements AutoCloseable {
         }
     }
 
-    private interface Publish {
-        CompletableFuture<Void> run(KanbanSender sender) throws InterruptedException;
+    private interface Publication {
+        CompletableFuture<Void> publish(KanbanSender sender) throws InterruptedException;
     }
 }

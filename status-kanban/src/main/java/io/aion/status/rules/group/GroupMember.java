@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * is a <em>turn</em>. The rule's inbox consumes its RabbitMQ queue, its outbox sends to RabbitMQ, and its journal holds
  * the state that is committed to Redis.
  *
- * <p>Kanban from the preceding rules ({@code senders}) reach it in one of three ways:
+ * <p>Kanban from the preceding rules ({@code previousMembers}) reach it in one of three ways:
  *
  * <ul>
  * <li>Normally they are passed directly, in memory.
@@ -38,28 +38,28 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>A rule is stalled if it cannot send its outputs, or is paused for being slow. It is <em>ready</em> if it is not
- * stalled, and its outbox and all {@code next} rules can take an output.
+ * stalled, and its outbox and all {@code nextMembers} rules can take an output.
  *
  * <p>A change of services.yml must preserve the order too. A <em>removed</em> rule keeps running until it has worked
  * off its queue. A <em>detour</em> is a queue from which the service broker is still moving kanban, for example after a
  * rename.
  */
-final class GroupMember implements LinkedRule.Host, AutoCloseable {
+final class GroupMember implements LinkedRule.RuleRuntime, AutoCloseable {
 
     /** Limits the size of a commit, even when one rule that splits lists into single kanban feeds another. */
-    private static final int MAX_NEW_OUTPUTS = 1_000;
+    private static final int MAX_WAITING_OUTPUTS = 1_000;
     /** The maximum time in the behind state. Without a limit, other senders could keep the queue filled forever. */
-    private static final long MAX_BEHIND = 60_000;
+    private static final long MAX_BEHIND_MILLIS = 60_000;
     /**
      * If the rule takes longer than this to handle or send its kanban, the timers of downstream rules are held back.
      */
-    private static final long MAX_LAG = 500;
+    private static final long MAX_LAG_MILLIS = 500;
 
     /**
      * The time without activity after which the rule counts as idle. A removed rule is then stopped, so this must cover
      * the few seconds that the service broker needs to route kanban around it.
      */
-    private static final long IDLE_AFTER = 5_000;
+    private static final long IDLE_AFTER_MILLIS = 5_000;
 
     /** Bounds the tracked senders, because plain AMQP clients can claim any name. */
     private static final int MAX_SENDERS = 1_000;
@@ -76,16 +76,16 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
     private final GroupLog log;
     private final Payloads payloads;
     private final @Nullable AlarmPictures pictures;
-    private final List<GroupMember> next;
-    private final List<GroupMember> senders = new ArrayList<>();
-    private final List<PayloadReference> unused = new ArrayList<>();
-    private final Map<Instance, Long> lastSentBy = new HashMap<>();
+    private final List<GroupMember> nextMembers;
+    private final List<GroupMember> previousMembers = new ArrayList<>();
+    private final List<PayloadReference> payloadsToFree = new ArrayList<>();
+    private final Map<Instance, Long> lastSentAtBySender = new HashMap<>();
 
     /**
      * The number of kanban that were diverted to the rule's queue and have not reached its inbox yet. On a busy device,
      * the round trip through RabbitMQ takes seconds.
      */
-    private int diverted;
+    private int divertedCount;
 
     private boolean stalled;
     private boolean ready;
@@ -93,7 +93,7 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
      * Whether the last check found the rule's former queues empty. It has those after a rename or a change of queue
      * type.
      */
-    private boolean moved;
+    private boolean isMoveComplete;
 
     private volatile boolean behind;
 
@@ -103,24 +103,24 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
      */
     private volatile long busySince = Long.MAX_VALUE;
 
-    private volatile long lastBusy = Uptime.millis();
+    private volatile long lastBusyAt = Uptime.millis();
     private long behindSince = Uptime.millis();
     /**
      * When the rule's input last went through a detour. This is wall-clock time, because it is compared with the times
      * of kanban that may arrive much later.
      */
-    private long lastDetour = Long.MIN_VALUE;
+    private long lastDetourAt = Long.MIN_VALUE;
 
     /**
      * Creates a member.
      *
-     * @param group looks up the downstream members, which must already exist
+     * @param memberLookup looks up the downstream members, which must already exist
      */
     GroupMember(
             RuleDefinition definition,
             RuleJournal journal,
             RuleInbox inbox,
-            Function<Instance, GroupMember> group,
+            Function<Instance, GroupMember> memberLookup,
             GroupLog log,
             GroupContext context) {
         this.definition = definition;
@@ -128,49 +128,49 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
         this.inbox = inbox;
         this.log = log;
         this.context = context;
-        context.repeated().add(definition.instance(), journal.outputIds());
+        context.resentOutputs().add(definition.instance(), journal.waitingOutputIds());
         outbox = new RuleOutbox(definition, context);
         health = new RuleHealth(definition);
-        payloads = context.payloads().apply(definition.folder());
+        payloads = context.payloadsFactory().apply(definition.folderName());
         pictures = definition.has(Trait.RAISES_ALARMS)
                 ? new AlarmPictures(definition, payloads, context.home().root().resolve("Data"))
                 : null;
-        rule = new LinkedRule(definition, journal, instance -> group.apply(instance).rule, this);
-        next = definition.next().stream().map(group).toList();
-        for (GroupMember one : next) {
-            one.senders.add(this);
+        rule = new LinkedRule(definition, journal, instance -> memberLookup.apply(instance).rule, this);
+        nextMembers = definition.nextRules().stream().map(memberLookup).toList();
+        for (GroupMember nextMember : nextMembers) {
+            nextMember.previousMembers.add(this);
             // The next rule starts out behind, unless this rule was removed. A removed rule's backlog is older than the
             // kanban in the next rule's queue, so it must not wait for them.
-            one.behind |= !definition.isLeaving();
+            nextMember.behind |= !definition.isLeaving();
         }
     }
 
     /** Determines whether the rule may handle kanban now. Must be called for the downstream members first. */
     void updateReadiness(long now) {
         if (context.upstream().hasDetour(definition)) {
-            lastDetour = context.clock().millis();
+            lastDetourAt = context.clock().millis();
         }
         // A slow rule pauses only to leave time for the other rules of its group.
-        boolean alone = next.isEmpty() && senders.isEmpty();
+        boolean isAlone = nextMembers.isEmpty() && previousMembers.isEmpty();
         stalled =
-                (!alone && health.isPaused(now)) || outbox.next.isBlocked() || outbox.dead.isBlocked() || isUnrouted();
-        ready = !stalled && !outbox.next.isFull() && !outbox.dead.isFull();
+                (!isAlone && health.isPaused(now)) || outbox.toNext.isFullAndStalled() || outbox.toDeadLetters.isFullAndStalled() || isUnrouted();
+        ready = !stalled && !outbox.toNext.isFull() && !outbox.toDeadLetters.isFull();
         // If a removed rule's backlog were diverted to a stalled rule's queue, it would end up behind newer kanban. The
         // removed rule therefore waits, unless that would hold up another rule.
-        boolean mayDivert = !isDraining() || next.size() > 1;
-        for (GroupMember other : next) {
+        boolean mayDivert = !isDraining() || nextMembers.size() > 1;
+        for (GroupMember nextMember : nextMembers) {
             // Each next rule must be able to take an output: in its queue if it is stalled, and otherwise directly.
-            stalled |= other.stalled && other.outbox.ownQueue.isBlocked();
-            ready &= other.stalled ? mayDivert && !other.outbox.ownQueue.isFull() : other.ready && !other.behind;
+            stalled |= nextMember.stalled && nextMember.outbox.toOwnQueue.isFullAndStalled();
+            ready &= nextMember.stalled ? mayDivert && !nextMember.outbox.toOwnQueue.isFull() : nextMember.ready && !nextMember.behind;
             // A removed rule's backlog must not overtake older kanban that are still being moved to the next rule.
-            if (ready && isDraining() && inbox.unhandled() > 0 && other.inbox.unhandled() == 0) {
-                ready = !other.awaitsMove();
+            if (ready && isDraining() && inbox.unhandledCount() > 0 && nextMember.inbox.unhandledCount() == 0) {
+                ready = !nextMember.isAwaitingMove();
             }
         }
         if (stalled) {
             behindSince = now;
         }
-        if (hasDivertedFirst()) {
+        if (isFirstKanbanDiverted()) {
             behind = true;
             behindSince = now;
         }
@@ -178,8 +178,8 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
 
     /** Takes the first kanban from the inbox. */
     QueueDelivery take() {
-        if (diverted > 0 && hasDivertedFirst()) {
-            diverted--;
+        if (divertedCount > 0 && isFirstKanbanDiverted()) {
+            divertedCount--;
         }
         return inbox.take();
     }
@@ -188,19 +188,19 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
      * Returns whether older kanban are still in a queue with the rule's previous name or queue type. May query
      * RabbitMQ.
      */
-    private boolean awaitsMove() {
-        boolean before = moved;
-        moved = context.upstream().areMoved(definition.instance().service()::equals);
-        if (moved && !before) {
+    private boolean isAwaitingMove() {
+        boolean wasMoveComplete = isMoveComplete;
+        isMoveComplete = context.upstream().isMoveComplete(definition.instance().service()::equals);
+        if (isMoveComplete && !wasMoveComplete) {
             // The last kanban have left the old queue, but may not have reached the inbox yet.
             inbox.expectMore();
         }
-        return !moved;
+        return !isMoveComplete;
     }
 
     /** Returns whether the first kanban in the inbox was diverted by a rule of this group. */
-    private boolean hasDivertedFirst() {
-        for (GroupMember sender : senders) {
+    private boolean isFirstKanbanDiverted() {
+        for (GroupMember sender : previousMembers) {
             if (inbox.isFirstFrom(sender.definition.instance())) {
                 return true;
             }
@@ -214,7 +214,7 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
 
     /** Returns whether the rule is paused because its exchange is missing or unbound. Thread-safe. */
     boolean isUnrouted() {
-        return log.retries.blocks(definition.instance());
+        return log.retries.mustPause(definition.instance());
     }
 
     boolean isBehind() {
@@ -227,17 +227,17 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
     }
 
     /** Returns whether the rule forwards its kanban without delay. Thread-safe. */
-    boolean keepsUp() {
-        return Uptime.millis() - busySince < MAX_LAG && outbox.next.oldestAge() < MAX_LAG;
+    boolean isKeepingUp() {
+        return Uptime.millis() - busySince < MAX_LAG_MILLIS && outbox.toNext.oldestAgeMillis() < MAX_LAG_MILLIS;
     }
 
     /** Returns whether the rule has had nothing to do for a few seconds. Thread-safe. */
     boolean isIdle() {
         return busySince == Long.MAX_VALUE
-                && Uptime.millis() - lastBusy > IDLE_AFTER
-                && inbox.isSettled()
+                && Uptime.millis() - lastBusyAt > IDLE_AFTER_MILLIS
+                && inbox.isDrainedAndAcked()
                 && !log.retries.hasPending(definition.instance())
-                && outbox.unconfirmed() == 0;
+                && outbox.unconfirmedCount() == 0;
     }
 
     /** Returns the end times of the windows that the rule may still emit. */
@@ -246,84 +246,84 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
     }
 
     /** Called at the end of a turn, one pass of the group's loop, when all the rule's outputs are in the outbox. */
-    void turnEnded(long now) {
-        Set<Long> open = openWindows();
-        windows.update(open, now);
-        health.turnEnded();
-        if (busySince != Long.MAX_VALUE || !open.isEmpty()) {
-            lastBusy = now;
+    void onTurnEnded(long now) {
+        Set<Long> windowEnds = openWindows();
+        windows.update(windowEnds, now);
+        health.onTurnEnded();
+        if (busySince != Long.MAX_VALUE || !windowEnds.isEmpty()) {
+            lastBusyAt = now;
         }
         busySince = Long.MAX_VALUE;
     }
 
     /**
-     * Leaves the behind state if the queue is empty and nothing is in transit to it, or after {@link #MAX_BEHIND}. May
+     * Leaves the behind state if the queue is empty and nothing is in transit to it, or after {@link #MAX_BEHIND_MILLIS}. May
      * query RabbitMQ.
      */
-    void checkCaughtUp(long now) {
+    void updateBehindState(long now) {
         if (!behind || stalled) {
             return;
         }
         // After a start, a sender's stored outputs may be meant for this queue.
-        if (diverted > 0
-                || !outbox.ownQueue.isEmpty()
-                || senders.stream().anyMatch(one -> !one.outbox.next.isEmpty() && !one.outbox.next.isStalled())
-                || awaitsMove()) {
+        if (divertedCount > 0
+                || !outbox.toOwnQueue.isEmpty()
+                || previousMembers.stream().anyMatch(sender -> !sender.outbox.toNext.isEmpty() && !sender.outbox.toNext.isStalled())
+                || isAwaitingMove()) {
             inbox.expectMore();
         }
-        behind = now - behindSince < MAX_BEHIND
-                && !(inbox.isDrained() && context.connections().queues.isEmpty(definition.queue()));
+        behind = now - behindSince < MAX_BEHIND_MILLIS
+                && !(inbox.isDrained() && context.connections().queueProber.isEmpty(definition.queueName()));
         if (!behind) {
-            diverted = 0;
+            divertedCount = 0;
         }
     }
 
     /** Adds a task that frees the payloads that the rule has received since the last call and has not forwarded. */
-    void addFreeTask(List<Runnable> steps) {
-        if (!unused.isEmpty()) {
-            List<PayloadReference> references = List.copyOf(unused);
-            steps.add(() -> payloads.free(references));
-            unused.clear();
+    void addFreeTask(List<Runnable> tasks) {
+        if (!payloadsToFree.isEmpty()) {
+            List<PayloadReference> references = List.copyOf(payloadsToFree);
+            tasks.add(() -> payloads.free(references));
+            payloadsToFree.clear();
         }
     }
 
     /** Copies the state, with its timers converted from the rule's own clock to the wall clock. */
     RuleSnapshot snapshot() {
-        long shift = context.clock().millis() - journal.now();
+        long clockOffset = context.clock().millis() - journal.now();
         Map<String, StateEntry> entries = journal.read((_, state) -> new HashMap<>(state.entries()));
         entries.replaceAll((_, entry) -> entry.due() == StateEntry.NEVER
                 ? entry
-                : new StateEntry(entry.value(), entry.due() + shift, entry.evictable()));
-        Map<String, Long> last = new HashMap<>();
-        lastSentBy.forEach((sender, sent) -> last.put(sender.service() + "." + sender.number(), sent));
-        return new RuleSnapshot(definition.instance(), definition.kind(), entries, last);
+                : new StateEntry(entry.value(), entry.due() + clockOffset, entry.evictable()));
+        Map<String, Long> lastSentAt = new HashMap<>();
+        lastSentAtBySender.forEach((sender, sent) -> lastSentAt.put(sender.service() + "." + sender.number(), sent));
+        return new RuleSnapshot(definition.instance(), definition.kind(), entries, lastSentAt);
     }
 
     @Override
-    public long micros() {
+    public long nowMicros() {
         return Micros.now(context.clock());
     }
 
     @Override
     public boolean wasRerouted(long time) {
         // The margin covers the kanban that were still in transit when the detour ended.
-        return time <= lastDetour + LinkedRule.SLACK;
+        return time <= lastDetourAt + LinkedRule.TIMER_SLACK_MILLIS;
     }
 
     @Override
-    public boolean cameByFormerRoute(Trail trail) {
+    public boolean wasReceivedByFormerRoute(Trail trail) {
         // Case 1: a rule was inserted before this one, and this rule has already handled the kanban's parent.
         for (String parent : trail.parents()) {
             if (journal.wasHandled(parent)
-                    && context.repeated().senderOf(parent).orElse(null) instanceof Instance sender) {
+                    && context.resentOutputs().senderOf(parent).orElse(null) instanceof Instance sender) {
                 // If services.yml has both routes, the kanban is meant to arrive twice.
                 return !definition.sendingRules().contains(sender);
             }
         }
-        for (GroupMember sender : senders) {
+        for (GroupMember sender : previousMembers) {
             // Case 2: the preceding rule was removed, and has already handled this kanban and passed on the result.
             if (sender.isDraining() && sender.journal.wasHandled(trail.id())) {
-                return context.repeated().senderOf(trail.id()).isPresent();
+                return context.resentOutputs().senderOf(trail.id()).isPresent();
             }
         }
         return false;
@@ -334,61 +334,61 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
      * diverted.
      */
     @Override
-    public boolean takesDirectly() {
+    public boolean tryAcceptDirect() {
         long now = Uptime.millis();
         if (behind
                 || stalled
                 || health.isPaused(now)
                 || health.hasUsedUpTurn()
-                || journal.newOutputs() >= MAX_NEW_OUTPUTS) {
+                || journal.waitingOutputCount() >= MAX_WAITING_OUTPUTS) {
             behind = true;
             behindSince = now;
-            diverted++;
+            divertedCount++;
         }
         return !behind;
     }
 
     @Override
-    public void entered(Trail trail) {
-        health.started(Uptime.millis());
+    public void onHandlerStart(Trail trail) {
+        health.recordStart(Uptime.millis());
         busySince = Math.min(busySince, Uptime.millis());
         Instance sender = new Instance(trail.service(), trail.number());
-        if (lastSentBy.size() < MAX_SENDERS || lastSentBy.containsKey(sender)) {
-            lastSentBy.put(sender, trail.sent());
+        if (lastSentAtBySender.size() < MAX_SENDERS || lastSentAtBySender.containsKey(sender)) {
+            lastSentAtBySender.put(sender, trail.sent());
         }
     }
 
     @Override
     public Kanban annotatePayloads(Kanban kanban) {
-        return pictures == null ? kanban : pictures.withPath(kanban);
+        return pictures == null ? kanban : pictures.withPicturePath(kanban);
     }
 
     @Override
-    public Step settlePayloads(@Nullable Kanban received, Step step) {
+    public Step preparePayloads(@Nullable Kanban received, Step step) {
         List<RuleOutput> outputs = step.outputs();
         if (pictures != null) {
-            outputs = pictures.attach(received, step);
+            outputs = pictures.saveAndAttach(received, step);
         } else if (received != null && Payloads.handedOn(received) != null) {
             outputs = outputs.stream()
-                    .map(one -> PayloadReaders.adjust(one, definition, payloads))
+                    .map(output -> PayloadReaderCounts.adjust(output, definition, payloads))
                     .toList();
         }
         return new Step(outputs, step.written(), step.removed());
     }
 
     @Override
-    public void handled(Kanban kanban, List<RuleOutput> outputs) {
-        health.finished("", Uptime.millis());
+    public void onHandled(Kanban kanban, List<RuleOutput> outputs) {
+        health.recordEnd("", Uptime.millis());
         if (Payloads.handedOn(kanban) != null) {
-            List<@Nullable Object> handedOn = new ArrayList<>();
-            outputs.forEach(output -> handedOn.add(Payloads.handedOn(output.kanban())));
-            unused.addAll(Payloads.unused(kanban, handedOn));
+            List<@Nullable Object> forwardedPayloads = new ArrayList<>();
+            outputs.forEach(output -> forwardedPayloads.add(Payloads.handedOn(output.kanban())));
+            payloadsToFree.addAll(Payloads.unused(kanban, forwardedPayloads));
         }
     }
 
     @Override
-    public void refused(String reason) {
-        health.finished(reason, Uptime.millis());
+    public void onRejected(String reason) {
+        health.recordEnd(reason, Uptime.millis());
     }
 
     @Override
@@ -397,13 +397,13 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
     }
 
     @Override
-    public void receipt(Trail trail) {
-        log.receipt(definition.instance(), trail);
+    public void logReceipt(Trail trail) {
+        log.addReceipt(definition.instance(), trail);
     }
 
     @Override
-    public void copy(LogBatch.KanbanCopy copy, boolean ends) {
-        log.copy(definition.instance(), copy, ends);
+    public void logCopy(LogBatch.KanbanCopy copy, boolean endsFlow) {
+        log.addCopy(definition.instance(), copy, endsFlow);
     }
 
     @Override

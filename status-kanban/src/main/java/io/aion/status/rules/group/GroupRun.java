@@ -39,25 +39,25 @@ final class GroupRun implements AutoCloseable {
     /**
      * The commit interval while no output leaves the group. Each commit costs a disk sync in both Redis and RabbitMQ.
      */
-    private static final long COMMIT_EVERY = 5_000;
+    private static final long COMMIT_INTERVAL_MILLIS = 5_000;
     /** The commit interval if a rule has the setting {@code inMemory}, with which the user minimizes disk writes. */
-    private static final long COMMIT_IN_MEMORY = 15_000;
+    private static final long IN_MEMORY_COMMIT_INTERVAL_MILLIS = 15_000;
     /** The commit delay after an output was sent. A crash before that commit repeats the output. */
-    private static final long COMMIT_SOON = 20;
+    private static final long SHORT_COMMIT_DELAY_MILLIS = 20;
     /** The maximum time spent on kanban before timers and outputs are processed. */
-    private static final long MAX_TURN = 50;
+    private static final long MAX_TURN_MILLIS = 50;
 
     /** The members in topological order, upstream first. */
     final SequencedMap<Instance, GroupMember> members = new LinkedHashMap<>();
 
-    final PoisonKanbanDetector poison;
+    final PoisonKanbanDetector poisonDetector;
     private final Map<Instance, RuleJournal> journals = new HashMap<>();
     private final GroupContext context;
-    private final Confirms confirms;
+    private final ConfirmTracker confirms;
     private final GroupLog log;
     private final GroupTimers timers;
-    private final HeldKanban unacked = new HeldKanban();
-    private final RedisSync sync = new RedisSync();
+    private final UnackedKanban unacked = new UnackedKanban();
+    private final RedisSyncTracker redisSync = new RedisSyncTracker();
     /**
      * Tasks that free payloads (data stored outside a kanban) at the next commit. They don't wait for Redis to sync
      * that commit, because a camera sends its next frame only when an earlier one is freed.
@@ -70,13 +70,13 @@ final class GroupRun implements AutoCloseable {
     private final boolean usesStore;
 
     /** Whether the group's kanban reach a stateful rule, which would count a duplicate twice. */
-    private final boolean feedsState;
+    private final boolean feedsStatefulRule;
 
     private final boolean inMemory;
     /** Whether the group has a rule that was removed from services.yml but is still finishing its work. */
-    private final boolean hasLeaving;
+    private final boolean hasRemovedRule;
 
-    private long commitAt = Long.MAX_VALUE;
+    private long nextCommitAt = Long.MAX_VALUE;
 
     /**
      * Creates a run.
@@ -90,8 +90,8 @@ final class GroupRun implements AutoCloseable {
             GroupContext context,
             Executor groupThread) {
         this.context = context;
-        confirms = new Confirms(groupThread);
-        poison = new PoisonKanbanDetector(context.store());
+        confirms = new ConfirmTracker(groupThread);
+        poisonDetector = new PoisonKanbanDetector(context.store());
         log = new GroupLog(context);
         // Create the downstream members first, because each member links to the next ones.
         for (int i = rules.size() - 1; i >= 0; i--) {
@@ -108,55 +108,55 @@ final class GroupRun implements AutoCloseable {
         }
         timers = new GroupTimers(members, context);
         usesStore = journals.stream().anyMatch(RuleJournal::needsStore);
-        feedsState = members.keySet().stream().anyMatch(context.feedsState());
-        hasLeaving = rules.stream().anyMatch(RuleDefinition::isLeaving);
+        feedsStatefulRule = members.keySet().stream().anyMatch(context.feedsStatefulRule());
+        hasRemovedRule = rules.stream().anyMatch(RuleDefinition::isLeaving);
         inMemory = rules.stream().anyMatch(RuleDefinition::receivesInMemory);
     }
 
     void start() throws InterruptedException {
-        if (feedsState) {
+        if (feedsStatefulRule) {
             // Output IDs are derived from a rule's name. Store the name, so that the IDs stay the same after a rename
             // and duplicates are still recognized.
-            journals.values().forEach(RuleJournal::keepName);
+            journals.values().forEach(RuleJournal::keepStoredName);
             context.store().commit(journals);
         }
-        timers.advance(Uptime.millis());
+        timers.advanceClocks(Uptime.millis());
         members.sequencedValues().reversed().forEach(member -> member.rule.start());
         commit();
         for (GroupMember member : members.values()) {
-            member.turnEnded(Uptime.millis());
+            member.onTurnEnded(Uptime.millis());
             context.upstream().add(member);
         }
     }
 
     /** Processes the waiting kanban, timers and commits. Returns how long the thread may sleep unless it is woken. */
-    long turn() throws InterruptedException {
+    long runTurn() throws InterruptedException {
         long start = Uptime.millis();
-        timers.advance(start);
-        GroupMember next = nextToWork();
+        timers.advanceClocks(start);
+        GroupMember nextMember = nextMemberToRun();
         // Handle kanban until a commit is needed, the outputs pile up, or the turn's time is over.
-        while (next != null
+        while (nextMember != null
                 && !unacked.needsCommit()
-                && newOutputs() < RuleInbox.PREFETCH
+                && waitingOutputCount() < RuleInbox.PREFETCH
                 && members.values().stream().noneMatch(member -> member.journal.hasLargeOutputs())
-                && Uptime.millis() - start < MAX_TURN) {
-            attempt(next, next.take());
-            next = nextToWork();
+                && Uptime.millis() - start < MAX_TURN_MILLIS) {
+            handleWithPoisonCheck(nextMember, nextMember.take());
+            nextMember = nextMemberToRun();
         }
         long now = Uptime.millis();
-        long pause = timers.wake(now);
-        if (unacked.hasUncommitted() || (usesStore && journals.values().stream().anyMatch(RuleJournal::isChanged))) {
-            commitWithin(inMemory ? COMMIT_IN_MEMORY : COMMIT_EVERY);
+        long sleepMillis = timers.fireDueTimers(now);
+        if (unacked.hasUncommitted() || (usesStore && journals.values().stream().anyMatch(RuleJournal::hasChanges))) {
+            commitWithin(inMemory ? IN_MEMORY_COMMIT_INTERVAL_MILLIS : COMMIT_INTERVAL_MILLIS);
         }
-        if (now >= commitAt || unacked.needsCommit() || newOutputs() > 0) {
+        if (now >= nextCommitAt || unacked.needsCommit() || waitingOutputCount() > 0) {
             commit();
         }
-        members.values().forEach(member -> member.turnEnded(Uptime.millis()));
-        acknowledge();
+        members.values().forEach(member -> member.onTurnEnded(Uptime.millis()));
+        acknowledgeSynced();
         // Wake up early to poll an inbox that is filling, or to see whether Redis has synced a commit.
-        pause = Math.min(pause, awaitsBacklog() ? MAX_TURN : unacked.hasCommitted() ? RedisSync.POLL_INTERVAL : pause);
-        pause = Math.min(Math.min(pause, log.sendDue()), commitAt - now);
-        return next == null ? pause : 0;
+        sleepMillis = Math.min(sleepMillis, isAwaitingBacklog() ? MAX_TURN_MILLIS : unacked.hasCommitted() ? RedisSyncTracker.POLL_INTERVAL_MILLIS : sleepMillis);
+        sleepMillis = Math.min(Math.min(sleepMillis, log.sendDue()), nextCommitAt - now);
+        return nextMember == null ? sleepMillis : 0;
     }
 
     /** Stores all journals atomically, then sends their outputs. */
@@ -167,15 +167,15 @@ final class GroupRun implements AutoCloseable {
         } else {
             journals.values().forEach(RuleJournal::skipCommit);
         }
-        commitAt = Long.MAX_VALUE;
+        nextCommitAt = Long.MAX_VALUE;
         unacked.markCommitted(Uptime.millis());
         freeAtCommit.forEach(Runnable::run);
         freeAtCommit.clear();
         for (GroupMember member : members.values()) {
             for (UnsentOutput output : member.journal.takeOutputs()) {
                 long sequence = output.sequence();
-                confirms.settle(
-                        member.outbox.sendOrPark(output, member.inbox),
+                confirms.track(
+                        member.outbox.sendOrDeadLetter(output, member.inbox),
                         () -> onOutputConfirmed(member, sequence),
                         reason -> {
                             throw new IllegalStateException("an output was neither sent nor parked: " + reason);
@@ -192,8 +192,8 @@ final class GroupRun implements AutoCloseable {
     void finish(BlockingQueue<Runnable> tasks) throws InterruptedException {
         commit();
         // Kanban whose commit Redis has not synced yet are redelivered, and the journal recognizes them as duplicates.
-        acknowledge();
-        confirms.await(tasks);
+        acknowledgeSynced();
+        confirms.awaitAll(tasks);
         commit();
     }
 
@@ -202,12 +202,12 @@ final class GroupRun implements AutoCloseable {
      * would give the same outputs new IDs. A group that feeds a stateful rule always stores them, because
      * {@code services.yml} may also change while AION is stopped.
      *
-     * @param replaced whether the group ends because {@code services.yml} has changed
+     * @param isReplaced whether the group ends because {@code services.yml} has changed
      */
-    void handOver(boolean replaced) {
-        if (!usesStore && feedsState) {
-            context.store().handOver(journals);
-        } else if (!usesStore && replaced) {
+    void storeFinalState(boolean isReplaced) {
+        if (!usesStore && feedsStatefulRule) {
+            context.store().commitFinal(journals);
+        } else if (!usesStore && isReplaced) {
             context.store().commit(journals);
         }
     }
@@ -219,73 +219,73 @@ final class GroupRun implements AutoCloseable {
     }
 
     /** Acknowledges the kanban whose commit Redis has synced to disk. */
-    private void acknowledge() {
+    private void acknowledgeSynced() {
         long start = Uptime.millis();
-        if (usesStore && unacked.hasCommitted() && sync.isDue(start)) {
-            sync.record(context.store().isSyncing(), start, Uptime.millis());
+        if (usesStore && unacked.hasCommitted() && redisSync.isPollDue(start)) {
+            redisSync.recordPoll(context.store().isSyncing(), start, Uptime.millis());
             // "No sync is running" is also what Redis reports if it was killed during a disk stall and has lost
             // commits. So verify that the commits are still there.
-            context.store().check(journals);
+            context.store().verifyCommits(journals);
         }
-        unacked.acknowledge(usesStore ? sync.safeUntil() : Long.MAX_VALUE, sync.isStalled());
+        unacked.acknowledge(usesStore ? redisSync.syncedUntil() : Long.MAX_VALUE, redisSync.isStalled());
     }
 
     /**
      * Returns whether to wait for an inbox to fill. While a removed rule drains its queue, one sender's kanban are
      * split over two queues. To keep their order, the first kanban of both queues must be known.
      */
-    private boolean awaitsBacklog() {
-        return hasLeaving
-                && members.values().stream().anyMatch(one -> one.isReady() && !one.isBehind() && one.inbox.isFilling());
+    private boolean isAwaitingBacklog() {
+        return hasRemovedRule
+                && members.values().stream().anyMatch(eachMember -> eachMember.isReady() && !eachMember.isBehind() && eachMember.inbox.isAwaitingDelivery());
     }
 
     /**
      * Returns the ready member with the oldest kanban, so that a backlog across several queues is processed in send
      * order.
      */
-    private @Nullable GroupMember nextToWork() {
+    private @Nullable GroupMember nextMemberToRun() {
         long now = Uptime.millis();
         members.sequencedValues().reversed().forEach(member -> member.updateReadiness(now));
         // Check this before comparing the inboxes. In the reverse order, an older kanban could arrive after the
         // comparison, end the wait, and be overtaken by the newer one that the comparison chose.
-        if (awaitsBacklog()) {
+        if (isAwaitingBacklog()) {
             return null;
         }
-        long oldest = Long.MAX_VALUE;
-        GroupMember found = null;
+        long oldestSentAt = Long.MAX_VALUE;
+        GroupMember oldestMember = null;
         for (GroupMember member : members.sequencedValues().reversed()) {
-            long sent = member.inbox.firstSent();
-            if (member.isReady() && sent < oldest) {
-                oldest = sent;
-                found = member;
+            long sentAt = member.inbox.firstSentAt();
+            if (member.isReady() && sentAt < oldestSentAt) {
+                oldestSentAt = sentAt;
+                oldestMember = member;
             }
         }
-        return found;
+        return oldestMember;
     }
 
     /**
      * Handles a delivery. A suspected poison kanban gets a separate commit, so that a failure can be attributed to it.
      */
-    private void attempt(GroupMember member, QueueDelivery delivery) throws InterruptedException {
-        if (!poison.isSuspect(delivery)
+    private void handleWithPoisonCheck(GroupMember member, QueueDelivery delivery) throws InterruptedException {
+        if (!poisonDetector.isSuspect(delivery)
                 || member.journal.wasHandled(delivery.trail().id())) {
             handle(member, delivery);
             return;
         }
         Instance rule = member.definition.instance();
         commit();
-        if (poison.begin(rule, delivery)) {
+        if (poisonDetector.beginAttempt(rule, delivery)) {
             try {
                 handle(member, delivery);
                 commit();
             } catch (InterruptedException | CancellationException stop) {
                 // The group was stopped while RabbitMQ blocked publishing, which is not this kanban's fault.
-                poison.end(rule, delivery);
+                poisonDetector.endAttempt(rule, delivery);
                 throw stop;
             }
-            poison.end(rule, delivery);
+            poisonDetector.endAttempt(rule, delivery);
         } else {
-            confirms.park(member, delivery, PoisonKanbanDetector.REASON);
+            confirms.deadLetter(member, delivery, PoisonKanbanDetector.DEAD_LETTER_REASON);
         }
     }
 
@@ -295,20 +295,20 @@ final class GroupRun implements AutoCloseable {
         try {
             kanban = delivery.kanban();
         } catch (InvalidKanbanException e) {
-            confirms.park(member, delivery, e.reason());
+            confirms.deadLetter(member, delivery, e.reason());
             return;
         }
         // The batch index is -1 unless the kanban arrived in a batch of readings.
         Optional<String> refusal = member.rule.receive(
                 kanban, trail, trail.time(context.clock()).toEpochMilli(), delivery.batchIndex() >= 0);
         if (refusal.isPresent()) {
-            confirms.park(member, delivery, refusal.get());
+            confirms.deadLetter(member, delivery, refusal.get());
             return;
         }
         List<Runnable> freeTasks = new ArrayList<>(0);
-        members.values().forEach(one -> one.addFreeTask(freeTasks));
+        members.values().forEach(eachMember -> eachMember.addFreeTask(freeTasks));
         if (!freeTasks.isEmpty()) {
-            commitWithin(COMMIT_SOON);
+            commitWithin(SHORT_COMMIT_DELAY_MILLIS);
         }
         if (usesStore) {
             freeAtCommit.addAll(freeTasks);
@@ -319,8 +319,8 @@ final class GroupRun implements AutoCloseable {
             // Acknowledge immediately, because a kanban without an ID would be counted twice if it were redelivered.
             commit();
             delivery.acknowledge();
-        } else if (!usesStore && newOutputs() > 0) {
-            sendUnstored(member, delivery);
+        } else if (!usesStore && waitingOutputCount() > 0) {
+            sendWithoutCommit(member, delivery);
         } else if (delivery.batchIndex() < 0) {
             unacked.add(delivery::acknowledge, delivery.size());
         } else {
@@ -329,41 +329,41 @@ final class GroupRun implements AutoCloseable {
     }
 
     /** Sends a stateless group's outputs without a commit. The input is acknowledged only after they are confirmed. */
-    private void sendUnstored(GroupMember member, QueueDelivery delivery) {
-        List<CompletableFuture<Void>> all = new ArrayList<>();
-        for (GroupMember one : members.values()) {
-            for (UnsentOutput output : one.journal.takeOutputs()) {
+    private void sendWithoutCommit(GroupMember member, QueueDelivery delivery) {
+        List<CompletableFuture<Void>> outputConfirms = new ArrayList<>();
+        for (GroupMember eachMember : members.values()) {
+            for (UnsentOutput output : eachMember.journal.takeOutputs()) {
                 long sequence = output.sequence();
-                all.add(one.outbox.send(output, one.journal));
-                confirms.settle(
-                        all.getLast(), () -> one.journal.markSent(sequence), _ -> one.journal.markSent(sequence));
+                outputConfirms.add(eachMember.outbox.send(output, eachMember.journal));
+                confirms.track(
+                        outputConfirms.getLast(), () -> eachMember.journal.markConfirmed(sequence), _ -> eachMember.journal.markConfirmed(sequence));
             }
         }
-        CompletableFuture<Void> confirmed = CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new));
-        Consumer<String> giveUp = reason -> {
-            member.journal.forget(delivery.trail().id());
+        CompletableFuture<Void> allConfirmed = CompletableFuture.allOf(outputConfirms.toArray(CompletableFuture<?>[]::new));
+        Consumer<String> deadLetter = reason -> {
+            member.journal.unmarkHandled(delivery.trail().id());
             delivery.deadLetter("its output was refused: " + reason);
         };
-        unacked.add(() -> confirms.settle(confirmed, delivery::acknowledge, giveUp), delivery.size());
-        commitWithin(COMMIT_SOON);
+        unacked.add(() -> confirms.track(allConfirmed, delivery::acknowledge, deadLetter), delivery.size());
+        commitWithin(SHORT_COMMIT_DELAY_MILLIS);
     }
 
     private void onOutputConfirmed(GroupMember member, long sequence) {
-        member.journal.markSent(sequence);
+        member.journal.markConfirmed(sequence);
         // Commit soon, so that a crash does not repeat the output. With inMemory, only alarms get this extra write.
         if (!inMemory || member.definition.has(Trait.RAISES_ALARMS)) {
-            commitWithin(COMMIT_SOON);
+            commitWithin(SHORT_COMMIT_DELAY_MILLIS);
         }
     }
 
     private void commitWithin(long millis) {
-        commitAt = Math.min(commitAt, Uptime.millis() + millis);
+        nextCommitAt = Math.min(nextCommitAt, Uptime.millis() + millis);
     }
 
-    private int newOutputs() {
+    private int waitingOutputCount() {
         int count = 0;
         for (GroupMember member : members.values()) {
-            count += member.journal.newOutputs();
+            count += member.journal.waitingOutputCount();
         }
         return count;
     }

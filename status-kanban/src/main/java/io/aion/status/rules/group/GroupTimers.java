@@ -21,36 +21,36 @@ import java.util.Map;
  */
 final class GroupTimers {
 
-    /** The longest time between two calls of {@link #wake}. */
-    private static final long TICK = 1_000;
+    /** The longest time between two calls of {@link #fireDueTimers}. */
+    private static final long TICK_MILLIS = 1_000;
     /** The interval between checks of a queue that is not empty. */
-    private static final long RETRY = 100;
+    private static final long RETRY_MILLIS = 100;
     /** How long an upstream backlog may delay an alarm's timer. The upstream microservice may never run again. */
-    private static final long MAX_ALARM_HOLD = 60_000;
+    private static final long MAX_ALARM_HOLD_MILLIS = 60_000;
     /** How long an upstream backlog may delay a window. A late total is better than an incomplete one. */
-    private static final long MAX_WINDOW_HOLD = 3_600_000;
+    private static final long MAX_WINDOW_HOLD_MILLIS = 3_600_000;
     /**
      * The extra wait after an upstream backlog has cleared, so that its last kanban can pass through the upstream
      * handlers. It applies only if the backlog itself lasted at least this long.
      */
-    private static final long SETTLE = 1_000;
+    private static final long GRACE_PERIOD_MILLIS = 1_000;
 
     /**
      * Limits the timers that a rule fires in one call. This keeps the commit of its state short when many windows close
      * at once.
      */
-    private static final int MAX_WAKES = 200;
+    private static final int MAX_TIMERS_PER_CALL = 200;
 
     private final Map<Instance, GroupMember> members;
     private final GroupContext context;
-    private long lastAdvance = Uptime.millis();
-    /** The earliest time at which {@link #wake} checks the timers again. */
-    private long notBefore;
+    private long lastAdvanceAt = Uptime.millis();
+    /** The earliest time at which {@link #fireDueTimers} checks the timers again. */
+    private long nextCheckAt;
 
     /** Since when each rule has continuously had an upstream backlog. */
-    private final Map<Instance, Long> heldSince = new HashMap<>();
+    private final Map<Instance, Long> backlogSince = new HashMap<>();
 
-    private final Map<Instance, Long> settledAt = new HashMap<>();
+    private final Map<Instance, Long> gracePeriodEnd = new HashMap<>();
 
     /**
      * Creates the timers.
@@ -63,14 +63,14 @@ final class GroupTimers {
     }
 
     /** Advances the rules' clocks. The step is capped, because a long gap means that this process was suspended. */
-    void advance(long now) {
-        long elapsed = Math.min(now - lastAdvance, TICK + 2 * RETRY);
-        lastAdvance = now;
+    void advanceClocks(long now) {
+        long elapsed = Math.min(now - lastAdvanceAt, TICK_MILLIS + 2 * RETRY_MILLIS);
+        lastAdvanceAt = now;
         for (GroupMember member : members.values()) {
-            if (isScheduled(member)) {
-                long before = member.journal.now();
+            if (isSchedule(member)) {
+                long previousTime = member.journal.now();
                 member.journal.setNow(context.clock().millis());
-                if (member.journal.now() < before) {
+                if (member.journal.now() < previousTime) {
                     // The wall clock was set back, so the schedule must compute its next time again.
                     member.rule.start();
                 }
@@ -81,42 +81,42 @@ final class GroupTimers {
     }
 
     /** Fires the timers that are due. Returns the time until the next call. */
-    long wake(long now) {
-        if (now < notBefore) {
-            return notBefore - now;
+    long fireDueTimers(long now) {
+        if (now < nextCheckAt) {
+            return nextCheckAt - now;
         }
-        long pause = TICK;
+        long sleepMillis = TICK_MILLIS;
         for (GroupMember member : members.values()) {
             // Timers fire slightly late, so that kanban in transit arrive first. A schedule has no input to wait for.
-            long until = member.journal.now() - (isScheduled(member) ? 0 : LinkedRule.SLACK);
-            long next = member.isDraining() ? StateEntry.NEVER : member.journal.nextTime();
+            long fireUntil = member.journal.now() - (isSchedule(member) ? 0 : LinkedRule.TIMER_SLACK_MILLIS);
+            long nextTimer = member.isDraining() ? StateEntry.NEVER : member.journal.nextTimerAt();
             if (member.isBehind() || !member.isReady()) {
                 // The rule must first work off its queue, or can't pass on outputs now.
-                member.checkCaughtUp(now);
-                notBefore = now + RETRY;
-            } else if (next > until) {
+                member.updateBehindState(now);
+                nextCheckAt = now + RETRY_MILLIS;
+            } else if (nextTimer > fireUntil) {
                 // No timer is due yet, so sleep at most until the next one.
-                heldSince.remove(member.definition.instance());
-                pause = Math.min(until + pause, next) - until;
-            } else if (member.inbox.isReading() && (isScheduled(member) || nothingWaits(member, until - next))) {
-                for (int i = 0; member.rule.wake(until); i++) {
-                    if (i == MAX_WAKES || members.values().stream().anyMatch(one -> one.journal.hasLargeOutputs())) {
+                backlogSince.remove(member.definition.instance());
+                sleepMillis = Math.min(fireUntil + sleepMillis, nextTimer) - fireUntil;
+            } else if (member.inbox.isReading() && (isSchedule(member) || hasNoOlderKanban(member, fireUntil - nextTimer))) {
+                for (int i = 0; member.rule.fireNextTimer(fireUntil); i++) {
+                    if (i == MAX_TIMERS_PER_CALL || members.values().stream().anyMatch(other -> other.journal.hasLargeOutputs())) {
                         // Continue in the next turn. The downstream rules must receive the remaining outputs before
                         // their own timers fire.
                         return 0;
                     }
                 }
-                notBefore = now + RETRY;
+                nextCheckAt = now + RETRY_MILLIS;
             } else {
-                notBefore = now + RETRY;
+                nextCheckAt = now + RETRY_MILLIS;
             }
             // A rule that passes on each kanban, such as compute, uses timers only to expire its state.
-            boolean sends = !member.definition.has(Trait.HANDS_ON_EACH);
-            member.health.setOverdue(sends && member.journal.nextTime() < until - MAX_ALARM_HOLD, now);
+            boolean timersSendOutputs = !member.definition.has(Trait.HANDS_ON_EACH);
+            member.health.setOverdue(timersSendOutputs && member.journal.nextTimerAt() < fireUntil - MAX_ALARM_HOLD_MILLIS, now);
             // The downstream rules must know about the windows that were opened in this turn.
             member.windows.add(member.openWindows());
         }
-        return notBefore > now ? RETRY : pause;
+        return nextCheckAt > now ? RETRY_MILLIS : sleepMillis;
     }
 
     /**
@@ -124,35 +124,35 @@ final class GroupTimers {
      * that has just left an upstream queue. Once the timer has been held for the maximum time, only the rule's own
      * queue counts.
      *
-     * @param overdue how long ago the timer was due
+     * @param overdueMillis how long ago the timer was due
      */
-    private boolean nothingWaits(GroupMember member, long overdue) {
+    private boolean hasNoOlderKanban(GroupMember member, long overdueMillis) {
         RuleDefinition rule = member.definition;
-        long due = context.clock().millis() - LinkedRule.SLACK - overdue;
-        Upstream upstream = context.upstream();
-        if (overdue > (rule.has(Trait.RAISES_ALARMS) ? MAX_ALARM_HOLD : MAX_WINDOW_HOLD)) {
-            return upstream.isEmpty(rule.instance());
+        long dueAt = context.clock().millis() - LinkedRule.TIMER_SLACK_MILLIS - overdueMillis;
+        UpstreamTracker upstream = context.upstream();
+        if (overdueMillis > (rule.has(Trait.RAISES_ALARMS) ? MAX_ALARM_HOLD_MILLIS : MAX_WINDOW_HOLD_MILLIS)) {
+            return upstream.isQueueDrained(rule.instance());
         }
-        return hasSettled(rule.instance(), upstream.isClear(rule, members.keySet(), due))
-                && upstream.isEmpty(rule.instance())
-                && !context.connections().queues.hasJustRecovered();
+        return isClearAfterGracePeriod(rule.instance(), upstream.isClear(rule, members.keySet(), dueAt))
+                && upstream.isQueueDrained(rule.instance())
+                && !context.connections().queueProber.hasJustRecovered();
     }
 
     /**
      * Records whether the upstream queues are clear. Returns {@code true} if they are, and any grace period has passed.
      */
-    private boolean hasSettled(Instance rule, boolean clear) {
+    private boolean isClearAfterGracePeriod(Instance rule, boolean isClear) {
         long now = Uptime.millis();
-        if (!clear) {
-            heldSince.putIfAbsent(rule, now);
-        } else if (heldSince.remove(rule) instanceof Long since && now - since >= SETTLE) {
-            settledAt.put(rule, now + SETTLE);
+        if (!isClear) {
+            backlogSince.putIfAbsent(rule, now);
+        } else if (backlogSince.remove(rule) instanceof Long since && now - since >= GRACE_PERIOD_MILLIS) {
+            gracePeriodEnd.put(rule, now + GRACE_PERIOD_MILLIS);
         }
-        return clear && now >= settledAt.getOrDefault(rule, now);
+        return isClear && now >= gracePeriodEnd.getOrDefault(rule, now);
     }
 
     /** Returns whether the rule is a schedule, which follows the wall clock and does not wait for kanban. */
-    private static boolean isScheduled(GroupMember member) {
+    private static boolean isSchedule(GroupMember member) {
         return member.definition.has(Trait.SOURCE);
     }
 }

@@ -25,9 +25,9 @@ final class LogRetries implements AutoCloseable {
      * How long a message may wait before its rule pauses. The exchange is normally bound 2 s after a change of
      * services.yml, and a sender retries at least every 5 s.
      */
-    private static final long MAX_WAIT = 10_000;
+    private static final long MAX_WAIT_MILLIS = 10_000;
 
-    private static final long POLL = 20;
+    private static final long POLL_INTERVAL_MILLIS = 20;
 
     private final GroupContext context;
     private final Map<Instance, SendBuffer> buffers = new ConcurrentHashMap<>();
@@ -40,7 +40,7 @@ final class LogRetries implements AutoCloseable {
     /** Queues a message without blocking. It is retried until RabbitMQ routes it. */
     synchronized void add(Instance rule, int bytes, SendBuffer.Message message) {
         if (!closed) {
-            var _ = buffers.computeIfAbsent(rule, _ -> open())
+            var _ = buffers.computeIfAbsent(rule, _ -> newBuffer())
                     .add(bytes, message)
                     .exceptionally(failure -> {
                         LOG.warn("the log lacks kanban of {}: {}", rule.service(), failure.getMessage());
@@ -54,15 +54,15 @@ final class LogRetries implements AutoCloseable {
     }
 
     /** Returns whether the rule must pause until its messages are confirmed. */
-    boolean blocks(Instance rule) {
-        return buffers.get(rule) instanceof SendBuffer buffer && (buffer.isFull() || buffer.oldestAge() >= MAX_WAIT);
+    boolean mustPause(Instance rule) {
+        return buffers.get(rule) instanceof SendBuffer buffer && (buffer.isFull() || buffer.oldestAgeMillis() >= MAX_WAIT_MILLIS);
     }
 
     /** Waits until each rule's messages are confirmed, or the oldest of them has waited for 10 s. */
-    void await() throws InterruptedException {
+    void awaitConfirms() throws InterruptedException {
         for (SendBuffer buffer : buffers.values()) {
-            while (!buffer.isEmpty() && buffer.oldestAge() < MAX_WAIT) {
-                Thread.sleep(POLL);
+            while (!buffer.isEmpty() && buffer.oldestAgeMillis() < MAX_WAIT_MILLIS) {
+                Thread.sleep(POLL_INTERVAL_MILLIS);
             }
         }
     }
@@ -75,8 +75,8 @@ final class LogRetries implements AutoCloseable {
         buffers.values().forEach(SendBuffer::close);
     }
 
-    private SendBuffer open() {
+    private SendBuffer newBuffer() {
         // The buffer does not count toward the byte limit that the rules' outputs share, and needs no strict order.
-        return new SendBuffer(new AtomicLong(), () -> OutputSender.persistent(context.sender(false)));
+        return new SendBuffer(new AtomicLong(), () -> OutputSender.persistent(context.openSender(false)));
     }
 }

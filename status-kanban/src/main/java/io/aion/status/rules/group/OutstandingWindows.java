@@ -15,7 +15,7 @@ import java.util.TreeMap;
 final class OutstandingWindows {
 
     /** The time allowed for a sent result to appear in the next queue. */
-    private static final long IN_TRANSIT = 1_000;
+    private static final long TRANSIT_MILLIS = 1_000;
 
     /** Maps each window's end time to the {@link Uptime} until which it counts as outstanding. */
     private final NavigableMap<Long, Long> deadlines = new TreeMap<>();
@@ -24,20 +24,20 @@ final class OutstandingWindows {
      * Replaces the set of open windows. The other windows count as closed, so the caller must already have queued their
      * results for sending.
      */
-    synchronized void update(Set<Long> open, long now) {
-        deadlines.replaceAll((_, until) -> Math.min(until, now + IN_TRANSIT));
-        deadlines.values().removeIf(until -> until <= now);
-        add(open);
+    synchronized void update(Set<Long> openWindowEnds, long now) {
+        deadlines.replaceAll((_, deadline) -> Math.min(deadline, now + TRANSIT_MILLIS));
+        deadlines.values().removeIf(deadline -> deadline <= now);
+        add(openWindowEnds);
     }
 
     /** Adds open windows without closing any others. */
-    synchronized void add(Set<Long> open) {
-        open.forEach(end -> deadlines.put(end, Long.MAX_VALUE));
+    synchronized void add(Set<Long> openWindowEnds) {
+        openWindowEnds.forEach(end -> deadlines.put(end, Long.MAX_VALUE));
     }
 
     /** Returns whether an outstanding window ends in this range, including both bounds. */
-    synchronized boolean anyBetween(long from, long until, long now) {
+    synchronized boolean hasWindowBetween(long from, long until, long now) {
         return from <= until
-                && deadlines.subMap(from, true, until, true).values().stream().anyMatch(time -> time > now);
+                && deadlines.subMap(from, true, until, true).values().stream().anyMatch(deadline -> deadline > now);
     }
 }

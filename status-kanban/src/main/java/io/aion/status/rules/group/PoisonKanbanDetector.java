@@ -20,9 +20,9 @@ import org.springframework.dao.DataAccessException;
 final class PoisonKanbanDetector {
 
     /** The maximum number of attempts, the same as in AION's clients. */
-    static final int MAX = 5;
+    static final int MAX_ATTEMPTS = 5;
 
-    static final String REASON = "the rules have failed or were killed " + MAX
+    static final String DEAD_LETTER_REASON = "the rules have failed or were killed " + MAX_ATTEMPTS
             + " times while they worked on it. AION's log has the cause; if that is a lack of memory, send smaller kanban";
 
     private static final Logger LOG = LoggerFactory.getLogger(PoisonKanbanDetector.class);
@@ -31,7 +31,7 @@ final class PoisonKanbanDetector {
     /** Cleared after a Redis failure, so that a stateless group does not wait for Redis repeatedly. */
     private boolean enabled = true;
 
-    private boolean gaveUp;
+    private boolean hasFoundPoison;
 
     PoisonKanbanDetector(RuleStore store) {
         this.store = store;
@@ -46,13 +46,13 @@ final class PoisonKanbanDetector {
     }
 
     /** Records the start of an attempt on a suspect. Returns {@code false} if it has no attempts left. */
-    boolean begin(Instance rule, QueueDelivery delivery) {
+    boolean beginAttempt(Instance rule, QueueDelivery delivery) {
         // The deliveries before the kanban became a suspect: two, or one if the queue keeps no delivery count.
-        long uncounted = earlierDeliveries(delivery) > 1 ? 2 : 1;
+        long uncountedAttempts = earlierDeliveries(delivery) > 1 ? 2 : 1;
         try {
-            boolean allowed = uncounted + store.countAttempt(rule, idOf(delivery)) <= MAX;
-            gaveUp |= !allowed;
-            return allowed;
+            boolean isAllowed = uncountedAttempts + store.incrementAttempts(rule, idOf(delivery)) <= MAX_ATTEMPTS;
+            hasFoundPoison |= !isAllowed;
+            return isAllowed;
         } catch (DataAccessException e) {
             stopCounting(e);
             return true;
@@ -60,7 +60,7 @@ final class PoisonKanbanDetector {
     }
 
     /** Clears the count of a suspect whose attempt did not crash. */
-    void end(Instance rule, QueueDelivery delivery) {
+    void endAttempt(Instance rule, QueueDelivery delivery) {
         try {
             if (enabled) {
                 store.forgetAttempts(rule, idOf(delivery));
@@ -71,8 +71,8 @@ final class PoisonKanbanDetector {
     }
 
     /** Returns whether a kanban has been identified as the cause of earlier failures. */
-    boolean hasGivenUp() {
-        return gaveUp;
+    boolean hasFoundPoison() {
+        return hasFoundPoison;
     }
 
     private void stopCounting(DataAccessException cause) {

@@ -23,13 +23,13 @@ public final class QueueProber implements ChannelRecovery.ChannelUser, AutoClose
      * How long senders need to catch up after an outage. AION's clients wait up to 5 s to reconnect, then send their
      * buffered kanban.
      */
-    private static final long RECONNECT_WAIT = 10_000;
+    private static final long RECONNECT_WAIT_MILLIS = 10_000;
 
     /** If a query takes longer than this, RabbitMQ is assumed to have stalled the senders as well. */
-    private static final long STALLED = 1_000;
+    private static final long STALL_THRESHOLD_MILLIS = 1_000;
 
     /** The result of {@link #probe}. */
-    public enum Probe {
+    public enum QueueState {
         MISSING,
         /** The queue has neither ready kanban nor a consumer. */
         EMPTY,
@@ -41,11 +41,11 @@ public final class QueueProber implements ChannelRecovery.ChannelUser, AutoClose
         UNKNOWN
     }
 
-    private final CountDownLatch connected = new CountDownLatch(1);
+    private final CountDownLatch firstConnection = new CountDownLatch(1);
     private final QueueDepths depths = new QueueDepths();
     private final ChannelRecovery recovery;
     private volatile @Nullable Channel channel;
-    private volatile long sendersBackAt = Long.MIN_VALUE;
+    private volatile long sendersCaughtUpAt = Long.MIN_VALUE;
 
     QueueProber(BrokerConnection connection) {
         Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(1), 2);
@@ -75,14 +75,14 @@ public final class QueueProber implements ChannelRecovery.ChannelUser, AutoClose
      * empty queue proves nothing in that case.
      */
     boolean hasJustRecovered() {
-        return Uptime.millis() < sendersBackAt;
+        return Uptime.millis() < sendersCaughtUpAt;
     }
 
-    /** After a slow query, gives the senders as long to catch up as the query took, up to {@link #RECONNECT_WAIT}. */
+    /** After a slow query, gives the senders as long to catch up as the query took, up to {@link #RECONNECT_WAIT_MILLIS}. */
     private void recordLatency(long start) {
         long now = Uptime.millis();
-        if (now - start > STALLED) {
-            sendersBackAt = Math.max(sendersBackAt, now + Math.min(now - start, RECONNECT_WAIT));
+        if (now - start > STALL_THRESHOLD_MILLIS) {
+            sendersCaughtUpAt = Math.max(sendersCaughtUpAt, now + Math.min(now - start, RECONNECT_WAIT_MILLIS));
         }
     }
 
@@ -90,34 +90,34 @@ public final class QueueProber implements ChannelRecovery.ChannelUser, AutoClose
      * Returns the state of a queue that may not exist. It uses a separate channel, because RabbitMQ closes the channel
      * if the queue is missing.
      */
-    public synchronized Probe probe(String queue) {
+    public synchronized QueueState probe(String queue) {
         long start = Uptime.millis();
-        Channel temporary = null;
+        Channel probeChannel = null;
         try {
             if (!(channel instanceof Channel shared)) {
-                return Probe.UNKNOWN;
+                return QueueState.UNKNOWN;
             }
-            temporary = shared.getConnection().createChannel();
-            return depths.read(temporary, queue)
+            probeChannel = shared.getConnection().createChannel();
+            return depths.read(probeChannel, queue)
                     .map(depth ->
-                            depth.ready() > 0 ? Probe.WAITING : depth.consumers() > 0 ? Probe.CONSUMED : Probe.EMPTY)
-                    .orElse(Probe.UNKNOWN);
+                            depth.ready() > 0 ? QueueState.WAITING : depth.consumers() > 0 ? QueueState.CONSUMED : QueueState.EMPTY)
+                    .orElse(QueueState.UNKNOWN);
         } catch (IOException e) {
-            return BrokerConnection.isNotFound(e) ? Probe.MISSING : Probe.UNKNOWN;
+            return BrokerConnection.isNotFound(e) ? QueueState.MISSING : QueueState.UNKNOWN;
         } catch (ShutdownSignalException e) {
-            return Probe.UNKNOWN;
+            return QueueState.UNKNOWN;
         } finally {
-            if (temporary != null) {
-                BrokerConnection.abortChannel(temporary);
+            if (probeChannel != null) {
+                BrokerConnection.abortChannel(probeChannel);
             }
             recordLatency(start);
         }
     }
 
     /** Waits up to the given time for the first connection to RabbitMQ. */
-    public void awaitChannel(Duration limit) {
+    public void awaitChannel(Duration timeout) {
         try {
-            boolean _ = connected.await(limit.toMillis(), TimeUnit.MILLISECONDS);
+            boolean _ = firstConnection.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -125,14 +125,14 @@ public final class QueueProber implements ChannelRecovery.ChannelUser, AutoClose
 
     @Override
     public boolean useChannel(Channel newChannel, long epoch) throws InterruptedException {
-        CountDownLatch lost = new CountDownLatch(1);
-        newChannel.addShutdownListener(_ -> lost.countDown());
+        CountDownLatch channelClosed = new CountDownLatch(1);
+        newChannel.addShutdownListener(_ -> channelClosed.countDown());
         if (channel instanceof Channel old && !old.getConnection().isOpen()) {
-            sendersBackAt = Uptime.millis() + RECONNECT_WAIT;
+            sendersCaughtUpAt = Uptime.millis() + RECONNECT_WAIT_MILLIS;
         }
         channel = newChannel;
-        connected.countDown();
-        lost.await();
+        firstConnection.countDown();
+        channelClosed.await();
         return true;
     }
 

@@ -11,41 +11,41 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RuleConnections implements AutoCloseable {
 
-    public final QueueProber queues;
+    public final QueueProber queueProber;
 
-    final BrokerConnection sending;
-    final BrokerConnection receiving;
+    final BrokerConnection sendConnection;
+    final BrokerConnection receiveConnection;
     // The total size of the messages that all rules have buffered until RabbitMQ confirms them.
     final AtomicLong unconfirmedBytes = new AtomicLong();
-    private @Nullable BrokerConnection logging;
+    private @Nullable BrokerConnection logConnection;
 
     /** Starts connecting in the background. Does not block if RabbitMQ is unreachable. */
     public RuleConnections(BrokerAddress address) {
-        sending = BrokerConnection.open(address, "rules send");
-        receiving = BrokerConnection.open(address, "rules receive");
+        sendConnection = BrokerConnection.open(address, "rules send");
+        receiveConnection = BrokerConnection.open(address, "rules receive");
         // Use the receiving connection, because RabbitMQ blocks publishing connections when it runs out of memory or
         // disk.
-        queues = new QueueProber(receiving);
+        queueProber = new QueueProber(receiveConnection);
     }
 
     /**
      * Returns the connection on which rules send batches of copies to the kanban log, and opens it on first use. The
      * copies are needed for kanban that are sent as transient messages, which bypass the log.
      */
-    synchronized BrokerConnection logging() {
-        if (logging == null) {
-            logging = BrokerConnection.open(sending.address(), "rules log");
+    synchronized BrokerConnection logConnection() {
+        if (logConnection == null) {
+            logConnection = BrokerConnection.open(sendConnection.address(), "rules log");
         }
-        return logging;
+        return logConnection;
     }
 
     @Override
     public synchronized void close() {
-        queues.close();
-        receiving.close();
-        sending.close();
-        if (logging != null) {
-            logging.close();
+        queueProber.close();
+        receiveConnection.close();
+        sendConnection.close();
+        if (logConnection != null) {
+            logConnection.close();
         }
     }
 }

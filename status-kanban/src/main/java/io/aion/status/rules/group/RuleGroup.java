@@ -44,14 +44,14 @@ public final class RuleGroup implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RuleGroup.class);
 
-    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
     /**
      * The retry delay after repeated errors that can't be traced to one kanban. It is long because each out-of-memory
      * error can harm all of AION.
      */
-    private static final Duration SLOW_RETRY = Duration.ofMinutes(1);
+    private static final Duration LONG_RETRY_DELAY = Duration.ofMinutes(1);
     /** The polling interval while the group waits to be updated for a changed {@code services.yml}. */
-    private static final Duration REGROUP = Duration.ofMillis(10);
+    private static final Duration REGROUP_POLL_INTERVAL = Duration.ofMillis(10);
 
     /** The timeout for stopping, and for calls from other threads. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -59,24 +59,24 @@ public final class RuleGroup implements AutoCloseable {
     private final List<RuleDefinition> rules;
     private final GroupContext context;
     private final Thread thread;
-    private final Queue<FutureTask<?>> calls = new ConcurrentLinkedQueue<>();
-    private final Semaphore wakeUp = new Semaphore(0);
+    private final Queue<FutureTask<?>> pendingCalls = new ConcurrentLinkedQueue<>();
+    private final Semaphore wakeUpSignal = new Semaphore(0);
 
     /**
      * The most recently started run. It is kept during a failure, because its alarms are still the best information
      * available.
      */
-    private volatile @Nullable GroupRun run;
+    private volatile @Nullable GroupRun latestRun;
 
     private volatile @Nullable Failure failure;
-    private volatile long lastTurn = Uptime.millis();
+    private volatile long lastTurnAt = Uptime.millis();
     private volatile boolean closed;
     private volatile boolean replaced;
     /**
      * The number of {@link Error}s, such as out of memory. It is reset once the group has run for a minute, or has
      * dead-lettered the kanban that caused them.
      */
-    private int errors;
+    private int errorCount;
 
     /**
      * Creates the group and starts its thread.
@@ -90,7 +90,7 @@ public final class RuleGroup implements AutoCloseable {
         // shares.
         thread = Thread.ofPlatform()
                 .daemon()
-                .name("rules-" + rules.getFirst().folder())
+                .name("rules-" + rules.getFirst().folderName())
                 .unstarted(this::runUntilClosed);
         thread.start();
     }
@@ -99,21 +99,21 @@ public final class RuleGroup implements AutoCloseable {
      * Applies a function to an instance's state. Returns empty if the instance is not in this group or its state has
      * not been loaded.
      */
-    public <T> Optional<T> read(Instance instance, BiFunction<Rule, RuleState, T> reader) {
+    public <T> Optional<T> readState(Instance instance, BiFunction<Rule, RuleState, T> reader) {
         return member(instance).map(member -> member.journal.read(reader));
     }
 
     /**
      * Returns how many kanban wait inside an instance, either to be handled or for room in a queue. Returns empty in
-     * the same cases as {@link #read}, and during a failure.
+     * the same cases as {@link #readState}, and during a failure.
      *
-     * @param held the number of unacknowledged kanban of its queue. Most of them have been handled, and only wait for
+     * @param unackedCount the number of unacknowledged kanban of its queue. Most of them have been handled, and only wait for
      *     the commit
      */
-    public Optional<Long> waiting(Instance instance, long held) {
+    public Optional<Long> waitingCount(Instance instance, long unackedCount) {
         return member(instance)
                 .filter(_ -> failure == null)
-                .map(member -> Math.min(held, member.inbox.unhandled()) + member.outbox.unconfirmed());
+                .map(member -> Math.min(unackedCount, member.inbox.unhandledCount()) + member.outbox.unconfirmedCount());
     }
 
     /** Returns whether the instance is in this group and has been idle for a few seconds. */
@@ -125,13 +125,13 @@ public final class RuleGroup implements AutoCloseable {
     public List<RuleTrouble> troubles() {
         return rules.stream()
                 .filter(rule -> !rule.isLeaving())
-                .flatMap(rule -> trouble(rule.instance()).stream())
+                .flatMap(rule -> findTrouble(rule.instance()).stream())
                 .toList();
     }
 
     /** Returns a snapshot of each instance, or empty if the group does not respond within 5 s. */
     public Optional<List<RuleSnapshot>> snapshots() {
-        return call(current -> current.members.values().stream()
+        return callOnGroupThread(groupRun -> groupRun.members.values().stream()
                 .filter(member -> !member.definition.isLeaving())
                 .map(GroupMember::snapshot)
                 .toList());
@@ -144,19 +144,19 @@ public final class RuleGroup implements AutoCloseable {
      * @return the number of changed entries, or empty if the group does not respond within 5 s or can't commit
      */
     public Optional<Integer> erase(Function<String, ErasureFilter> erasures, boolean dryRun) {
-        return call(current -> {
-            int changed = 0;
-            for (GroupMember member : current.members.values()) {
+        return callOnGroupThread(groupRun -> {
+            int changedCount = 0;
+            for (GroupMember member : groupRun.members.values()) {
                 ErasureFilter erasure = erasures.apply(member.definition.instance().service());
                 Step step = member.journal.read((rule, state) -> rule.erase(state, erasure));
-                changed += step.written().size() + step.removed().size();
+                changedCount += step.written().size() + step.removed().size();
                 if (!dryRun) {
                     member.journal.apply(step);
                 }
             }
             // Commit even if nothing changed, because Redis may still hold an entry that the journal has replaced.
-            current.commit();
-            return changed;
+            groupRun.commit();
+            return changedCount;
         });
     }
 
@@ -164,14 +164,14 @@ public final class RuleGroup implements AutoCloseable {
      * Tells the group to stop after its current turn, because a changed {@code services.yml} replaces it. Does not
      * block.
      */
-    public void replace() {
+    public void stopForReplacement() {
         replaced = true;
-        stop();
+        requestStop();
     }
 
     @Override
     public void close() {
-        stop();
+        requestStop();
         try {
             if (!thread.join(TIMEOUT)) {
                 thread.interrupt();
@@ -182,9 +182,9 @@ public final class RuleGroup implements AutoCloseable {
         }
     }
 
-    private void stop() {
+    private void requestStop() {
         closed = true;
-        wakeUp.release();
+        wakeUpSignal.release();
     }
 
     private void runUntilClosed() {
@@ -192,18 +192,18 @@ public final class RuleGroup implements AutoCloseable {
             // Consume even while Redis is unreachable, so that the service broker shows the rule as running and reports
             // its problem.
             List<RuleInbox> inboxes = rules.stream()
-                    .map(rule -> new RuleInbox(rule, context, wakeUp::release))
+                    .map(rule -> new RuleInbox(rule, context, wakeUpSignal::release))
                     .toList();
             try {
                 // Keep the inboxes until a run has started. When that run ends, closing them requeues its kanban.
                 boolean started = false;
                 while (!closed && !started) {
-                    started = attempt(inboxes);
+                    started = runOnce(inboxes);
                     // Use the long delay only after more errors than it takes to identify a kanban that causes them.
                     long retryAt =
-                            Uptime.millis() + (errors > 2 * PoisonKanbanDetector.MAX ? SLOW_RETRY : RETRY).toMillis();
+                            Uptime.millis() + (errorCount > 2 * PoisonKanbanDetector.MAX_ATTEMPTS ? LONG_RETRY_DELAY : RETRY_DELAY).toMillis();
                     while (!closed && Uptime.millis() < retryAt) {
-                        Thread.sleep(RETRY);
+                        Thread.sleep(RETRY_DELAY);
                     }
                 }
             } catch (InterruptedException e) {
@@ -218,26 +218,26 @@ public final class RuleGroup implements AutoCloseable {
      * Runs the group until it stops or fails. Returns {@code false} if it failed to start and thus took no kanban from
      * the inboxes.
      */
-    private boolean attempt(List<RuleInbox> inboxes) throws InterruptedException {
+    private boolean runOnce(List<RuleInbox> inboxes) throws InterruptedException {
         BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
         Executor executor = task -> {
             tasks.add(task);
-            wakeUp.release();
+            wakeUpSignal.release();
         };
         boolean started = false;
-        try (GroupRun next = new GroupRun(rules, context.journals(rules), inboxes, context, executor)) {
-            next.start();
+        try (GroupRun newRun = new GroupRun(rules, context.loadJournals(rules), inboxes, context, executor)) {
+            newRun.start();
             started = true;
-            run = next;
+            latestRun = newRun;
             failure = null;
             try {
-                work(next, tasks);
-                next.finish(tasks);
+                runTurns(newRun, tasks);
+                newRun.finish(tasks);
             } catch (InterruptedException e) {
                 LOG.info("{} stops without its last commit; its kanban come again", thread.getName());
             }
             // Store a stateless group's unconfirmed outputs if needed, so that they keep their IDs in the next run.
-            next.handOver(replaced);
+            newRun.storeFinalState(replaced);
         } catch (RuntimeException | Error e) {
             recordFailure(e);
         } catch (ExecutionException e) {
@@ -246,31 +246,31 @@ public final class RuleGroup implements AutoCloseable {
         return started;
     }
 
-    private void work(GroupRun current, BlockingQueue<Runnable> tasks) throws InterruptedException, ExecutionException {
-        long recoveredAt = Uptime.millis() + SLOW_RETRY.toMillis();
+    private void runTurns(GroupRun groupRun, BlockingQueue<Runnable> tasks) throws InterruptedException, ExecutionException {
+        long stableAt = Uptime.millis() + LONG_RETRY_DELAY.toMillis();
         while (!closed) {
-            lastTurn = Uptime.millis();
-            errors = lastTurn > recoveredAt || current.poison.hasGivenUp() ? 0 : errors;
+            lastTurnAt = Uptime.millis();
+            errorCount = lastTurnAt > stableAt || groupRun.poisonDetector.hasFoundPoison() ? 0 : errorCount;
             AckBatch.run(() -> {
                 while (tasks.poll() instanceof Runnable task) {
                     task.run();
                 }
             });
-            while (calls.poll() instanceof FutureTask<?> call) {
+            while (pendingCalls.poll() instanceof FutureTask<?> call) {
                 call.run();
                 // Propagate a failure of the call's commit.
                 call.get();
             }
             // A kanban that arrived under the new services.yml must not be routed by the old one.
-            long pause = context.upToDate().getAsBoolean() && !closed ? current.turn() : REGROUP.toMillis();
-            if (wakeUp.tryAcquire(pause, TimeUnit.MILLISECONDS)) {
-                wakeUp.drainPermits();
+            long sleepMillis = context.isUpToDate().getAsBoolean() && !closed ? groupRun.runTurn() : REGROUP_POLL_INTERVAL.toMillis();
+            if (wakeUpSignal.tryAcquire(sleepMillis, TimeUnit.MILLISECONDS)) {
+                wakeUpSignal.drainPermits();
             }
         }
     }
 
     private void recordFailure(Throwable cause) {
-        errors += cause instanceof Error ? 1 : 0;
+        errorCount += cause instanceof Error ? 1 : 0;
         Failure latest = Failure.of(cause);
         if (failure == null && !closed) {
             LOG.atWarn()
@@ -280,14 +280,14 @@ public final class RuleGroup implements AutoCloseable {
         failure = latest;
     }
 
-    private Optional<RuleTrouble> trouble(Instance instance) {
+    private Optional<RuleTrouble> findTrouble(Instance instance) {
         if (failure instanceof Failure(RuleTrouble.Cause cause, String text)) {
             return Optional.of(RuleTrouble.of(instance, cause, text));
         }
         long now = Uptime.millis();
         return member(instance)
-                .flatMap(member -> member.health.trouble(member.inbox, member.outbox, member.isUnrouted(), now))
-                .or(() -> now - lastTurn > 2 * RuleHealth.REPORT_AFTER
+                .flatMap(member -> member.health.findTrouble(member.inbox, member.outbox, member.isUnrouted(), now))
+                .or(() -> now - lastTurnAt > 2 * RuleHealth.REPORT_AFTER_MILLIS
                         ? Optional.of(RuleTrouble.of(
                                 instance,
                                 RuleTrouble.Cause.NO_QUEUE,
@@ -296,17 +296,17 @@ public final class RuleGroup implements AutoCloseable {
     }
 
     private Optional<GroupMember> member(Instance instance) {
-        return Optional.ofNullable(run).map(current -> current.members.get(instance));
+        return Optional.ofNullable(latestRun).map(groupRun -> groupRun.members.get(instance));
     }
 
     /**
      * Runs a call on the group's thread. Returns empty if the call fails or times out. While the group is failing, the
      * timeout is zero.
      */
-    private <T> Optional<T> call(Call<T> call) {
-        FutureTask<T> task = new FutureTask<>(() -> call.on(Objects.requireNonNull(run)));
-        calls.add(task);
-        wakeUp.release();
+    private <T> Optional<T> callOnGroupThread(GroupCall<T> call) {
+        FutureTask<T> task = new FutureTask<>(() -> call.apply(Objects.requireNonNull(latestRun)));
+        pendingCalls.add(task);
+        wakeUpSignal.release();
         try {
             return Optional.of(task.get(failure == null ? TIMEOUT.toMillis() : 0, TimeUnit.MILLISECONDS));
         } catch (InterruptedException e) {
@@ -314,7 +314,7 @@ public final class RuleGroup implements AutoCloseable {
         } catch (ExecutionException | TimeoutException e) {
             LOG.debug("{} has not answered: {}", thread.getName(), e.toString());
         }
-        calls.remove(task);
+        pendingCalls.remove(task);
         return Optional.empty();
     }
 
@@ -331,7 +331,7 @@ public final class RuleGroup implements AutoCloseable {
         }
     }
 
-    private interface Call<T> {
-        T on(GroupRun run) throws InterruptedException;
+    private interface GroupCall<T> {
+        T apply(GroupRun run) throws InterruptedException;
     }
 }

@@ -20,7 +20,7 @@ import java.util.concurrent.Semaphore;
  * takes the kanban from there.
  *
  * <p>An empty buffer does not prove that the queue is empty, because RabbitMQ may still be delivering. The inbox
- * therefore counts as drained only {@link #IN_TRANSIT} milliseconds after the last sign of a backlog.
+ * therefore counts as drained only {@link #TRANSIT_MILLIS} milliseconds after the last sign of a backlog.
  */
 final class RuleInbox implements AutoCloseable {
 
@@ -34,62 +34,62 @@ final class RuleInbox implements AutoCloseable {
      * The maximum total size of the buffered kanban. A larger kanban is buffered alone. The other prefetched kanban
      * wait undecoded in the connection's buffer.
      */
-    private static final int DECODED_BYTES = 4 << 20;
+    private static final int MAX_BUFFER_BYTES = 4 << 20;
     /** The minimum size charged per kanban, which limits the buffer to 64 kanban. */
-    private static final int MIN_BYTES = DECODED_BYTES / 64;
+    private static final int MIN_CHARGED_BYTES = MAX_BUFFER_BYTES / 64;
     /** How long kanban may still be in transit after subscribing or after a backlog. */
-    private static final long IN_TRANSIT = 300;
+    private static final long TRANSIT_MILLIS = 300;
 
     /** If subscribing takes longer than this, the queue is assumed not to exist. */
-    private static final long SUBSCRIBE_TIMEOUT = 2_000;
+    private static final long SUBSCRIBE_TIMEOUT_MILLIS = 2_000;
 
-    private record Decoded(QueueDelivery delivery, int bytes) {}
+    private record BufferedKanban(QueueDelivery delivery, int chargedBytes) {}
 
-    private final Queue<Decoded> waiting = new LinkedBlockingQueue<>();
-    private final Semaphore capacity = new Semaphore(DECODED_BYTES);
+    private final Queue<BufferedKanban> buffer = new LinkedBlockingQueue<>();
+    private final Semaphore freeBytes = new Semaphore(MAX_BUFFER_BYTES);
     private final Runnable wakeUp;
     private final KanbanReader reader;
-    private volatile long lastInTransit = Uptime.millis();
+    private volatile long lastBacklogSignAt = Uptime.millis();
     private volatile boolean closed;
-    private boolean reading;
+    private boolean wasReading;
     private final long openedAt = Uptime.millis();
 
     RuleInbox(RuleDefinition definition, GroupContext context, Runnable wakeUp) {
         this.wakeUp = wakeUp;
         // The reader need not remember any IDs, because the rule's journal recognizes duplicates.
         ReaderSettings settings = ReaderSettings.DEFAULT
-                .withDeviceName(definition.device())
-                .withFolder(context.home().data().resolve(definition.folder()))
+                .withDeviceName(definition.deviceName())
+                .withFolder(context.home().data().resolve(definition.folderName()))
                 .withRemembered(0)
                 .withMaxPrefetch(PREFETCH)
                 .withStopWait(Duration.ZERO);
         KanbanReader.DeferringConsumer consumer = this::add;
         reader = KanbanReader.open(
-                context.connections().receiving, null, definition.queue(), settings, consumer, context.clock());
+                context.connections().receiveConnection, null, definition.queueName(), settings, consumer, context.clock());
     }
 
     /**
      * Returns the send time of the first kanban in epoch microseconds, or {@link Long#MAX_VALUE} if the inbox is empty.
      */
-    long firstSent() {
-        return waiting.peek() instanceof Decoded first
+    long firstSentAt() {
+        return buffer.peek() instanceof BufferedKanban first
                 ? Math.min(first.delivery().trail().sent(), Long.MAX_VALUE - 1)
                 : Long.MAX_VALUE;
     }
 
     boolean isFirstFrom(Instance sender) {
-        return waiting.peek() instanceof Decoded first
+        return buffer.peek() instanceof BufferedKanban first
                 && first.delivery().trail().number() == sender.number()
                 && first.delivery().trail().service().equals(sender.service());
     }
 
     QueueDelivery take() {
         // The reader is waiting for space, so more kanban will follow.
-        if (capacity.hasQueuedThreads()) {
+        if (freeBytes.hasQueuedThreads()) {
             expectMore();
         }
-        Decoded first = waiting.remove();
-        capacity.release(first.bytes());
+        BufferedKanban first = buffer.remove();
+        freeBytes.release(first.chargedBytes());
         return first.delivery();
     }
 
@@ -97,47 +97,47 @@ final class RuleInbox implements AutoCloseable {
      * Returns an upper bound on the number of kanban that were received but not yet taken by the group. If the reader
      * may hold further kanban outside this buffer, returns {@link #PREFETCH}.
      */
-    int unhandled() {
-        return capacity.hasQueuedThreads() || closed || reader.isUnpacking() ? PREFETCH : waiting.size();
+    int unhandledCount() {
+        return freeBytes.hasQueuedThreads() || closed || reader.isUnpacking() ? PREFETCH : buffer.size();
     }
 
     /** Returns whether the queue is being consumed. If not, an empty inbox does not mean that no kanban were sent. */
     synchronized boolean isReading() {
-        if (reading != reader.isReading()) {
-            reading = !reading;
-            lastInTransit = Uptime.millis();
+        if (wasReading != reader.isReading()) {
+            wasReading = !wasReading;
+            lastBacklogSignAt = Uptime.millis();
         }
-        return reading;
+        return wasReading;
     }
 
     /** Returns whether the group has taken everything that RabbitMQ has delivered. */
     boolean isDrained() {
         return isReading()
                 && !reader.isUnpacking()
-                && waiting.isEmpty()
-                && Uptime.millis() - lastInTransit > IN_TRANSIT;
+                && buffer.isEmpty()
+                && Uptime.millis() - lastBacklogSignAt > TRANSIT_MILLIS;
     }
 
     /**
      * Returns whether the inbox is drained and every kanban is acknowledged, so that closing it would requeue nothing.
      */
-    boolean isSettled() {
+    boolean isDrainedAndAcked() {
         return isDrained() && reader.isIdle(Duration.ZERO);
     }
 
     /** Returns whether the inbox may be empty only because RabbitMQ has not delivered the backlog yet. */
-    boolean isFilling() {
-        return waiting.isEmpty() && (isReading() ? !isDrained() : Uptime.millis() - openedAt < SUBSCRIBE_TIMEOUT);
+    boolean isAwaitingDelivery() {
+        return buffer.isEmpty() && (isReading() ? !isDrained() : Uptime.millis() - openedAt < SUBSCRIBE_TIMEOUT_MILLIS);
     }
 
     /** Sends a kanban to the dead-letter queue; see {@link KanbanReader#deadLetter}. */
-    CompletableFuture<Void> park(Trail trail, byte[] body, String reason) {
+    CompletableFuture<Void> deadLetter(Trail trail, byte[] body, String reason) {
         return reader.deadLetter(TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), body, reason);
     }
 
     /** Records that RabbitMQ may be delivering kanban right now. */
     void expectMore() {
-        lastInTransit = Uptime.millis();
+        lastBacklogSignAt = Uptime.millis();
     }
 
     /** Stops consuming and requeues the unacknowledged kanban. */
@@ -145,20 +145,20 @@ final class RuleInbox implements AutoCloseable {
     public void close() {
         closed = true;
         reader.stop();
-        waiting.clear();
+        buffer.clear();
         // Unblock the reader if it is waiting in add().
-        capacity.release(DECODED_BYTES);
+        freeBytes.release(MAX_BUFFER_BYTES);
         reader.closeAndAwaitRequeue();
     }
 
     private void add(QueueDelivery delivery) {
         try {
-            int bytes = Math.clamp(delivery.size(), MIN_BYTES, DECODED_BYTES);
-            if (!closed && !capacity.tryAcquire(bytes)) {
-                capacity.acquire(bytes);
+            int bytes = Math.clamp(delivery.size(), MIN_CHARGED_BYTES, MAX_BUFFER_BYTES);
+            if (!closed && !freeBytes.tryAcquire(bytes)) {
+                freeBytes.acquire(bytes);
                 expectMore();
             }
-            waiting.add(new Decoded(delivery, bytes));
+            buffer.add(new BufferedKanban(delivery, bytes));
             wakeUp.run();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -34,31 +34,31 @@ final class RuleOutbox implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RuleOutbox.class);
 
-    final SendBuffer next;
-    final SendBuffer ownQueue;
-    final SendBuffer dead;
+    final SendBuffer toNext;
+    final SendBuffer toOwnQueue;
+    final SendBuffer toDeadLetters;
     private final Instance instance;
     private final String queue;
     private final Clock clock;
 
     RuleOutbox(RuleDefinition definition, GroupContext context) {
         instance = definition.instance();
-        queue = definition.queue();
+        queue = definition.queueName();
         clock = context.clock();
-        AtomicLong unconfirmed = context.connections().unconfirmedBytes;
-        boolean strict = definition.strictOrder();
+        AtomicLong unconfirmedBytes = context.connections().unconfirmedBytes;
+        boolean strictOrder = definition.strictOrder();
         // Only a rule that passes on each input may send in memory, that is, as transient messages. The outputs of
         // other rules, such as alarms, are always persistent.
-        boolean inMemory = definition.inMemory().entries().containsValue(true) && definition.has(Trait.HANDS_ON_EACH);
-        next = new SendBuffer(
-                unconfirmed,
+        boolean inMemory = definition.inMemoryKeys().entries().containsValue(true) && definition.has(Trait.HANDS_ON_EACH);
+        toNext = new SendBuffer(
+                unconfirmedBytes,
                 () -> inMemory
                         ? OutputSender.inMemory(
-                                context.sender(strict), context.batchSender(), definition.inMemory(), instance)
-                        : OutputSender.persistent(context.sender(strict)));
+                                context.openSender(strictOrder), context.openBatchSender(), definition.inMemoryKeys(), instance)
+                        : OutputSender.persistent(context.openSender(strictOrder)));
         // The boolean argument selects strict order.
-        ownQueue = new SendBuffer(unconfirmed, () -> OutputSender.persistent(context.sender(true)));
-        dead = new SendBuffer(unconfirmed, () -> OutputSender.persistent(context.sender(false)));
+        toOwnQueue = new SendBuffer(unconfirmedBytes, () -> OutputSender.persistent(context.openSender(true)));
+        toDeadLetters = new SendBuffer(unconfirmedBytes, () -> OutputSender.persistent(context.openSender(false)));
     }
 
     /** Sends an output that is not stored in Redis. Returns the future of its confirm without blocking. */
@@ -72,17 +72,17 @@ final class RuleOutbox implements AutoCloseable {
      * Sends a stored output. If RabbitMQ refuses it, it is dead-lettered through the inbox, which can also handle an
      * oversized body.
      */
-    CompletableFuture<Void> sendOrPark(UnsentOutput output, RuleInbox inbox) {
+    CompletableFuture<Void> sendOrDeadLetter(UnsentOutput output, RuleInbox inbox) {
         byte[] body = KanbanSender.encode(output.kanban(), KanbanLimits.GRPC);
         Trail trail = output.trail();
-        String prefix = switch (output.way()) {
+        String reasonPrefix = switch (output.destination()) {
             case NEXT -> "this output of the rule was refused: ";
             case OWN_QUEUE -> "the rule's queue refused it: ";
             case DEAD -> output.reason() + "; ";
         };
         return send(output, body)
                 .exceptionallyCompose(failure -> failure.getCause() instanceof KanbanRefused refused
-                        ? dead.add(body.length, _ -> inbox.park(trail, body, prefix + refused.getMessage()))
+                        ? toDeadLetters.add(body.length, _ -> inbox.deadLetter(trail, body, reasonPrefix + refused.getMessage()))
                         : CompletableFuture.failedFuture(failure));
     }
 
@@ -93,22 +93,22 @@ final class RuleOutbox implements AutoCloseable {
     private CompletableFuture<Void> send(UnsentOutput output, byte[] body) {
         Trail trail = output.trail();
         String key = output.kanban().routingConnectionKey();
-        return switch (output.way()) {
+        return switch (output.destination()) {
             case NEXT ->
-                next.add(
+                toNext.add(
                         body.length,
-                        to -> to.send(PublishTarget.onAfterExchange(instance.service(), key, instance.number()), body, trail)
+                        via -> via.send(PublishTarget.onAfterExchange(instance.service(), key, instance.number()), body, trail)
                                 .logged());
             case OWN_QUEUE ->
-                ownQueue.add(
+                toOwnQueue.add(
                         body.length,
-                        to -> to.sender().send(PublishTarget.forInstance(instance.service(), instance.number()), body, trail));
-            case DEAD -> park(TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), body, output.reason());
+                        via -> via.sender().send(PublishTarget.forInstance(instance.service(), instance.number()), body, trail));
+            case DEAD -> deadLetter(TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), body, output.reason());
         };
     }
 
     /** Sends a message to the dead-letter queue, from where an operator can resend it to this instance's queue. */
-    CompletableFuture<Void> park(AMQP.BasicProperties properties, byte[] body, String reason) {
+    CompletableFuture<Void> deadLetter(AMQP.BasicProperties properties, byte[] body, String reason) {
         KanbanLogLine.withIds(LOG.atWarn(), properties)
                 .log(
                         "kanban {} of flow {} from {} is given up: {}",
@@ -118,18 +118,18 @@ final class RuleOutbox implements AutoCloseable {
                         reason);
         DeadHeaders.FailureInfo details =
                 new DeadHeaders.FailureInfo(reason, queue, instance.service(), instance.number(), clock.instant());
-        return dead.add(
-                body.length, to -> to.sender().forward(PublishTarget.forDeadLetters(queue), DeadHeaders.toDeadLetterProperties(properties, details), body));
+        return toDeadLetters.add(
+                body.length, via -> via.sender().forward(PublishTarget.forDeadLetters(queue), DeadHeaders.toDeadLetterProperties(properties, details), body));
     }
 
-    int unconfirmed() {
-        return next.size() + ownQueue.size() + dead.size();
+    int unconfirmedCount() {
+        return toNext.size() + toOwnQueue.size() + toDeadLetters.size();
     }
 
     @Override
     public void close() {
-        next.close();
-        ownQueue.close();
-        dead.close();
+        toNext.close();
+        toOwnQueue.close();
+        toDeadLetters.close();
     }
 }

@@ -2,7 +2,7 @@ package io.aion.status.rules.group;
 
 import io.aion.rules.ErasureFilter;
 import io.aion.rules.RuleState;
-import io.aion.status.rules.journal.Commit;
+import io.aion.status.rules.journal.JournalCommit;
 import io.aion.status.rules.journal.RuleJournal;
 import io.aion.status.rules.plan.RuleDefinition;
 import io.aion.topology.Names;
@@ -47,7 +47,7 @@ public final class RuleStore {
      * arrives after its caller has timed out. Redis checks its memory limit only before a script's first write, so the
      * writes that can fail come first.
      */
-    private static final RedisScript<Long> COMMIT = RedisScript.of("""
+    private static final RedisScript<Long> COMMIT_SCRIPT = RedisScript.of("""
             local commits = cjson.decode(ARGV[1])
             local function call(command, key, values)
               for i = 1, #values, 1000 do redis.call(command, key, unpack(values, i, math.min(i + 999, #values))) end
@@ -58,7 +58,7 @@ public final class RuleStore {
             for i, key in ipairs(KEYS) do call('HSET', key, commits[i].written) end
             for i, key in ipairs(KEYS) do call('HDEL', key, commits[i].removed) end
             return 1
-            """.formatted(RuleJournal.VERSION), Long.class);
+            """.formatted(RuleJournal.VERSION_FIELD), Long.class);
 
     /**
      * Assigns a stored hash to a configured rule. KEYS are the hashes for the rule's current and former names. ARGV are
@@ -71,7 +71,7 @@ public final class RuleStore {
      * separate hash, and restores any entries that were set aside earlier for the new kind and form. The key of a
      * set-aside hash contains the rule's seed, a random ID that survives a rename.
      */
-    private static final RedisScript<Long> CLAIM = RedisScript.of("""
+    private static final RedisScript<Long> CLAIM_SCRIPT = RedisScript.of("""
             local own, kind, form, aside = KEYS[1], ARGV[1], ARGV[2], ARGV[3]
             local function unused(key)
               return redis.call('EXISTS', key) == 0 and math.huge or tonumber(redis.call('HGET', key, 'unused') or -1)
@@ -109,7 +109,7 @@ public final class RuleStore {
      * two reasons. The wall clock may jump. And after a downgrade, an earlier release of AION would use the hash again
      * without clearing the expiry.
      */
-    private static final RedisScript<Long> AGE = RedisScript.of("""
+    private static final RedisScript<Long> AGE_SCRIPT = RedisScript.of("""
             if redis.call('EXISTS', KEYS[1]) == 1 and redis.call('HINCRBY', KEYS[1], 'unused', ARGV[1]) > %d then
               return redis.call('DEL', KEYS[1])
             end
@@ -120,7 +120,7 @@ public final class RuleStore {
      * Counts an attempt to handle a kanban. The count expires after an hour. Until then, a kanban that was
      * dead-lettered for too many attempts is dead-lettered again if it returns.
      */
-    private static final RedisScript<Long> COUNT = RedisScript.of("""
+    private static final RedisScript<Long> COUNT_ATTEMPT_SCRIPT = RedisScript.of("""
             local count = redis.call('INCR', KEYS[1])
             redis.call('EXPIRE', KEYS[1], 3600)
             return count
@@ -128,8 +128,8 @@ public final class RuleStore {
 
     private final StringRedisTemplate redis;
     private final String prefix;
-    /** The commits from {@link #handOver} that Redis has not confirmed yet. */
-    private final Queue<Map<String, Commit>> handedOver = new ConcurrentLinkedQueue<>();
+    /** The commits from {@link #commitFinal} that Redis has not confirmed yet. */
+    private final Queue<Map<String, JournalCommit>> pendingFinalCommits = new ConcurrentLinkedQueue<>();
 
     /**
      * Creates the store.
@@ -145,59 +145,59 @@ public final class RuleStore {
      * Returns an instance's stored fields. First claims its hash, which may be stored under a former name or be marked
      * as unused.
      */
-    Map<String, String> read(RuleDefinition rule) {
-        writeHandedOver();
+    Map<String, String> load(RuleDefinition rule) {
+        writeFinalCommits();
         Instance instance = rule.instance();
         // A leaving rule has been removed from services.yml, so it claims no hash.
         if (!rule.isLeaving()) {
             List<String> keys = Stream.concat(Stream.of(instance.service()), rule.formerNames().stream())
                     .map(name -> key(new Instance(name, instance.number())))
                     .toList();
-            redis.execute(CLAIM, keys, rule.kind(), rule.form(), prefix + "aside:", instance.service());
+            redis.execute(CLAIM_SCRIPT, keys, rule.kind(), rule.form(), prefix + "aside:", instance.service());
         }
         return redis.<String, String>opsForHash().entries(key(instance));
     }
 
     /** Stores the changes of all journals atomically. */
     void commit(Map<Instance, RuleJournal> journals) {
-        write(changes(journals));
+        write(takeChanges(journals));
     }
 
     /**
      * Stores the final commit of a group that has already sent its outputs. If Redis is unreachable, the next
-     * {@link #read} retries it.
+     * {@link #load} retries it.
      */
-    void handOver(Map<Instance, RuleJournal> journals) {
-        handedOver.add(changes(journals));
-        writeHandedOver();
+    void commitFinal(Map<Instance, RuleJournal> journals) {
+        pendingFinalCommits.add(takeChanges(journals));
+        writeFinalCommits();
     }
 
     /** Throws if Redis has lost a commit of any of these journals. */
-    void check(Map<Instance, RuleJournal> journals) {
+    void verifyCommits(Map<Instance, RuleJournal> journals) {
         write(journals.entrySet().stream()
                 .collect(Collectors.toMap(
                         entry -> key(entry.getKey()), entry -> entry.getValue().emptyCommit())));
     }
 
-    private Map<String, Commit> changes(Map<Instance, RuleJournal> journals) {
+    private Map<String, JournalCommit> takeChanges(Map<Instance, RuleJournal> journals) {
         return journals.entrySet().stream()
-                .filter(entry -> entry.getValue().isChanged())
+                .filter(entry -> entry.getValue().hasChanges())
                 .collect(Collectors.toMap(
-                        entry -> key(entry.getKey()), entry -> entry.getValue().commit()));
+                        entry -> key(entry.getKey()), entry -> entry.getValue().takeCommit()));
     }
 
-    private void writeHandedOver() {
-        for (Map<String, Commit> commits : handedOver) {
+    private void writeFinalCommits() {
+        for (Map<String, JournalCommit> commits : pendingFinalCommits) {
             try {
                 write(commits);
             } catch (OptimisticLockingFailureException _) {
                 // Another thread or an earlier attempt has already stored it.
             }
-            handedOver.remove(commits);
+            pendingFinalCommits.remove(commits);
         }
     }
 
-    private void write(Map<String, Commit> commits) {
+    private void write(Map<String, JournalCommit> commits) {
         if (commits.isEmpty()) {
             return;
         }
@@ -205,25 +205,25 @@ public final class RuleStore {
         List<Map<String, Object>> changes = new ArrayList<>();
         commits.forEach((key, commit) -> {
             keys.add(key);
-            List<String> written = commit.written().entrySet().stream()
+            List<String> written = commit.writtenFields().entrySet().stream()
                     .flatMap(field -> Stream.of(field.getKey(), field.getValue()))
                     .toList();
             changes.add(Map.of(
-                    "version", Long.toString(commit.version()), "written", written, "removed", commit.removed()));
+                    "version", Long.toString(commit.version()), "written", written, "removed", commit.removedFields()));
         });
         if (!Long.valueOf(1)
-                .equals(redis.execute(COMMIT, keys, JsonMapper.shared().writeValueAsString(changes)))) {
+                .equals(redis.execute(COMMIT_SCRIPT, keys, JsonMapper.shared().writeValueAsString(changes)))) {
             throw new OptimisticLockingFailureException("it has another version of the state than status-kanban");
         }
     }
 
     /** Increments and returns the number of attempts on a kanban. */
-    long countAttempt(Instance instance, String kanban) {
-        return Objects.requireNonNull(redis.execute(COUNT, List.of(key(instance) + ":attempts:" + kanban)));
+    long incrementAttempts(Instance instance, String kanbanId) {
+        return Objects.requireNonNull(redis.execute(COUNT_ATTEMPT_SCRIPT, List.of(key(instance) + ":attempts:" + kanbanId)));
     }
 
-    void forgetAttempts(Instance instance, String kanban) {
-        redis.delete(key(instance) + ":attempts:" + kanban);
+    void forgetAttempts(Instance instance, String kanbanId) {
+        redis.delete(key(instance) + ":attempts:" + kanbanId);
     }
 
     /**
@@ -251,8 +251,8 @@ public final class RuleStore {
     }
 
     /** Adds the given hours to the age of every state that is not in use, and deletes the states that are too old. */
-    public void ageUnused(Collection<Instance> used, int hours) {
-        unusedKeys(used).forEach(key -> redis.execute(AGE, List.of(key), Integer.toString(hours)));
+    public void ageUnused(Collection<Instance> usedInstances, int hours) {
+        unusedKeys(usedInstances).forEach(key -> redis.execute(AGE_SCRIPT, List.of(key), Integer.toString(hours)));
     }
 
     /**
@@ -260,29 +260,29 @@ public final class RuleStore {
      *
      * @param erasures returns what to erase, given a rule's name
      */
-    public int eraseUnused(Collection<Instance> used, Function<String, ErasureFilter> erasures, boolean dryRun) {
-        int changed = 0;
-        for (String key : unusedKeys(used)) {
+    public int eraseUnused(Collection<Instance> usedInstances, Function<String, ErasureFilter> erasures, boolean dryRun) {
+        int changedCount = 0;
+        for (String key : unusedKeys(usedInstances)) {
             Map<String, String> stored = redis.<String, String>opsForHash().entries(key);
             // A hash that was set aside stores its rule's name. Any other has it in its key, before the instance
             // number.
             String service = stored.getOrDefault(
                     "service", key.substring(prefix.length()).replaceFirst("-[0-9]+$", ""));
-            Commit commit = RuleJournal.erase(stored, erasures.apply(service));
-            changed += commit.written().size() + commit.removed().size();
+            JournalCommit commit = RuleJournal.erasureCommit(stored, erasures.apply(service));
+            changedCount += commit.writtenFields().size() + commit.removedFields().size();
             if (!dryRun) {
                 write(Map.of(key, commit));
             }
         }
-        return changed;
+        return changedCount;
     }
 
-    private Set<String> unusedKeys(Collection<Instance> instances) {
-        Set<String> known = instances.stream().map(this::key).collect(Collectors.toSet());
+    private Set<String> unusedKeys(Collection<Instance> usedInstances) {
+        Set<String> usedKeys = usedInstances.stream().map(this::key).collect(Collectors.toSet());
         try (Cursor<String> keys = redis.scan(
                 ScanOptions.scanOptions().count(1_000).type(DataType.HASH).build())) {
             return keys.stream()
-                    .filter(key -> key.startsWith(prefix) && !known.contains(key))
+                    .filter(key -> key.startsWith(prefix) && !usedKeys.contains(key))
                     .collect(Collectors.toSet());
         } catch (JedisException e) {
             // Spring does not translate the exceptions of SCAN.

@@ -39,78 +39,78 @@ final class SendBuffer implements AutoCloseable {
     private static final long MAX_TOTAL_BYTES = 4 << 20;
 
     /** The time without a confirm after which the buffer is stalled. A queue that is not full confirms much sooner. */
-    private static final long STALLED_AFTER = 2_000;
+    private static final long STALL_THRESHOLD_MILLIS = 2_000;
 
     /** Publishes one message, and returns its confirm. */
     interface Message {
         CompletableFuture<Void> send(OutputSender sender) throws InterruptedException;
     }
 
-    private final Supplier<OutputSender> opener;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(
+    private final Supplier<OutputSender> senderFactory;
+    private final ExecutorService executor = Executors.newSingleThreadExecutor(
             Thread.ofVirtual().name("rule-send").factory());
     /** When each unconfirmed message was added. */
-    private final Queue<Long> addedAt = new LinkedBlockingQueue<>();
+    private final Queue<Long> addTimes = new LinkedBlockingQueue<>();
 
     private final AtomicLong bytes = new AtomicLong();
-    private final AtomicLong allBytes;
+    private final AtomicLong sharedBytes;
     private @Nullable OutputSender sender;
 
     /**
      * Creates a buffer.
      *
-     * @param allBytes the shared byte count of all rules' buffers
-     * @param opener opens the sender on first use, because most buffers are never used
+     * @param sharedBytes the shared byte count of all rules' buffers
+     * @param senderFactory opens the sender on first use, because most buffers are never used
      */
-    SendBuffer(AtomicLong allBytes, Supplier<OutputSender> opener) {
-        this.allBytes = allBytes;
-        this.opener = opener;
+    SendBuffer(AtomicLong sharedBytes, Supplier<OutputSender> senderFactory) {
+        this.sharedBytes = sharedBytes;
+        this.senderFactory = senderFactory;
     }
 
     /** Adds a message and returns the future of its confirm. Never blocks, even if the buffer is full. */
-    synchronized CompletableFuture<Void> add(int size, Message message) {
-        addBytes(size);
-        OutputSender current = sender == null ? opener.get() : sender;
-        sender = current;
-        addedAt.add(Uptime.millis());
-        return CompletableFuture.supplyAsync(() -> send(message, current), thread)
+    synchronized CompletableFuture<Void> add(int sizeBytes, Message message) {
+        addBytes(sizeBytes);
+        OutputSender currentSender = sender == null ? senderFactory.get() : sender;
+        sender = currentSender;
+        addTimes.add(Uptime.millis());
+        return CompletableFuture.supplyAsync(() -> send(message, currentSender), executor)
                 .thenCompose(confirm -> confirm)
                 .whenComplete((_, _) -> {
-                    addedAt.remove();
-                    addBytes(-size);
+                    addTimes.remove();
+                    addBytes(-sizeBytes);
                 });
     }
 
     int size() {
-        return addedAt.size();
+        return addTimes.size();
     }
 
     boolean isEmpty() {
-        return addedAt.isEmpty();
+        return addTimes.isEmpty();
     }
 
     boolean isFull() {
-        return addedAt.size() >= MAX_MESSAGES
+        return addTimes.size() >= MAX_MESSAGES
                 || bytes.get() >= MAX_BYTES
-                || (!addedAt.isEmpty() && allBytes.get() >= MAX_TOTAL_BYTES);
+                || (!addTimes.isEmpty() && sharedBytes.get() >= MAX_TOTAL_BYTES);
     }
 
     /** Returns how long the oldest message has waited, in milliseconds. */
-    long oldestAge() {
-        return addedAt.peek() instanceof Long oldest ? Uptime.millis() - oldest : 0;
+    long oldestAgeMillis() {
+        return addTimes.peek() instanceof Long oldest ? Uptime.millis() - oldest : 0;
     }
 
     boolean isStalled() {
-        return oldestAge() > STALLED_AFTER;
+        return oldestAgeMillis() > STALL_THRESHOLD_MILLIS;
     }
 
-    boolean isBlocked() {
+    boolean isFullAndStalled() {
         return isFull() && isStalled();
     }
 
     @Override
     public synchronized void close() {
-        thread.shutdownNow();
+        executor.shutdownNow();
         addBytes(-bytes.get());
         if (sender != null) {
             sender.close();
@@ -122,9 +122,9 @@ final class SendBuffer implements AutoCloseable {
      * Adjusts this buffer's byte count and the shared one. This buffer's count stops at 0, because {@link #close}
      * subtracts all messages at once, including those that complete afterwards.
      */
-    private void addBytes(long change) {
-        long before = bytes.getAndUpdate(held -> Math.max(0, held + change));
-        allBytes.addAndGet(Math.max(-before, change));
+    private void addBytes(long delta) {
+        long before = bytes.getAndUpdate(count -> Math.max(0, count + delta));
+        sharedBytes.addAndGet(Math.max(-before, delta));
     }
 
     private static CompletableFuture<Void> send(Message message, OutputSender sender) {

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 /** A monotonic clock for measuring durations. */
 final class Uptime {
 
-    private static final long START = System.nanoTime();
+    private static final long START_NANOS = System.nanoTime();
 
     private Uptime() {}
 
@@ -14,6 +14,6 @@ final class Uptime {
      * "immediately" and {@link Long#MAX_VALUE} for "never".
      */
     static long millis() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - START);
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - START_NANOS);
     }
 }

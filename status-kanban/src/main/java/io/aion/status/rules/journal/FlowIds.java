@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class FlowIds {
 
-    private static final int MAX_RECENT = 256;
+    private static final int MAX_RECENT_IDS = 256;
 
     private final String seed;
     /**
      * The most recent IDs. An alarm that is raised, cleared and raised again at the same event time produces equal
      * outputs, which need distinct IDs.
      */
-    private final SequencedSet<String> recent = new LinkedHashSet<>();
+    private final SequencedSet<String> recentIds = new LinkedHashSet<>();
 
     FlowIds(String seed) {
         this.seed = seed;
@@ -34,16 +34,16 @@ final class FlowIds {
      * read the time from this ID.
      */
     String next(RuleOutput output) {
-        String content = output.key() + '\n' + output.time() + sorted(output.metadata());
+        String content = output.key() + '\n' + output.time() + canonicalText(output.metadata());
         // Raise the ordinal until the ID differs from all recent ones.
         for (int ordinal = 0; ; ordinal++) {
             UUID hash = UUID.fromString(KanbanId.derive(content, seed, 0, ordinal));
             // 48 bits of time, version 7, and bits of the hash in place of the random ones.
-            long high = (output.time() << 16) | 0x7000L | (hash.getMostSignificantBits() & 0x0FFFL);
-            String id = new UUID(high, hash.getLeastSignificantBits()).toString();
-            if (recent.add(id)) {
-                if (recent.size() > MAX_RECENT) {
-                    recent.removeFirst();
+            long highBits = (output.time() << 16) | 0x7000L | (hash.getMostSignificantBits() & 0x0FFFL);
+            String id = new UUID(highBits, hash.getLeastSignificantBits()).toString();
+            if (recentIds.add(id)) {
+                if (recentIds.size() > MAX_RECENT_IDS) {
+                    recentIds.removeFirst();
                 }
                 return id;
             }
@@ -51,15 +51,15 @@ final class FlowIds {
     }
 
     /** Formats a value with sorted keys, because storing an object may change the order of its members. */
-    private static String sorted(@Nullable Object value) {
+    private static String canonicalText(@Nullable Object value) {
         return switch (value) {
             case Map<?, ?> map ->
                 map.entrySet().stream()
-                        .map(member -> member.getKey() + "=" + sorted(member.getValue()))
+                        .map(member -> member.getKey() + "=" + canonicalText(member.getValue()))
                         .sorted()
                         .toList()
                         .toString();
-            case List<?> list -> list.stream().map(FlowIds::sorted).toList().toString();
+            case List<?> list -> list.stream().map(FlowIds::canonicalText).toList().toString();
             case String text -> '"' + text + '"';
             case null, default -> String.valueOf(value);
         };

@@ -15,71 +15,71 @@ import java.util.Map;
  */
 final class HandledIds {
     /** No AION consumer has more unacknowledged messages than this, so no more are redelivered after a crash. */
-    private static final int SLOTS = 2_000;
+    private static final int SLOT_COUNT = 2_000;
 
     private static final int ID_LENGTH = 36;
-    private static final int AFTER_TIME = 14;
-    private static final int ORDINAL = ID_LENGTH - 2;
-    private static final String BATCH = "batch ";
+    private static final int SHARED_PART_OFFSET = 14;
+    private static final int ORDINAL_OFFSET = ID_LENGTH - 2;
+    private static final String BATCH_PREFIX = "batch ";
 
-    private record Entry(long slot, long bits) {}
+    private record Entry(long slot, long ordinalBits) {}
 
-    private final Map<Long, String> ring = new HashMap<>();
-    private final Map<String, Entry> entries = new HashMap<>();
+    private final Map<Long, String> keyBySlot = new HashMap<>();
+    private final Map<String, Entry> entryByKey = new HashMap<>();
     // The number of slots ever filled, which determines the next slot.
-    long count;
+    long filledSlotCount;
 
-    /** Restores a slot from the result of {@link #stored}. */
-    void restore(long slot, String stored) {
-        boolean batch = stored.matches(BATCH + ".{20}=[0-9a-f]{16}");
-        String key = batch ? stored.substring(0, stored.lastIndexOf('=')) : stored;
-        ring.put(slot, key);
-        entries.put(
-                key, new Entry(slot, batch ? HexFormat.fromHexDigitsToLong(stored.substring(key.length() + 1)) : 0));
+    /** Restores a slot from the result of {@link #serialize}. */
+    void restore(long slot, String serialized) {
+        boolean isBatch = serialized.matches(BATCH_PREFIX + ".{20}=[0-9a-f]{16}");
+        String key = isBatch ? serialized.substring(0, serialized.lastIndexOf('=')) : serialized;
+        keyBySlot.put(slot, key);
+        entryByKey.put(
+                key, new Entry(slot, isBatch ? HexFormat.fromHexDigitsToLong(serialized.substring(key.length() + 1)) : 0));
     }
 
     /** Serializes a slot: an ID, {@code batch <shared part>=<bits in hex>}, or an empty string if it is unused. */
-    String stored(long slot) {
-        String key = ring.getOrDefault(slot, "");
-        Entry entry = entries.get(key);
+    String serialize(long slot) {
+        String key = keyBySlot.getOrDefault(slot, "");
+        Entry entry = entryByKey.get(key);
         return entry == null
                 ? ""
-                : entry.bits() == 0 ? key : key + "=" + HexFormat.of().toHexDigits(entry.bits());
+                : entry.ordinalBits() == 0 ? key : key + "=" + HexFormat.of().toHexDigits(entry.ordinalBits());
     }
 
     /** Returns whether the kanban was handled. It may have come in a batch then and alone now, or the other way round. */
     boolean contains(String id) {
-        return entries.containsKey(id)
-                || (bit(id) != 0 && entries.get(batchOf(id)) instanceof Entry batch && (batch.bits() & bit(id)) != 0);
+        return entryByKey.containsKey(id)
+                || (ordinalMask(id) != 0 && entryByKey.get(batchKey(id)) instanceof Entry batch && (batch.ordinalBits() & ordinalMask(id)) != 0);
     }
 
     /** Adds an ID, and returns the slot that has changed. */
-    long add(String id, boolean batched) {
-        long bit = batched ? bit(id) : 0;
-        String key = bit == 0 ? id : batchOf(id);
-        Entry entry = entries.get(key);
+    long add(String id, boolean isBatched) {
+        long mask = isBatched ? ordinalMask(id) : 0;
+        String key = mask == 0 ? id : batchKey(id);
+        Entry entry = entryByKey.get(key);
         if (entry == null) {
-            entry = new Entry(count++ % SLOTS, 0);
-            entries.remove(ring.put(entry.slot(), key));
+            entry = new Entry(filledSlotCount++ % SLOT_COUNT, 0);
+            entryByKey.remove(keyBySlot.put(entry.slot(), key));
         }
-        entries.put(key, new Entry(entry.slot(), entry.bits() | bit));
+        entryByKey.put(key, new Entry(entry.slot(), entry.ordinalBits() | mask));
         return entry.slot();
     }
 
     void remove(String id) {
-        if (entries.remove(id) == null && bit(id) != 0) {
-            entries.computeIfPresent(batchOf(id), (_, batch) -> new Entry(batch.slot(), batch.bits() & ~bit(id)));
+        if (entryByKey.remove(id) == null && ordinalMask(id) != 0) {
+            entryByKey.computeIfPresent(batchKey(id), (_, batch) -> new Entry(batch.slot(), batch.ordinalBits() & ~ordinalMask(id)));
         }
     }
 
-    private static String batchOf(String id) {
-        return BATCH + id.substring(AFTER_TIME, ORDINAL);
+    private static String batchKey(String id) {
+        return BATCH_PREFIX + id.substring(SHARED_PART_OFFSET, ORDINAL_OFFSET);
     }
 
     /** Returns the bit mask for the ID's ordinal, or 0 for an ID that cannot belong to a batch. */
-    private static long bit(String id) {
+    private static long ordinalMask(String id) {
         int ordinal = id.length() == ID_LENGTH
-                ? (Character.digit(id.charAt(ORDINAL), 16) << 4) | Character.digit(id.charAt(ORDINAL + 1), 16)
+                ? (Character.digit(id.charAt(ORDINAL_OFFSET), 16) << 4) | Character.digit(id.charAt(ORDINAL_OFFSET + 1), 16)
                 : -1;
         return ordinal >= 0 && ordinal < Long.SIZE ? 1L << ordinal : 0;
     }

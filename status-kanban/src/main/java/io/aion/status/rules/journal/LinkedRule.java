@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * group. A <em>group</em> consists of rules that pass kanban to each other in memory instead of through RabbitMQ.
  *
  * <p>A single call passes a kanban through all of them and changes only their <em>journals</em>, which hold their state
- * and unsent outputs. The {@link Host} commits the journals together between calls, so a kanban is never stored halfway
+ * and unsent outputs. The {@link RuleRuntime} commits the journals together between calls, so a kanban is never stored halfway
  * through the group.
  *
  * <p>A rule returns its outputs and state changes as a {@link Step}. Each output gets a {@link Trail}: its ID, parents,
@@ -40,34 +40,34 @@ import org.jspecify.annotations.Nullable;
 public final class LinkedRule {
 
     /** Timers fire this much later than they are due, to allow for kanban that are still in transit. */
-    public static final long SLACK = 1_000;
+    public static final long TIMER_SLACK_MILLIS = 1_000;
 
     /** The callbacks through which a rule instance queries and notifies its runtime. */
-    public interface Host extends UpstreamWindows {
+    public interface RuleRuntime extends UpstreamWindows {
 
         /** Returns the wall-clock time in epoch microseconds. */
-        long micros();
+        long nowMicros();
 
         /**
          * Offers the instance a kanban in memory, directly from the preceding rule. Returns {@code false} if the
          * instance can't take it now, in which case the caller must send the kanban to the instance's queue.
          */
-        boolean takesDirectly();
+        boolean tryAcceptDirect();
 
         /**
          * Returns whether a flow that began at this time was in transit while AION moved kanban between queues. New
          * kanban can then overtake the moved ones.
          */
-        boolean wasRerouted(long time);
+        boolean wasRerouted(long flowStart);
 
         /**
          * Returns whether the instance has already received this kanban under another ID. That happens when a sender
          * resends it after a rule between the two was inserted or removed.
          */
-        boolean cameByFormerRoute(Trail trail);
+        boolean wasReceivedByFormerRoute(Trail trail);
 
         /** Called when the rule starts handling a kanban. */
-        void entered(Trail trail);
+        void onHandlerStart(Trail trail);
 
         /** Returns the kanban, annotated with the payloads that the runtime may save as files. */
         default Kanban annotatePayloads(Kanban kanban) {
@@ -79,67 +79,67 @@ public final class LinkedRule {
          *
          * @param received the kanban that caused the step, or {@code null} if a timer or a start caused it
          */
-        default Step settlePayloads(@Nullable Kanban received, Step step) {
+        default Step preparePayloads(@Nullable Kanban received, Step step) {
             return step;
         }
 
         /** Called when the rule has handled the kanban. */
-        void handled(Kanban kanban, List<RuleOutput> outputs);
+        void onHandled(Kanban kanban, List<RuleOutput> outputs);
 
         /** Called when the rule has rejected the kanban. */
-        void refused(String reason);
+        void onRejected(String reason);
 
         /** Writes a receipt to the log, which records that a kanban was handled. */
-        void receipt(Trail trail);
+        void logReceipt(Trail trail);
 
         /**
          * Logs an output that stays inside the group.
          *
-         * @param ends whether no rule receives the output
+         * @param endsFlow whether no rule receives the output
          */
-        void copy(LogBatch.KanbanCopy copy, boolean ends);
+        void logCopy(LogBatch.KanbanCopy copy, boolean endsFlow);
     }
 
-    private record EncodedOutput(Kanban kanban, long time, LogBatch.KanbanCopy copy) {}
+    private record EncodedOutput(Kanban kanban, long eventTime, LogBatch.KanbanCopy copy) {}
 
     private final RuleDefinition definition;
     private final Instance instance;
     private final RuleJournal journal;
-    private final Function<Instance, LinkedRule> group;
-    private final Host host;
+    private final Function<Instance, LinkedRule> ruleLookup;
+    private final RuleRuntime runtime;
 
     /** The variant of the rule that fires timers. It asks the runtime whether upstream windows are still pending. */
-    private final Rule byClock;
+    private final Rule timerRule;
 
     /** The variant of the rule for kanban that may arrive out of order. It leaves closing windows to the timers. */
-    private final Rule outOfOrder;
+    private final Rule outOfOrderRule;
 
-    private final FlowIds flows;
+    private final FlowIds flowIds;
     /** Whether the rule's outputs are transformed copies of its input, as with {@code compute}. */
-    private final boolean forwardsEach;
+    private final boolean forwardsEachInput;
     /**
      * Whether a later kanban fires the timers that were due before it. False for a schedule, which follows the wall
      * clock.
      */
-    private final boolean wakesByKanban;
+    private final boolean firesTimersOnInput;
 
     /**
      * Creates a linked rule.
      *
-     * @param group looks up the downstream rules
+     * @param ruleLookup looks up the downstream rules
      */
-    public LinkedRule(RuleDefinition definition, RuleJournal journal, Function<Instance, LinkedRule> group, Host host) {
+    public LinkedRule(RuleDefinition definition, RuleJournal journal, Function<Instance, LinkedRule> ruleLookup, RuleRuntime runtime) {
         this.definition = definition;
         this.journal = journal;
-        this.group = group;
-        this.host = host;
+        this.ruleLookup = ruleLookup;
+        this.runtime = runtime;
         instance = definition.instance();
-        byClock = journal.rule.withUpstream(host);
+        timerRule = journal.rule.withUpstream(runtime);
         // Pretend that upstream results are always pending, so that no kanban closes a window.
-        outOfOrder = journal.rule.withUpstream((_, _) -> true);
-        flows = new FlowIds(journal.seed);
-        forwardsEach = definition.has(Trait.HANDS_ON_EACH);
-        wakesByKanban = !definition.has(Trait.SOURCE);
+        outOfOrderRule = journal.rule.withUpstream((_, _) -> true);
+        flowIds = new FlowIds(journal.seed);
+        forwardsEachInput = definition.has(Trait.HANDS_ON_EACH);
+        firesTimersOnInput = !definition.has(Trait.SOURCE);
     }
 
     /**
@@ -147,34 +147,34 @@ public final class LinkedRule {
      * must be started first.
      */
     public void start() {
-        apply(journal.rule.start(journal.state, journal.now()));
+        applyAndForward(journal.rule.start(journal.state, journal.now()));
     }
 
     /** Fires one timer that is due by the given time on the rule's clock. Returns whether there was one. */
-    public boolean wake(long until) {
-        boolean due = journal.nextTime() <= until;
-        if (due) {
-            apply(byClock.wake(journal.state, journal.state.nextDueName(), until));
+    public boolean fireNextTimer(long until) {
+        boolean isDue = journal.nextTimerAt() <= until;
+        if (isDue) {
+            applyAndForward(timerRule.wake(journal.state, journal.state.nextDueName(), until));
         }
-        return due;
+        return isDue;
     }
 
     /**
      * Handles a kanban from the rule's queue, unless it is a duplicate.
      *
-     * @param time when the kanban's flow began, in epoch milliseconds
-     * @param batched whether it came in a batch of readings
+     * @param flowStart when the kanban's flow began, in epoch milliseconds
+     * @param isBatched whether it came in a batch of readings
      * @return the reason for rejecting the kanban, if it must be sent to the dead-letter queue
      */
-    public Optional<String> receive(Kanban kanban, Trail trail, long time, boolean batched) {
+    public Optional<String> receive(Kanban kanban, Trail trail, long flowStart, boolean isBatched) {
         if (journal.wasHandled(trail.id())) {
             return Optional.empty();
         }
-        Optional<String> refusal = handle(kanban, trail, time);
-        if (refusal.isEmpty()) {
-            journal.remember(trail.id(), batched);
+        Optional<String> rejection = handle(kanban, trail, flowStart);
+        if (rejection.isEmpty()) {
+            journal.markHandled(trail.id(), isBatched);
         }
-        return refusal;
+        return rejection;
     }
 
     /** Handles an output of the preceding rule in memory, or diverts it to this rule's queue. */
@@ -184,67 +184,67 @@ public final class LinkedRule {
         if (journal.wasHandled(trail.id())) {
             return;
         }
-        if (host.takesDirectly()) {
-            handle(output.kanban(), trail, output.time())
-                    .ifPresent(reason -> add(output, trail, UnsentOutput.Way.DEAD, reason));
+        if (runtime.tryAcceptDirect()) {
+            handle(output.kanban(), trail, output.eventTime())
+                    .ifPresent(reason -> addToJournal(output, trail, UnsentOutput.OutputDestination.DEAD, reason));
         } else {
-            add(output, trail, UnsentOutput.Way.OWN_QUEUE, "");
+            addToJournal(output, trail, UnsentOutput.OutputDestination.OWN_QUEUE, "");
         }
     }
 
     /** Fires earlier timers, runs the rule and forwards its outputs. Returns the reason if the kanban is rejected. */
-    private Optional<String> handle(Kanban kanban, Trail trail, long time) {
-        if (host.cameByFormerRoute(trail)) {
-            host.receipt(childTrail(trail, 0, host.micros()));
+    private Optional<String> handle(Kanban kanban, Trail trail, long flowStart) {
+        if (runtime.wasReceivedByFormerRoute(trail)) {
+            runtime.logReceipt(childTrail(trail, 0, runtime.nowMicros()));
             return Optional.empty();
         }
-        boolean rerouted = host.wasRerouted(time);
-        boolean inOrder = !rerouted && !definition.closesByClock();
-        while (wakesByKanban && inOrder && journal.nextTime() <= time - SLACK) {
-            wake(time - SLACK);
+        boolean isRerouted = runtime.wasRerouted(flowStart);
+        boolean isInOrder = !isRerouted && !definition.closesByTimerOnly();
+        while (firesTimersOnInput && isInOrder && journal.nextTimerAt() <= flowStart - TIMER_SLACK_MILLIS) {
+            fireNextTimer(flowStart - TIMER_SLACK_MILLIS);
         }
-        host.entered(trail);
-        long entered = host.micros();
-        long now = Math.max(journal.now(), time);
+        runtime.onHandlerStart(trail);
+        long handlerStart = runtime.nowMicros();
+        long now = Math.max(journal.now(), flowStart);
         List<EncodedOutput> encoded = new ArrayList<>(1);
         Step step;
         try {
             // Strip the payloads, unless the rule forwards each input at once. They are freed when the input is
             // acknowledged, and an alarm may forward the kanban long after that.
-            Kanban stripped = forwardsEach ? kanban : Payloads.without(host.annotatePayloads(kanban));
-            RuleInput input = new RuleInput(stripped, trail.service(), time, entered / 1_000, rerouted);
-            step = (inOrder ? journal.rule : outOfOrder).receive(journal.state, input, now);
-            if (forwardsEach && step.outputs().size() > 1) {
-                dryRun(step, input, now);
+            Kanban stripped = forwardsEachInput ? kanban : Payloads.without(runtime.annotatePayloads(kanban));
+            RuleInput input = new RuleInput(stripped, trail.service(), flowStart, handlerStart / 1_000, isRerouted);
+            step = (isInOrder ? journal.rule : outOfOrderRule).receive(journal.state, input, now);
+            if (forwardsEachInput && step.outputs().size() > 1) {
+                checkBudgetByDryRun(step, input, now);
             }
-            step = host.settlePayloads(kanban, step);
+            step = runtime.preparePayloads(kanban, step);
             // The ordinal makes an output's ID unique. If a receipt is logged in addition to the outputs, the receipt
             // has ordinal 0 and the outputs start at 1.
-            int ordinal = forwardsEach ? 0 : 1;
+            int ordinal = forwardsEachInput ? 0 : 1;
             for (RuleOutput output : step.outputs()) {
                 // An output with another event time, such as a closed window, starts a flow of its own.
-                Trail outTrail = output.time() == time ? childTrail(trail, ordinal++, entered) : newFlowTrail(output);
-                if (forwardsEach) {
-                    encoded.add(encode(output, outTrail));
+                Trail outputTrail = output.time() == flowStart ? childTrail(trail, ordinal++, handlerStart) : newFlowTrail(output);
+                if (forwardsEachInput) {
+                    encoded.add(encode(output, outputTrail));
                 } else {
                     // Don't reject a kanban just because the window that it closes can't be sent.
-                    encodeOrPark(output, outTrail).ifPresent(encoded::add);
+                    encodeOrDeadLetter(output, outputTrail).ifPresent(encoded::add);
                 }
             }
         } catch (RuleRefusalException e) {
             journal.apply(e.stateChange());
-            return refuse(e.reason());
+            return reject(e.reason());
         } catch (InvalidKanbanException | KanbanRefused e) {
-            return refuse("its output can't be sent: " + e.getMessage());
+            return reject("its output can't be sent: " + e.getMessage());
         } catch (RuntimeException | StackOverflowError e) {
             // Otherwise the kanban would be redelivered forever and block the whole group.
-            return refuse("the rule failed with " + e);
+            return reject("the rule failed with " + e);
         }
         journal.setNow(now);
         journal.apply(step);
-        host.handled(kanban, step.outputs());
-        if (!forwardsEach || encoded.isEmpty()) {
-            host.receipt(childTrail(trail, 0, entered));
+        runtime.onHandled(kanban, step.outputs());
+        if (!forwardsEachInput || encoded.isEmpty()) {
+            runtime.logReceipt(childTrail(trail, 0, handlerStart));
         }
         encoded.forEach(this::forward);
         return Optional.empty();
@@ -257,15 +257,15 @@ public final class LinkedRule {
      *
      * @throws RuleRefusalException if the dry run exceeds the input's budget, the work that one kanban may cause
      */
-    private void dryRun(Step step, RuleInput input, long now) {
+    private void checkBudgetByDryRun(Step step, RuleInput input, long now) {
         for (RuleOutput output : step.outputs()) {
             RuleInput forwarded = new RuleInput(
                     output.kanban(), instance.service(), input.time(), input.arrivedAt(), false, input.budget());
-            for (Instance target : definition.targetsInside(output.key()).orElse(List.of())) {
-                LinkedRule next = group.apply(target);
+            for (Instance target : definition.targetsInGroup(output.key()).orElse(List.of())) {
+                LinkedRule next = ruleLookup.apply(target);
                 try {
-                    if (next.forwardsEach) {
-                        next.dryRun(next.journal.rule.receive(next.journal.state, forwarded, now), forwarded, now);
+                    if (next.forwardsEachInput) {
+                        next.checkBudgetByDryRun(next.journal.rule.receive(next.journal.state, forwarded, now), forwarded, now);
                     }
                 } catch (RuleRefusalException e) {
                     // Rethrow only if the budget is exhausted. Any other error affects just this output.
@@ -275,35 +275,35 @@ public final class LinkedRule {
         }
     }
 
-    private Optional<String> refuse(String reason) {
-        host.refused(reason);
+    private Optional<String> reject(String reason) {
+        runtime.onRejected(reason);
         return Optional.of(reason);
     }
 
-    private void apply(Step step) {
+    private void applyAndForward(Step step) {
         journal.apply(step);
-        for (RuleOutput output : host.settlePayloads(null, step).outputs()) {
-            encodeOrPark(output, newFlowTrail(output)).ifPresent(this::forward);
+        for (RuleOutput output : runtime.preparePayloads(null, step).outputs()) {
+            encodeOrDeadLetter(output, newFlowTrail(output)).ifPresent(this::forward);
         }
     }
 
     /** Encodes an output. If it can't be sent, dead-letters its small fields and returns empty. */
-    private Optional<EncodedOutput> encodeOrPark(RuleOutput output, Trail trail) {
+    private Optional<EncodedOutput> encodeOrDeadLetter(RuleOutput output, Trail trail) {
         try {
             return Optional.of(encode(output, trail));
         } catch (InvalidKanbanException | KanbanRefused e) {
             journal.add(
                     SmallFields.of(output.metadata()),
                     trail,
-                    UnsentOutput.Way.DEAD,
+                    UnsentOutput.OutputDestination.DEAD,
                     "this output of the rule can't be sent, and lacks its large fields here: " + e.getMessage(),
                     SmallFields.LIMITS.maxBytes());
             return Optional.empty();
         }
     }
 
-    private void add(EncodedOutput output, Trail trail, UnsentOutput.Way way, String reason) {
-        journal.add(output.kanban(), trail, way, reason, output.copy().body().length);
+    private void addToJournal(EncodedOutput output, Trail trail, UnsentOutput.OutputDestination destination, String reason) {
+        journal.add(output.kanban(), trail, destination, reason, output.copy().body().length);
     }
 
     /**
@@ -311,41 +311,41 @@ public final class LinkedRule {
      */
     private EncodedOutput encode(RuleOutput output, Trail trail) {
         Kanban kanban = output.kanban().withProcessNumber(instance.number());
-        String key = PublishTarget.onAfterExchange(instance.service(), output.key(), instance.number())
+        String routingKey = PublishTarget.onAfterExchange(instance.service(), output.key(), instance.number())
                 .routingKey();
         return new EncodedOutput(
                 kanban,
                 output.time(),
-                new LogBatch.KanbanCopy(key, trail.withSent(host.micros()), KanbanCodec.toJson(kanban, KanbanLimits.GRPC)));
+                new LogBatch.KanbanCopy(routingKey, trail.withSent(runtime.nowMicros()), KanbanCodec.toJson(kanban, KanbanLimits.GRPC)));
     }
 
     /** Passes an output to its targets in the group, or else stores it in the journal to be sent to RabbitMQ. */
     private void forward(EncodedOutput output) {
         Optional<List<Instance>> targets =
-                definition.targetsInside(output.kanban().routingConnectionKey());
+                definition.targetsInGroup(output.kanban().routingConnectionKey());
         if (targets.isEmpty()) {
             // The send time is filled in when the output is published.
-            add(output, output.copy().trail().withSent(0), UnsentOutput.Way.NEXT, "");
+            addToJournal(output, output.copy().trail().withSent(0), UnsentOutput.OutputDestination.NEXT, "");
             return;
         }
-        host.copy(output.copy(), targets.get().isEmpty());
-        targets.get().forEach(target -> group.apply(target).receiveDirect(output));
+        runtime.logCopy(output.copy(), targets.get().isEmpty());
+        targets.get().forEach(target -> ruleLookup.apply(target).receiveDirect(output));
     }
 
-    private Trail childTrail(Trail parent, int ordinal, long entered) {
+    private Trail childTrail(Trail parent, int ordinal, long handlerStart) {
         return new Trail(
-                KanbanId.derive(parent.id(), journal.name, instance.number(), ordinal),
+                KanbanId.derive(parent.id(), journal.nameForIds, instance.number(), ordinal),
                 parent.flow(),
                 List.of(parent.id()),
                 instance.service(),
                 instance.number(),
                 0,
-                entered,
-                host.micros(),
+                handlerStart,
+                runtime.nowMicros(),
                 parent.traceparent());
     }
 
     private Trail newFlowTrail(RuleOutput output) {
-        return Trail.first(flows.next(output), instance.service(), instance.number(), 0);
+        return Trail.first(flowIds.next(output), instance.service(), instance.number(), 0);
     }
 }

@@ -35,53 +35,53 @@ import java.util.function.Supplier;
 public final class RuleJournal {
 
     /** The field that counts the commits. */
-    public static final String VERSION = "version";
+    public static final String VERSION_FIELD = "version";
 
     /**
      * How often the clock is committed while the rule only waits for a timer. After a crash, the clock resumes at its
      * last committed time.
      */
-    private static final long STORE_CLOCK_EVERY = 10_000;
+    private static final long CLOCK_COMMIT_INTERVAL_MILLIS = 10_000;
 
     /**
      * The total size of the waiting outputs at which a commit is due. The limit is needed because a commit holds
      * several copies of the outputs in memory.
      */
-    private static final long LARGE_OUTPUTS = 256 << 10;
+    private static final long LARGE_OUTPUTS_BYTES = 256 << 10;
 
-    private static final String KIND = "kind";
-    private static final String FORM = "form";
-    private static final String NOW = "now";
-    private static final String SEED = "seed";
-    private static final String NAME = "name";
-    private static final String HANDLED_COUNT = "handled";
-    private static final String OUTPUT_COUNT = "outputs";
-    private static final String ENTRY = "entry:";
-    private static final String HANDLED = "handled:";
-    private static final String OUTPUT = "output:";
+    private static final String KIND_FIELD = "kind";
+    private static final String FORM_FIELD = "form";
+    private static final String NOW_FIELD = "now";
+    private static final String SEED_FIELD = "seed";
+    private static final String NAME_FIELD = "name";
+    private static final String HANDLED_COUNT_FIELD = "handled";
+    private static final String OUTPUT_COUNT_FIELD = "outputs";
+    private static final String ENTRY_PREFIX = "entry:";
+    private static final String HANDLED_PREFIX = "handled:";
+    private static final String OUTPUT_PREFIX = "output:";
 
     final Rule rule;
     final RuleState state = new RuleState();
     /** A unique, stored value from which the IDs of new flows are derived. */
     final String seed;
     /** The name from which output IDs are derived. */
-    String name;
+    String nameForIds;
 
-    private final String earlierName;
-    private final HandledIds handled = new HandledIds();
-    private final List<UnsentOutput> outputs = new ArrayList<>();
+    private final String storedName;
+    private final HandledIds handledIds = new HandledIds();
+    private final List<UnsentOutput> waitingOutputs = new ArrayList<>();
     private final boolean needsStore;
     private long version;
     private long now;
-    private long storedNow;
+    private long committedNow;
 
-    private long outputCount;
+    private long lastOutputSequence;
     private long outputBytes;
 
     /** The fields of the next commit. They are encoded lazily, because many kanban may change the same entry. */
-    private final Map<String, Supplier<String>> written = new HashMap<>();
+    private final Map<String, Supplier<String>> pendingWrites = new HashMap<>();
 
-    private final Set<String> removed = new HashSet<>();
+    private final Set<String> pendingRemovals = new HashSet<>();
 
     /**
      * Restores a journal from its stored fields. State that belongs to another kind of rule is discarded.
@@ -90,58 +90,58 @@ public final class RuleJournal {
      * @param newSeed a unique seed for flow IDs, if none is stored
      */
     public RuleJournal(RuleDefinition definition, Map<String, String> stored, long wallClock, String newSeed) {
-        rule = definition.rule();
-        boolean sameKind = definition.kind().equals(stored.get(KIND)) && rule.keepsState();
-        seed = stored.getOrDefault(SEED, newSeed);
-        name = definition.instance().service();
+        rule = definition.createRule();
+        boolean canReuseState = definition.kind().equals(stored.get(KIND_FIELD)) && rule.keepsState();
+        seed = stored.getOrDefault(SEED_FIELD, newSeed);
+        nameForIds = definition.instance().service();
         // Keep the stored name only if it is a former name of this rule. Otherwise another microservice may now have
         // that name, and both would derive the same IDs.
-        earlierName = stored.get(NAME) instanceof String old
+        storedName = stored.get(NAME_FIELD) instanceof String old
                         && definition.formerNames().contains(old)
                 ? old
-                : name;
-        version = number(stored, VERSION);
-        now = sameKind ? number(stored, NOW) : wallClock;
-        handled.count = number(stored, HANDLED_COUNT);
-        outputCount = number(stored, OUTPUT_COUNT);
+                : nameForIds;
+        version = longField(stored, VERSION_FIELD);
+        now = canReuseState ? longField(stored, NOW_FIELD) : wallClock;
+        handledIds.filledSlotCount = longField(stored, HANDLED_COUNT_FIELD);
+        lastOutputSequence = longField(stored, OUTPUT_COUNT_FIELD);
         stored.forEach((field, value) -> {
-            if (field.startsWith(HANDLED)) {
-                handled.restore(Long.parseLong(field.substring(HANDLED.length())), value);
+            if (field.startsWith(HANDLED_PREFIX)) {
+                handledIds.restore(Long.parseLong(field.substring(HANDLED_PREFIX.length())), value);
 
-            } else if (field.startsWith(OUTPUT)) {
-                long sequence = Long.parseLong(field.substring(OUTPUT.length()));
-                outputs.add(StoredValues.output(sequence, value, definition.instance()));
-            } else if (field.startsWith(ENTRY) && sameKind) {
-                Map.Entry<String, StateEntry> entry = StoredValues.entry(value);
+            } else if (field.startsWith(OUTPUT_PREFIX)) {
+                long sequence = Long.parseLong(field.substring(OUTPUT_PREFIX.length()));
+                waitingOutputs.add(JournalCodec.output(sequence, value, definition.instance()));
+            } else if (field.startsWith(ENTRY_PREFIX) && canReuseState) {
+                Map.Entry<String, StateEntry> entry = JournalCodec.entry(value);
                 state.put(entry.getKey(), entry.getValue());
-            } else if (field.startsWith(ENTRY)) {
-                removed.add(field);
+            } else if (field.startsWith(ENTRY_PREFIX)) {
+                pendingRemovals.add(field);
             }
         });
-        outputs.sort(Comparator.comparingLong(UnsentOutput::sequence));
-        needsStore = rule.keepsState() || !outputs.isEmpty() || !removed.isEmpty();
+        waitingOutputs.sort(Comparator.comparingLong(UnsentOutput::sequence));
+        needsStore = rule.keepsState() || !waitingOutputs.isEmpty() || !pendingRemovals.isEmpty();
         // RuleStore compares the kind and the form at the next start, to tell whether the stored entries still fit the
         // rule. The kind is its type, such as alarm. The form says how it keys its remembered values, such as "by
         // line".
-        written.put(KIND, definition::kind);
-        written.put(FORM, definition::form);
-        written.put(SEED, () -> seed);
+        pendingWrites.put(KIND_FIELD, definition::kind);
+        pendingWrites.put(FORM_FIELD, definition::form);
+        pendingWrites.put(SEED_FIELD, () -> seed);
     }
 
     /**
      * Erases personal data from the stored fields of an instance that is not running. Returns the changes as a commit,
      * without writing them.
      */
-    public static Commit erase(Map<String, String> stored, ErasureFilter erasure) {
+    public static JournalCommit erasureCommit(Map<String, String> stored, ErasureFilter erasure) {
         RuleState state = new RuleState();
         Set<String> removed = new HashSet<>();
         stored.forEach((field, value) -> {
-            if (field.startsWith(ENTRY)) {
-                Map.Entry<String, StateEntry> entry = StoredValues.entry(value);
+            if (field.startsWith(ENTRY_PREFIX)) {
+                Map.Entry<String, StateEntry> entry = JournalCodec.entry(value);
                 state.put(entry.getKey(), entry.getValue());
-            } else if (field.startsWith(OUTPUT)) {
+            } else if (field.startsWith(OUTPUT_PREFIX)) {
                 // Only the content matters here, so the sequence and the instance are dummies.
-                UnsentOutput output = StoredValues.output(0, value, new Instance("", 0));
+                UnsentOutput output = JournalCodec.output(0, value, new Instance("", 0));
                 if (erasure.matches(
                         output.kanban().metadata(),
                         KanbanId.timestampMillis(output.trail().flow()).orElse(0))) {
@@ -150,12 +150,12 @@ public final class RuleJournal {
             }
         });
         Map<String, String> written = new HashMap<>();
-        if (stored.get(KIND) instanceof String kind) {
+        if (stored.get(KIND_FIELD) instanceof String kind) {
             Step step = Rule.eraseStateOfRemoved(kind, state, erasure);
-            step.removed().forEach(name -> removed.add(ENTRY + name));
-            step.written().forEach((name, entry) -> written.put(ENTRY + name, StoredValues.entry(name, entry)));
+            step.removed().forEach(name -> removed.add(ENTRY_PREFIX + name));
+            step.written().forEach((name, entry) -> written.put(ENTRY_PREFIX + name, JournalCodec.entry(name, entry)));
         }
-        return new Commit(number(stored, VERSION), written, removed);
+        return new JournalCommit(longField(stored, VERSION_FIELD), written, removed);
     }
 
     /** Returns whether the rule is stateful, or the store holds unsent outputs or obsolete state entries. */
@@ -167,9 +167,9 @@ public final class RuleJournal {
      * Keeps deriving IDs from the stored name, so that a kanban redelivered after a rename yields the same IDs. Call
      * this before the first kanban; the next commit stores the name.
      */
-    public void keepName() {
-        name = earlierName;
-        written.put(NAME, () -> name);
+    public void keepStoredName() {
+        nameForIds = storedName;
+        pendingWrites.put(NAME_FIELD, () -> nameForIds);
     }
 
     /** Applies a function to the state, which the function must not retain or modify. Thread-safe. */
@@ -188,8 +188,8 @@ public final class RuleJournal {
     /** Advances the rule's clock. */
     public void advance(long millis) {
         now += millis;
-        if (now - storedNow >= STORE_CLOCK_EVERY && state.nextDueTime() != StateEntry.NEVER) {
-            written.put(NOW, () -> Long.toString(now));
+        if (now - committedNow >= CLOCK_COMMIT_INTERVAL_MILLIS && state.nextDueTime() != StateEntry.NEVER) {
+            pendingWrites.put(NOW_FIELD, () -> Long.toString(now));
         }
     }
 
@@ -199,66 +199,66 @@ public final class RuleJournal {
     }
 
     /** Returns when the rule's next timer is due, or {@link StateEntry#NEVER} if it has none. */
-    public long nextTime() {
+    public long nextTimerAt() {
         return state.nextDueTime();
     }
 
     /** Applies a step's changes to the state. */
     public synchronized void apply(Step step) {
         state.apply(step);
-        step.removed().forEach(name -> remove(ENTRY + name));
+        step.removed().forEach(name -> removeField(ENTRY_PREFIX + name));
         step.written().forEach((name, entry) -> {
-            removed.remove(ENTRY + name);
-            written.put(ENTRY + name, () -> StoredValues.entry(name, entry));
+            pendingRemovals.remove(ENTRY_PREFIX + name);
+            pendingWrites.put(ENTRY_PREFIX + name, () -> JournalCodec.entry(name, entry));
         });
     }
 
     /** Returns whether the rule has recently handled this kanban from its queue. */
     public boolean wasHandled(String id) {
-        return handled.contains(id);
+        return handledIds.contains(id);
     }
 
     /**
      * Records the ID of a handled input, so that {@link #wasHandled} recognizes a redelivery.
      *
-     * @param batched whether the input arrived in a message that holds several kanban
+     * @param isBatched whether the input arrived in a message that holds several kanban
      */
-    void remember(String id, boolean batched) {
-        long slot = handled.add(id, batched);
-        written.put(HANDLED + slot, () -> handled.stored(slot));
-        written.put(HANDLED_COUNT, () -> Long.toString(handled.count));
+    void markHandled(String id, boolean isBatched) {
+        long slot = handledIds.add(id, isBatched);
+        pendingWrites.put(HANDLED_PREFIX + slot, () -> handledIds.serialize(slot));
+        pendingWrites.put(HANDLED_COUNT_FIELD, () -> Long.toString(handledIds.filledSlotCount));
     }
 
     /** Forgets a kanban that a stateless group dead-lettered after handling it, so that an operator can resend it. */
-    public void forget(String id) {
-        handled.remove(id);
+    public void unmarkHandled(String id) {
+        handledIds.remove(id);
     }
 
     /** Adds an output, which the next commit stores and {@link #takeOutputs} returns. */
-    void add(Kanban kanban, Trail trail, UnsentOutput.Way way, String reason, int bytes) {
+    void add(Kanban kanban, Trail trail, UnsentOutput.OutputDestination destination, String reason, int bytes) {
         outputBytes += bytes;
-        UnsentOutput unsent = new UnsentOutput(++outputCount, kanban, trail, way, reason);
-        outputs.add(unsent);
-        written.put(OUTPUT + outputCount, () -> StoredValues.output(unsent));
-        written.put(OUTPUT_COUNT, () -> Long.toString(outputCount));
+        UnsentOutput unsent = new UnsentOutput(++lastOutputSequence, kanban, trail, destination, reason);
+        waitingOutputs.add(unsent);
+        pendingWrites.put(OUTPUT_PREFIX + lastOutputSequence, () -> JournalCodec.output(unsent));
+        pendingWrites.put(OUTPUT_COUNT_FIELD, () -> Long.toString(lastOutputSequence));
     }
 
     /** Returns the number of outputs waiting for {@link #takeOutputs}. */
-    public int newOutputs() {
-        return outputs.size();
+    public int waitingOutputCount() {
+        return waitingOutputs.size();
     }
 
     /** Returns the IDs of the waiting outputs that go to next services. */
-    public List<String> outputIds() {
-        return outputs.stream()
-                .filter(output -> output.way() == UnsentOutput.Way.NEXT)
+    public List<String> waitingOutputIds() {
+        return waitingOutputs.stream()
+                .filter(output -> output.destination() == UnsentOutput.OutputDestination.NEXT)
                 .map(output -> output.trail().id())
                 .toList();
     }
 
     /** Returns whether the waiting outputs are so large that they should be sent before the rule produces more. */
     public boolean hasLargeOutputs() {
-        return outputBytes >= LARGE_OUTPUTS;
+        return outputBytes >= LARGE_OUTPUTS_BYTES;
     }
 
     /**
@@ -266,8 +266,8 @@ public final class RuleJournal {
      * before sending them.
      */
     public List<UnsentOutput> takeOutputs() {
-        List<UnsentOutput> taken = List.copyOf(outputs);
-        outputs.clear();
+        List<UnsentOutput> taken = List.copyOf(waitingOutputs);
+        waitingOutputs.clear();
         outputBytes = 0;
         return taken;
     }
@@ -279,33 +279,33 @@ public final class RuleJournal {
     public void keepEncoded(UnsentOutput output, byte[] body) {
         long sequence = output.sequence();
         Trail trail = output.trail();
-        UnsentOutput.Way way = output.way();
+        UnsentOutput.OutputDestination destination = output.destination();
         String reason = output.reason();
-        written.put(
-                OUTPUT + sequence,
-                () -> StoredValues.output(new UnsentOutput(sequence, StoredValues.read(body), trail, way, reason)));
+        pendingWrites.put(
+                OUTPUT_PREFIX + sequence,
+                () -> JournalCodec.output(new UnsentOutput(sequence, JournalCodec.fromJson(body), trail, destination, reason)));
     }
 
     /** Records that RabbitMQ has confirmed an output, so that the next commit removes it. */
-    public void markSent(long sequence) {
-        remove(OUTPUT + sequence);
+    public void markConfirmed(long sequence) {
+        removeField(OUTPUT_PREFIX + sequence);
     }
 
     /** Returns whether there are uncommitted changes. */
-    public boolean isChanged() {
-        return !written.isEmpty() || !removed.isEmpty();
+    public boolean hasChanges() {
+        return !pendingWrites.isEmpty() || !pendingRemovals.isEmpty();
     }
 
     /** Returns the changes since the last commit, and clears them. The caller must write them to the store. */
-    public Commit commit() {
+    public JournalCommit takeCommit() {
         Map<String, String> fields = new HashMap<>();
-        written.forEach((field, value) -> fields.put(field, value.get()));
-        fields.put(NOW, Long.toString(now));
-        fields.put(VERSION, Long.toString(version + 1));
-        Commit commit = new Commit(version++, fields, Set.copyOf(removed));
-        storedNow = now;
-        written.clear();
-        removed.clear();
+        pendingWrites.forEach((field, value) -> fields.put(field, value.get()));
+        fields.put(NOW_FIELD, Long.toString(now));
+        fields.put(VERSION_FIELD, Long.toString(version + 1));
+        JournalCommit commit = new JournalCommit(version++, fields, Set.copyOf(pendingRemovals));
+        committedNow = now;
+        pendingWrites.clear();
+        pendingRemovals.clear();
         return commit;
     }
 
@@ -313,17 +313,17 @@ public final class RuleJournal {
      * Returns a commit without changes, to verify the stored version. The store rejects it if an earlier commit was
      * lost.
      */
-    public Commit emptyCommit() {
-        return new Commit(version, Map.of(), Set.of());
+    public JournalCommit emptyCommit() {
+        return new JournalCommit(version, Map.of(), Set.of());
     }
 
     /**
-     * Called instead of {@link #commit} in a stateless group. Drops the pending removals, because those fields were
+     * Called instead of {@link #takeCommit} in a stateless group. Drops the pending removals, because those fields were
      * never stored. The pending writes stay, so a later commit still includes the handled IDs and the unconfirmed
      * outputs.
      */
     public void skipCommit() {
-        removed.clear();
+        pendingRemovals.clear();
     }
 
     /**
@@ -331,16 +331,16 @@ public final class RuleJournal {
      * journal needs that memory.
      */
     public void discardChanges() {
-        outputs.clear();
-        written.clear();
+        waitingOutputs.clear();
+        pendingWrites.clear();
     }
 
-    private void remove(String field) {
-        written.remove(field);
-        removed.add(field);
+    private void removeField(String field) {
+        pendingWrites.remove(field);
+        pendingRemovals.add(field);
     }
 
-    private static long number(Map<String, String> stored, String field) {
+    private static long longField(Map<String, String> stored, String field) {
         return Long.parseLong(stored.getOrDefault(field, "0"));
     }
 }

@@ -20,12 +20,12 @@ final class SmallFields {
     private SmallFields() {}
 
     static Kanban of(Map<String, @Nullable Object> metadata) {
-        Map<String, @Nullable Object> small = new LinkedHashMap<>();
+        Map<String, @Nullable Object> smallFields = new LinkedHashMap<>();
         metadata.entrySet().stream()
                 .filter(SmallFields::isSmall)
                 .limit(MAX_FIELDS)
-                .forEach(field -> small.put(field.getKey(), field.getValue()));
-        return Kanban.of(small);
+                .forEach(field -> smallFields.put(field.getKey(), field.getValue()));
+        return Kanban.of(smallFields);
     }
 
     private static boolean isSmall(Map.Entry<String, @Nullable Object> field) {

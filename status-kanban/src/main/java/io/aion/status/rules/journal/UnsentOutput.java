@@ -13,10 +13,10 @@ import io.aion.kanban.Trail;
  * @param sequence its position among the kanban that the instance publishes
  * @param reason why it goes to the dead-letter queue, or empty for other destinations
  */
-public record UnsentOutput(long sequence, Kanban kanban, Trail trail, Way way, String reason) {
+public record UnsentOutput(long sequence, Kanban kanban, Trail trail, OutputDestination destination, String reason) {
 
     /** The destination of the kanban. The names of the constants are persisted. */
-    public enum Way {
+    public enum OutputDestination {
         /** The instance's next services, for a result of the rule. */
         NEXT,
         /** The instance's own queue, for an input that it could not take directly from the preceding rule. */

@@ -24,42 +24,42 @@ import java.util.Map;
 public final class Leftovers {
 
     /** A placeholder name meaning that any microservice may receive the kanban. */
-    public static final String ANY = "";
+    public static final String ANY_SERVICE = "";
 
-    private final Map<Instance, ServicesFile> removed = new LinkedHashMap<>();
+    private final Map<Instance, ServicesFile> removedRules = new LinkedHashMap<>();
     private final Map<String, String> detours = new HashMap<>();
     private ServicesFile file = ServicesFile.empty();
 
     /** Applies the next revision of {@code services.yml}. */
-    public void apply(ServicesFile next) {
-        ServicesFile before = file;
-        file = next.withRenamesOf(before);
-        MovedEdges.of(before, file).ifPresent(_ -> expectHold());
-        Map<String, Microservice> renamed = file.servicesByFormerName();
-        for (Microservice old : before.microservices().values()) {
+    public void apply(ServicesFile newFile) {
+        ServicesFile previousFile = file;
+        file = newFile.withRenamesOf(previousFile);
+        MovedEdges.of(previousFile, file).ifPresent(_ -> expectHold());
+        Map<String, Microservice> renamedServices = file.servicesByFormerName();
+        for (Microservice old : previousFile.microservices().values()) {
             // A change of 'fast' or 'multiple' needs another type of queue. While the queue is recreated, kanban wait
             // in a second queue.
-            boolean queueChanged = file.microservice(old.name())
-                    .filter(now -> now.fast() != old.fast() || now.multiple() != old.multiple())
+            boolean hasQueueChanged = file.microservice(old.name())
+                    .filter(current -> current.fast() != old.fast() || current.multiple() != old.multiple())
                     .isPresent();
             for (int number = 1; number <= old.scale(); number++) {
-                if (renamed.containsKey(old.name())) {
+                if (renamedServices.containsKey(old.name())) {
                     detours.put(Names.beforeQueue(old.name(), number), old.name());
-                } else if (queueChanged) {
+                } else if (hasQueueChanged) {
                     detours.put(Names.secondQueue(old.name(), number), old.name());
                 }
                 // Mark every rule as removed at first. Those that remain or were renamed are taken out below.
                 if (old.isRule() && !old.has(Trait.SOURCE)) {
-                    removed.put(new Instance(old.name(), number), before);
+                    removedRules.put(new Instance(old.name(), number), previousFile);
                 }
             }
         }
-        removed.keySet().removeIf(id -> renamed.containsKey(id.service()));
-        detours.replaceAll((_, name) -> renamed.get(name) instanceof Microservice now ? now.name() : name);
-        for (Microservice now : file.microservices().values()) {
-            for (int number = 1; number <= now.scale(); number++) {
-                removed.remove(new Instance(now.name(), number));
-                detours.remove(Names.beforeQueue(now.name(), number));
+        removedRules.keySet().removeIf(instance -> renamedServices.containsKey(instance.service()));
+        detours.replaceAll((_, name) -> renamedServices.get(name) instanceof Microservice current ? current.name() : name);
+        for (Microservice current : file.microservices().values()) {
+            for (int number = 1; number <= current.scale(); number++) {
+                removedRules.remove(new Instance(current.name(), number));
+                detours.remove(Names.beforeQueue(current.name(), number));
             }
         }
     }
@@ -69,7 +69,7 @@ public final class Leftovers {
      * microservices.
      */
     public void expectHold() {
-        detours.put(Names.HOLD_QUEUE, ANY);
+        detours.put(Names.HOLD_QUEUE, ANY_SERVICE);
     }
 
     /** Returns the latest revision, including the renames of all earlier ones. */
@@ -78,8 +78,8 @@ public final class Leftovers {
     }
 
     /** Returns the removed rule instances, each with the last revision that contained it. */
-    public Map<Instance, ServicesFile> removed() {
-        return new LinkedHashMap<>(removed);
+    public Map<Instance, ServicesFile> removedRules() {
+        return new LinkedHashMap<>(removedRules);
     }
 
     /** Returns the queues from which the service broker moves kanban, each with the receiving microservice. */
@@ -90,7 +90,7 @@ public final class Leftovers {
     /** Forgets a queue that does not exist. */
     public void forget(String queue) {
         detours.remove(queue);
-        removed.keySet()
-                .removeIf(id -> Names.beforeQueue(id.service(), id.number()).equals(queue));
+        removedRules.keySet()
+                .removeIf(instance -> Names.beforeQueue(instance.service(), instance.number()).equals(queue));
     }
 }

@@ -23,18 +23,18 @@ import java.util.Set;
  *
  * @param readyMade the kind of rule and its settings
  * @param formerNames the rule's former names, most recent first
- * @param device the name of this device
- * @param inMemory the connection keys whose kanban are sent as transient messages
- * @param readers the number of targets of each {@code nextService} entry
- * @param cameras the sources, such as cameras, whose data reaches the rule. The rule can't evaluate its input while one
+ * @param deviceName the name of this device
+ * @param inMemoryKeys the connection keys whose kanban are sent as transient messages
+ * @param targetCountByKey the number of targets of each {@code nextService} entry
+ * @param sources the sources, such as cameras, whose data reaches the rule. The rule can't evaluate its input while one
  *     of them reports an outage
  * @param pictureFolders the directories in {@code Data} that may hold its alarm pictures, preferred first
- * @param inside the {@code nextService} entries whose kanban stay in the group, with their targets
+ * @param internalRoutes the {@code nextService} entries whose kanban stay in the group, with their targets
  * @param upstream the instances whose queued kanban may still reach the rule
- * @param awaited the upstream programs for which the rule's timers wait even while a kanban is in their handler
- * @param rulesBefore the upstream instances that are rules and don't form a loop with this one
+ * @param awaitedPrograms the upstream programs for which the rule's timers wait even while a kanban is in their handler
+ * @param upstreamRules the upstream instances that are rules and don't form a loop with this one
  * @param sendingRules the rules that have a direct route to this one
- * @param closesByClock whether the rule is a window that only its timer may close. That is the case if it is fed over
+ * @param closesByTimerOnly whether the rule is a window that only its timer may close. That is the case if it is fed over
  *     several routes or by other windows, because a late kanban can then follow a newer one
  */
 public record RuleDefinition(
@@ -43,19 +43,19 @@ public record RuleDefinition(
         RuleContext context,
         Role role,
         List<String> formerNames,
-        String device,
+        String deviceName,
         boolean strictOrder,
         boolean receivesInMemory,
-        InMemoryKeys inMemory,
-        Map<String, Integer> readers,
-        Set<Instance> cameras,
+        InMemoryKeys inMemoryKeys,
+        Map<String, Integer> targetCountByKey,
+        Set<Instance> sources,
         List<String> pictureFolders,
-        Map<String, List<Instance>> inside,
+        Map<String, List<Instance>> internalRoutes,
         Set<Instance> upstream,
-        Set<Instance> awaited,
-        Set<Instance> rulesBefore,
+        Set<Instance> awaitedPrograms,
+        Set<Instance> upstreamRules,
         Set<Instance> sendingRules,
-        boolean closesByClock) {
+        boolean closesByTimerOnly) {
 
     /** Why an instance runs. */
     public enum Role {
@@ -97,7 +97,7 @@ public record RuleDefinition(
     }
 
     /** Creates the rule from its settings. */
-    public Rule rule() {
+    public Rule createRule() {
         Map<String, Object> settings = new HashMap<>(readyMade.settings());
         if (role == Role.CLOSING) {
             // A rule that emits empty windows would never finish.
@@ -107,38 +107,38 @@ public record RuleDefinition(
     }
 
     /** Returns the name of the instance's directory in {@code Data}. */
-    public String folder() {
+    public String folderName() {
         return instance.service() + "_" + instance.number();
     }
 
     /** Returns the name of the instance's input queue. */
-    public String queue() {
+    public String queueName() {
         return Names.beforeQueue(instance.service(), instance.number());
     }
 
     /**
      * Returns whether the kanban in the given microservice's queue may reach this rule. Always returns {@code true} for
-     * {@link Leftovers#ANY}.
+     * {@link Leftovers#ANY_SERVICE}.
      */
-    public boolean isReachedFrom(String service) {
-        return service.equals(Leftovers.ANY)
+    public boolean isReachableFrom(String service) {
+        return service.equals(Leftovers.ANY_SERVICE)
                 || service.equals(instance.service())
-                || upstream.stream().anyMatch(one -> one.service().equals(service));
+                || upstream.stream().anyMatch(sender -> sender.service().equals(service));
     }
 
     /**
      * Returns the rules in the group that receive an output with this key. The list is empty if nothing receives the
      * output. The optional is empty if the output goes through RabbitMQ instead.
      */
-    public Optional<List<Instance>> targetsInside(String key) {
+    public Optional<List<Instance>> targetsInGroup(String key) {
         // A key without an entry of its own falls back to 'default'. Some kinds of rule have keys that never fall back.
         boolean hasEntry =
-                readers.containsKey(key) || Rule.optInKeys(readyMade.name()).contains(key);
-        return Optional.ofNullable(inside.get(hasEntry ? key : Kanban.DEFAULT_KEY));
+                targetCountByKey.containsKey(key) || Rule.optInKeys(readyMade.name()).contains(key);
+        return Optional.ofNullable(internalRoutes.get(hasEntry ? key : Kanban.DEFAULT_KEY));
     }
 
     /** Returns the rules in the group that this one sends to directly. */
-    public List<Instance> next() {
-        return inside.values().stream().flatMap(List::stream).distinct().toList();
+    public List<Instance> nextRules() {
+        return internalRoutes.values().stream().flatMap(List::stream).distinct().toList();
     }
 }

@@ -15,7 +15,7 @@ import io.aion.rules.RuleRunner;
 import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
 import io.aion.status.rules.plan.RuleDefinition;
-import io.aion.status.rules.plan.RuleGroups;
+import io.aion.status.rules.plan.RuleGroupPlanner;
 import io.aion.testing.Seeds;
 import io.aion.topology.Names.Instance;
 import java.time.Clock;
@@ -52,7 +52,7 @@ class KillPropertyTest {
               sink: {}
             """.getBytes(UTF_8), "services.yml").file().orElseThrow();
     private static final List<RuleDefinition> GROUP =
-            RuleGroups.of(FILE, Map.of(), _ -> LimitTable.NONE, "").iterator().next();
+            RuleGroupPlanner.plan(FILE, Map.of(), _ -> LimitTable.NONE, "").iterator().next();
 
     private int kills;
 
@@ -130,7 +130,7 @@ class KillPropertyTest {
     }
 
     /** Has the effects of GroupRun, on maps and lists that outlive it. */
-    private static final class Host implements LinkedRule.Host {
+    private static final class Host implements LinkedRule.RuleRuntime {
         final List<Message> sent = new ArrayList<>();
         Map<Instance, Map<String, String>> store = new HashMap<>();
         private Map<Instance, Map<String, String>> synced = Map.of();
@@ -149,7 +149,7 @@ class KillPropertyTest {
             Map<Instance, LinkedRule> rules = new LinkedHashMap<>();
             for (RuleDefinition rule : GROUP) {
                 RuleJournal journal =
-                        new RuleJournal(rule, store.getOrDefault(rule.instance(), Map.of()), END, rule.folder());
+                        new RuleJournal(rule, store.getOrDefault(rule.instance(), Map.of()), END, rule.folderName());
                 journals.put(rule.instance(), journal);
                 rules.put(
                         rule.instance(), new LinkedRule(rule, journal, next -> requireNonNull(rules.get(next)), this));
@@ -166,7 +166,7 @@ class KillPropertyTest {
                     }
                 }
                 for (LinkedRule rule : inOrder) {
-                    while (rule.wake(2 * END)) {
+                    while (rule.fireNextTimer(2 * END)) {
                         commit(queue.size());
                     }
                 }
@@ -183,18 +183,18 @@ class KillPropertyTest {
         private void commit(int handled) {
             mayBeKilled();
             journals.forEach((instance, journal) -> {
-                Commit commit = journal.commit();
+                JournalCommit commit = journal.takeCommit();
                 Map<String, String> hash = new HashMap<>(store.getOrDefault(instance, Map.of()));
-                assertThat(hash.getOrDefault(RuleJournal.VERSION, "0")).isEqualTo(Long.toString(commit.version()));
-                hash.putAll(commit.written());
-                hash.keySet().removeAll(commit.removed());
+                assertThat(hash.getOrDefault(RuleJournal.VERSION_FIELD, "0")).isEqualTo(Long.toString(commit.version()));
+                hash.putAll(commit.writtenFields());
+                hash.keySet().removeAll(commit.removedFields());
                 store.put(instance, hash);
             });
             for (RuleJournal journal : journals.values()) {
                 for (UnsentOutput output : journal.takeOutputs()) {
                     mayBeKilled();
                     sent.add(new Message(output.kanban(), output.trail()));
-                    journal.markSent(output.sequence());
+                    journal.markConfirmed(output.sequence());
                 }
             }
             if (random.nextBoolean()) {
@@ -211,7 +211,7 @@ class KillPropertyTest {
         }
 
         @Override
-        public long micros() {
+        public long nowMicros() {
             return END * 1_000;
         }
 
@@ -221,17 +221,17 @@ class KillPropertyTest {
         }
 
         @Override
-        public boolean cameByFormerRoute(Trail trail) {
+        public boolean wasReceivedByFormerRoute(Trail trail) {
             return false;
         }
 
         @Override
-        public boolean takesDirectly() {
+        public boolean tryAcceptDirect() {
             return true;
         }
 
         @Override
-        public void refused(String reason) {
+        public void onRejected(String reason) {
             throw new AssertionError(reason);
         }
 
@@ -241,15 +241,15 @@ class KillPropertyTest {
         }
 
         @Override
-        public void entered(Trail trail) {}
+        public void onHandlerStart(Trail trail) {}
 
         @Override
-        public void handled(Kanban kanban, List<RuleOutput> outputs) {}
+        public void onHandled(Kanban kanban, List<RuleOutput> outputs) {}
 
         @Override
-        public void receipt(Trail trail) {}
+        public void logReceipt(Trail trail) {}
 
         @Override
-        public void copy(LogBatch.KanbanCopy copy, boolean ends) {}
+        public void logCopy(LogBatch.KanbanCopy copy, boolean ends) {}
     }
 }

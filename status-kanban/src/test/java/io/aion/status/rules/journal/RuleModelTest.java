@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.aion.rules.LimitTable;
 import io.aion.services.parser.ServicesParser;
 import io.aion.status.rules.plan.RuleDefinition;
-import io.aion.status.rules.plan.RuleGroups;
+import io.aion.status.rules.plan.RuleGroupPlanner;
 import io.aion.testing.Seeds;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -142,7 +142,7 @@ class RuleModelTest {
             return parsed.computeIfAbsent(
                     text,
                     _ -> Collections.max(
-                            RuleGroups.of(
+                            RuleGroupPlanner.plan(
                                     ServicesParser.parse(text.getBytes(UTF_8), "services.yml")
                                             .file()
                                             .orElseThrow(),

@@ -16,7 +16,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /** One group of rules as GroupRun and GroupTimers run it, on made-up time, with a list for its queue and maps for Redis. */
-final class SimulatedGroup implements LinkedRule.Host {
+final class SimulatedGroup implements LinkedRule.RuleRuntime {
 
     /** What has left the group. */
     final List<UnsentOutput> sent = new ArrayList<>();
@@ -44,7 +44,7 @@ final class SimulatedGroup implements LinkedRule.Host {
         rules.clear();
         for (RuleDefinition rule : group) {
             RuleJournal journal =
-                    new RuleJournal(rule, store.getOrDefault(rule.instance(), Map.of()), now, rule.folder());
+                    new RuleJournal(rule, store.getOrDefault(rule.instance(), Map.of()), now, rule.folderName());
             journals.put(rule.instance(), journal);
             rules.put(
                     rule.instance(),
@@ -79,7 +79,7 @@ final class SimulatedGroup implements LinkedRule.Host {
         if (handled == queue.size()) {
             definitions.forEach(this::wake);
         }
-        if (journals.values().stream().anyMatch(journal -> journal.newOutputs() > 0)) {
+        if (journals.values().stream().anyMatch(journal -> journal.waitingOutputCount() > 0)) {
             commit();
         }
     }
@@ -88,21 +88,21 @@ final class SimulatedGroup implements LinkedRule.Host {
         journals.forEach((instance, journal) -> {
             for (UnsentOutput output : journal.takeOutputs()) {
                 sent.add(output);
-                journal.markSent(output.sequence());
+                journal.markConfirmed(output.sequence());
             }
-            Commit commit = journal.commit();
+            JournalCommit commit = journal.takeCommit();
             Map<String, String> hash = store.computeIfAbsent(instance, _ -> new HashMap<>());
-            hash.putAll(commit.written());
-            hash.keySet().removeAll(commit.removed());
+            hash.putAll(commit.writtenFields());
+            hash.keySet().removeAll(commit.removedFields());
         });
         acknowledged = Math.max(acknowledged, handled - 3);
     }
 
     private void wake(RuleDefinition rule) {
-        beforeWoken = rule.rulesBefore();
-        long until = journal(rule.instance()).now() - LinkedRule.SLACK;
-        while (journal(rule.instance()).nextTime() <= until) {
-            Objects.requireNonNull(rules.get(rule.instance())).wake(until);
+        beforeWoken = rule.upstreamRules();
+        long until = journal(rule.instance()).now() - LinkedRule.TIMER_SLACK_MILLIS;
+        while (journal(rule.instance()).nextTimerAt() <= until) {
+            Objects.requireNonNull(rules.get(rule.instance())).fireNextTimer(until);
         }
         beforeWoken = Set.of();
     }
@@ -123,7 +123,7 @@ final class SimulatedGroup implements LinkedRule.Host {
     }
 
     @Override
-    public long micros() {
+    public long nowMicros() {
         return now * 1_000;
     }
 
@@ -133,29 +133,29 @@ final class SimulatedGroup implements LinkedRule.Host {
     }
 
     @Override
-    public boolean cameByFormerRoute(Trail trail) {
+    public boolean wasReceivedByFormerRoute(Trail trail) {
         return false;
     }
 
     @Override
-    public boolean takesDirectly() {
+    public boolean tryAcceptDirect() {
         return true;
     }
 
     @Override
-    public void refused(String reason) {
+    public void onRejected(String reason) {
         throw new AssertionError("a kanban was given up: " + reason);
     }
 
     @Override
-    public void entered(Trail trail) {}
+    public void onHandlerStart(Trail trail) {}
 
     @Override
-    public void handled(Kanban kanban, List<RuleOutput> outputs) {}
+    public void onHandled(Kanban kanban, List<RuleOutput> outputs) {}
 
     @Override
-    public void receipt(Trail trail) {}
+    public void logReceipt(Trail trail) {}
 
     @Override
-    public void copy(LogBatch.KanbanCopy copy, boolean ends) {}
+    public void logCopy(LogBatch.KanbanCopy copy, boolean ends) {}
 }

@@ -1,0 +1,103 @@
+package io.aion.status.rules.group;
+
+import io.aion.status.rules.plan.RuleDefinition;
+import io.aion.topology.Names;
+import io.aion.topology.Names.Instance;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+
+/**
+ * Determines whether kanban are still in transit to a rule, so that the rule's timers don't fire before they arrive.
+ *
+ * <p>A rule is a processing step built into AION, such as an alarm. Connected rules share a thread as the members of a
+ * {@link RuleGroup}. A detour is a temporary queue from which the service broker moves kanban (messages) to their
+ * receiver, for example after a rename.
+ *
+ * <p>Thread-safe.
+ */
+public final class UpstreamTracker {
+
+    private final Map<Instance, GroupMember> runningMembers = new ConcurrentHashMap<>();
+    /**
+     * The time windows whose results each rule has yet to deliver. {@link #remove} keeps this entry, because the
+     * windows stay open while the rule's group restarts.
+     */
+    private final Map<Instance, OutstandingWindows> windows = new ConcurrentHashMap<>();
+
+    private final QueueProber queueProber;
+    private final ToLongFunction<Instance> oldestUnfinishedFlowStart;
+    private final Supplier<Map<String, String>> detours;
+
+    /**
+     * Creates the tracker.
+     *
+     * @param oldestUnfinishedFlowStart given an instance, returns when the flow (the chain of kanban) of its oldest unfinished
+     *     kanban began, in epoch milliseconds, or {@link Long#MAX_VALUE} if no such kanban is known
+     * @param detours supplies a map from each detour's queue name to the receiving microservice
+     */
+    public UpstreamTracker(
+            QueueProber queueProber, ToLongFunction<Instance> oldestUnfinishedFlowStart, Supplier<Map<String, String>> detours) {
+        this.queueProber = queueProber;
+        this.oldestUnfinishedFlowStart = oldestUnfinishedFlowStart;
+        this.detours = detours;
+    }
+
+    void add(GroupMember member) {
+        windows.put(member.definition.instance(), member.windows);
+        runningMembers.put(member.definition.instance(), member);
+    }
+
+    void remove(GroupMember member) {
+        runningMembers.remove(member.definition.instance(), member);
+    }
+
+    /**
+     * Returns whether no kanban waits upstream of the rule's own queue: in a program's handler, in a rule of another
+     * group, in a detour, or in an upstream queue. Kanban in a handler count only if their flow began by {@code dueAt}.
+     *
+     * @param group the members of the rule's own group
+     * @param dueAt when the rule's timer was due, in epoch milliseconds
+     */
+    boolean isClear(RuleDefinition rule, Set<Instance> group, long dueAt) {
+        return rule.awaitedPrograms().stream().allMatch(other -> oldestUnfinishedFlowStart.applyAsLong(other) > dueAt)
+                && rule.upstreamRules().stream()
+                        .filter(other -> !group.contains(other))
+                        .allMatch(other -> runningMembers.get(other) instanceof GroupMember member && member.isKeepingUp())
+                && isMoveComplete(rule::isReachableFrom)
+                && rule.upstream().stream().allMatch(this::isQueueDrained);
+    }
+
+    /** Returns whether the service broker has finished moving kanban to these microservices. May query RabbitMQ. */
+    boolean isMoveComplete(Predicate<String> receivers) {
+        return detours.get().entrySet().stream()
+                .filter(detour -> receivers.test(detour.getValue()))
+                .map(detour -> queueProber.probe(detour.getKey()))
+                .allMatch(state -> state == QueueProber.QueueState.EMPTY || state == QueueProber.QueueState.MISSING);
+    }
+
+    /** Returns whether the service broker is moving kanban that may reach the rule. */
+    boolean hasDetour(RuleDefinition rule) {
+        return detours.get().values().stream().anyMatch(rule::isReachableFrom);
+    }
+
+    /** Returns whether an instance has consumed its entire queue. */
+    boolean isQueueDrained(Instance instance) {
+        GroupMember member = runningMembers.get(instance);
+        return (member == null || (member.inbox.isDrained() && !member.isBehind()))
+                && queueProber.isEmpty(Names.beforeQueue(instance.service(), instance.number()));
+    }
+
+    /**
+     * Returns whether an upstream rule has yet to deliver a window that ends in this range. Both bounds are inclusive
+     * epoch milliseconds.
+     */
+    boolean hasPendingWindow(RuleDefinition rule, long from, long until) {
+        return rule.upstreamRules().stream()
+                .anyMatch(other -> windows.get(other) instanceof OutstandingWindows outstanding
+                        && outstanding.hasWindowBetween(from, until, Uptime.millis()));
+    }
+}

@@ -1,0 +1,123 @@
+package io.aion.status.rules.journal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanCodec;
+import io.aion.kanban.KanbanLimits;
+import io.aion.kanban.Trail;
+import io.aion.rules.StateEntry;
+import io.aion.topology.Names.Instance;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serializes the state entries and unsent outputs of rules for Redis. Each is wrapped in the metadata of a kanban
+ * (AION's message type), because the JSON of a kanban preserves every value exactly.
+ */
+public final class JournalCodec {
+
+    /**
+     * Limits that are large enough for an entry that contains a received kanban: 64 MiB, a nesting depth of 110, 10,000
+     * files, and two million values.
+     */
+    private static final KanbanLimits LIMITS = new KanbanLimits(64 << 20, 110, 10_000, 2_000_000, 64 << 20, 4_096);
+
+    private JournalCodec() {}
+
+    /** Serializes an entry with its name. */
+    public static String entry(String name, StateEntry entry) {
+        return toJson(Kanban.of(
+                Map.of("name", name, "value", entry.value(), "due", entry.due(), "evictable", entry.evictable())));
+    }
+
+    /** Deserializes an entry and its name. */
+    public static Map.Entry<String, StateEntry> entry(String stored) {
+        Map<String, @Nullable Object> fields = fromJson(stored).metadata();
+        return Map.entry(
+                (String) requiredField(fields, "name"),
+                new StateEntry(objectField(fields, "value"), (Long) requiredField(fields, "due"), (Boolean) requiredField(fields, "evictable")));
+    }
+
+    /** Serializes an output. */
+    static String output(UnsentOutput output) {
+        Trail trail = output.trail();
+        return toJson(output.kanban()
+                .withMetadata(Map.of(
+                        "metadata",
+                        output.kanban().metadata(),
+                        "way",
+                        output.destination().name(),
+                        "reason",
+                        output.reason(),
+                        "service",
+                        trail.service(),
+                        "number",
+                        trail.number(),
+                        "id",
+                        trail.id(),
+                        "flow",
+                        trail.flow(),
+                        "parents",
+                        trail.parents(),
+                        "entered",
+                        trail.entered(),
+                        "traceparent",
+                        trail.traceparent())));
+    }
+
+    /** Deserializes an output. {@code instance} is the rule that stored it, which may since have been renamed. */
+    static UnsentOutput output(long sequence, String stored, Instance instance) {
+        Kanban kanban = fromJson(stored);
+        Map<String, @Nullable Object> fields = kanban.metadata();
+        long entered = (Long) requiredField(fields, "entered");
+        // The field "way" is the destination. Earlier releases did not store it, because all their outputs went to the
+        // next services.
+        UnsentOutput.OutputDestination destination =
+                fields.get("way") instanceof String name ? UnsentOutput.OutputDestination.valueOf(name) : UnsentOutput.OutputDestination.NEXT;
+        // An output for the next services is sent under the rule's current name. Any other keeps its original sender.
+        Instance sender = destination == UnsentOutput.OutputDestination.NEXT
+                ? instance
+                : new Instance((String) requiredField(fields, "service"), ((Long) requiredField(fields, "number")).intValue());
+        Trail trail = new Trail(
+                (String) requiredField(fields, "id"),
+                (String) requiredField(fields, "flow"),
+                ((List<?>) requiredField(fields, "parents"))
+                        .stream().map(Object::toString).toList(),
+                sender.service(),
+                sender.number(),
+                0,
+                entered,
+                entered,
+                (String) requiredField(fields, "traceparent"));
+        return new UnsentOutput(
+                sequence,
+                kanban.withMetadata(objectField(fields, "metadata")).withProcessNumber(sender.number()),
+                trail,
+                destination,
+                Objects.toString(fields.get("reason"), ""));
+    }
+
+    private static String toJson(Kanban kanban) {
+        return new String(KanbanCodec.toJson(kanban, LIMITS), UTF_8);
+    }
+
+    private static Kanban fromJson(String stored) {
+        return fromJson(stored.getBytes(UTF_8));
+    }
+
+    static Kanban fromJson(byte[] json) {
+        return KanbanCodec.decode(KanbanCodec.JSON_CONTENT_TYPE, json, LIMITS).kanban();
+    }
+
+    private static Object requiredField(Map<String, @Nullable Object> fields, String name) {
+        return Objects.requireNonNull(fields.get(name), name);
+    }
+
+    @SuppressWarnings("unchecked")
+    private static Map<String, @Nullable Object> objectField(Map<String, @Nullable Object> fields, String name) {
+        return (Map<String, @Nullable Object>) requiredField(fields, name);
+    }
+}

@@ -1,0 +1,286 @@
+package io.aion.status.rules.plan;
+
+import io.aion.catalog.Trait;
+import io.aion.kanban.Kanban;
+import io.aion.routes.Destination;
+import io.aion.routes.InstanceRoutes;
+import io.aion.rules.LimitTable;
+import io.aion.services.Microservice;
+import io.aion.services.ServicesFile;
+import io.aion.topology.Names.Instance;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Partitions the rules of {@code services.yml} into groups whose members pass kanban to each other without a queue.
+ *
+ * <p>A rule is a built-in microservice that runs inside status-kanban; all other microservices are programs. A window
+ * is a rule that aggregates its input over a period. An entry is one key of {@code nextService} with its targets. A
+ * source brings data into the pipeline, for example from a machine.
+ */
+public final class RuleGroupPlanner {
+
+    private final ServicesFile file;
+    private final Map<String, Microservice> renamedServices;
+    /** The removed instances that still drain their queues, each with the last revision that contained it. */
+    private final Map<Instance, ServicesFile> leavingRules;
+
+    private final Function<Microservice, LimitTable> limitsLookup;
+    private final Map<ServicesFile, InstanceRoutes> routesByFile = new IdentityHashMap<>();
+    private final Map<Instance, Microservice> serviceByInstance = new LinkedHashMap<>();
+    private final Map<Instance, Set<Instance>> sendersOf = new HashMap<>();
+
+    private RuleGroupPlanner(ServicesFile file, Map<Instance, ServicesFile> leavingRules, Function<Microservice, LimitTable> limitsLookup) {
+        this.file = file;
+        renamedServices = file.servicesByFormerName();
+        this.limitsLookup = limitsLookup;
+        this.leavingRules = leavingRules;
+        for (Microservice service : file.microservices().values()) {
+            for (int number = 1; number <= service.scale(); number++) {
+                serviceByInstance.put(new Instance(service.name(), number), service);
+            }
+        }
+        leavingRules.forEach((instance, lastFile) ->
+                serviceByInstance.put(instance, lastFile.microservice(instance.service()).orElseThrow()));
+        serviceByInstance.forEach((sender, service) -> service.nextService().keySet().stream()
+                .flatMap(key -> localTargets(routes(sender).destinationsOfEntry(service, key, sender.number())).stream())
+                .forEach(target ->
+                        sendersOf.computeIfAbsent(target, _ -> new HashSet<>()).add(sender)));
+    }
+
+    /**
+     * Returns the groups, each in topological order with upstream rules first.
+     *
+     * @param leavingRules the removed instances, each with the last revision that contained it
+     * @param defaultDeviceName the device name to use if the file sets none
+     */
+    public static Set<List<RuleDefinition>> plan(
+            ServicesFile file,
+            Map<Instance, ServicesFile> leavingRules,
+            Function<Microservice, LimitTable> limitsLookup,
+            String defaultDeviceName) {
+        return new RuleGroupPlanner(file, leavingRules, limitsLookup).buildGroups(file.deviceName().isEmpty() ? defaultDeviceName : file.deviceName());
+    }
+
+    /** Returns the given microservice and all local microservices whose kanban can reach it, directly or indirectly. */
+    public static Set<String> upstreamOf(ServicesFile file, String service) {
+        RuleGroupPlanner graph = new RuleGroupPlanner(file, Map.of(), _ -> LimitTable.NONE);
+        return reachable(new Instance(service, 1), graph.sendersOf, _ -> true).stream()
+                .map(Instance::service)
+                .collect(Collectors.toSet());
+    }
+
+    private Set<List<RuleDefinition>> buildGroups(String deviceName) {
+        // This sorts topologically: outside a loop, a rule has more upstream rules than any of its senders.
+        List<RuleDefinition> rules = serviceByInstance.keySet().stream()
+                .filter(this::isRule)
+                .sorted(Comparator.comparingInt(
+                        rule -> reachable(rule, sendersOf, this::isRule).size()))
+                .map(rule -> define(rule, deviceName))
+                .toList();
+        // A group is a connected component of the routes that need no queue.
+        Map<Instance, Set<Instance>> neighbours = new HashMap<>();
+        for (RuleDefinition rule : rules) {
+            for (Instance next : rule.nextRules()) {
+                neighbours.computeIfAbsent(next, _ -> new HashSet<>()).add(rule.instance());
+                neighbours
+                        .computeIfAbsent(rule.instance(), _ -> new HashSet<>())
+                        .add(next);
+            }
+        }
+        return Set.copyOf(rules.stream()
+                .collect(Collectors.groupingBy(rule -> reachable(rule.instance(), neighbours, _ -> true)))
+                .values());
+    }
+
+    /** Derives a rule's definition from its position in the pipeline. {@link RuleDefinition} explains each set. */
+    private RuleDefinition define(Instance rule, String deviceName) {
+        Set<Instance> upstream = reachable(rule, sendersOf, this::forwardsQueuedKanban);
+        upstream.remove(rule);
+        // The rule's timers wait for the kanban that upstream programs are handling. An alarm waits only for built-in
+        // programs. With a user's program, AION may learn only seconds later that a kanban is finished.
+        Set<Instance> awaitedPrograms = upstream.stream()
+                .filter(other -> !isRule(other)
+                        && (service(other).readyMade().isPresent()
+                                || !service(rule).has(Trait.RAISES_ALARMS)))
+                .collect(Collectors.toSet());
+        Microservice service = service(rule);
+        // Exclude the rules that are in a loop with this one.
+        Set<Instance> upstreamRules = upstream.stream()
+                .filter(other ->
+                        isRule(other) && !reachable(other, sendersOf, this::forwardsQueuedKanban).contains(rule))
+                .collect(Collectors.toSet());
+        // Where routes join, at this rule or upstream, kanban can arrive out of order.
+        boolean hasMergingRoutes = Stream.concat(Stream.of(rule), upstream.stream())
+                .map(other -> sendersOf.getOrDefault(other, Set.of()))
+                .anyMatch(from -> from.size() > 1 && !Collections.disjoint(from, upstream));
+        return new RuleDefinition(
+                rule,
+                service.readyMade().orElseThrow(),
+                leavingRules.getOrDefault(rule, file).ruleContext(service, limitsLookup.apply(service)),
+                role(rule),
+                file.formerNames(rule.service()),
+                deviceName,
+                service.order() == Microservice.Order.STRICT,
+                service.inMemory(),
+                routes(rule).inMemoryKeys(service),
+                routes(rule).receiverCounts(service, rule.number()),
+                // The sources, such as cameras, whose outage leaves the rule without input.
+                reachable(rule, sendersOf, other -> forwardsQueuedKanban(other) || service(other).has(Trait.SENDS_PAYLOADS)).stream()
+                        .filter(other -> service(other).has(Trait.SOURCE) && !isRule(other))
+                        .collect(Collectors.toSet()),
+                pictureFolders(rule),
+                internalRoutes(rule),
+                upstream,
+                awaitedPrograms,
+                upstreamRules,
+                sendersOf.getOrDefault(rule, Set.of()).stream()
+                        .filter(this::isRule)
+                        .collect(Collectors.toSet()),
+                // Whether the rule is a window whose input can arrive out of order, so that only its timer may close
+                // it.
+                service.isWindow()
+                        && (hasMergingRoutes
+                                || upstreamRules.stream()
+                                        .anyMatch(other -> service(other).isWindow())));
+    }
+
+    /**
+     * Returns the directories for a rule's pictures, normally just the rule's own. An alarm without
+     * {@code personalData} instead uses those of the upstream microservices that declare it, if there are any. Their
+     * retention period and erasure then cover the pictures.
+     */
+    private List<String> pictureFolders(Instance rule) {
+        boolean usesUpstreamFolders = service(rule).has(Trait.RAISES_ALARMS)
+                && service(rule).personalData().isEmpty();
+        List<Instance> withPersonalData = reachable(rule, sendersOf, _ -> usesUpstreamFolders).stream()
+                .filter(other -> service(other).personalData().isPresent())
+                .toList();
+        return (withPersonalData.isEmpty() ? List.of(rule) : withPersonalData)
+                .stream()
+                        .map(other -> other.service() + "_" + other.number())
+                        .sorted()
+                        .toList();
+    }
+
+    /**
+     * Returns why an instance runs. A removed instance only drains its queue. If it is a window that was removed by
+     * lowering {@code scale}, it is {@code CLOSING} and also emits its open windows.
+     */
+    private RuleDefinition.Role role(Instance rule) {
+        if (!leavingRules.containsKey(rule)) {
+            return RuleDefinition.Role.WANTED;
+        }
+        return service(rule).isWindow()
+                        && file.microservice(rule.service())
+                                .filter(Microservice::isWindow)
+                                .isPresent()
+                ? RuleDefinition.Role.CLOSING
+                : RuleDefinition.Role.DRAINING;
+    }
+
+    /**
+     * Returns whether an instance forwards the kanban in its queue. A source does not count: its queue holds writes to
+     * a machine, and those must not delay the alarm that the machine is unreachable.
+     */
+    private boolean forwardsQueuedKanban(Instance instance) {
+        return service(instance).hasQueue() && !service(instance).has(Trait.SOURCE);
+    }
+
+    private InstanceRoutes routes(Instance instance) {
+        return routesByFile.computeIfAbsent(leavingRules.getOrDefault(instance, file), InstanceRoutes::of);
+    }
+
+    /**
+     * Returns the {@code nextService} entries that stay inside the group. An entry can't be split, because RabbitMQ
+     * would route the kanban to all its targets.
+     */
+    private Map<String, List<Instance>> internalRoutes(Instance rule) {
+        Microservice service = service(rule);
+        InstanceRoutes routes = routes(rule);
+        // A target must be reached through its queue in two cases. One is a rule in a loop with this one. The other is
+        // a target that another entry already reaches through RabbitMQ, because kanban passed in memory would overtake
+        // the queued ones.
+        Set<Instance> queuedTargets = reachable(rule, sendersOf, this::isRule);
+        Map<String, List<Instance>> internal = new TreeMap<>();
+        // An entry that needs queues adds to the queued targets, which may affect other entries. Repeat until nothing
+        // changes.
+        int previousCount;
+        do {
+            previousCount = queuedTargets.size();
+            internal.clear();
+            for (String key : service.nextService().keySet()) {
+                List<Destination> entry = routes.destinationsOfEntry(service, key, rule.number());
+                List<Instance> targets = localTargets(entry);
+                // An entry is internal if all its targets are local rules that need no queue. An entry without targets
+                // is internal if it ends the flow, and the rule passes on each input.
+                boolean isInternal = entry.isEmpty()
+                        ? service(rule).has(Trait.HANDS_ON_EACH) && routes.endsFlow(rule.service(), key)
+                        : targets.size() == entry.size()
+                                && targets.stream().allMatch(other -> isRule(other) && !queuedTargets.contains(other));
+                if (isInternal) {
+                    internal.put(key, targets);
+                } else {
+                    queuedTargets.addAll(targets);
+                }
+            }
+        } while (queuedTargets.size() > previousCount);
+        if (service.nextService().isEmpty() && service(rule).has(Trait.HANDS_ON_EACH)) {
+            internal.put(Kanban.DEFAULT_KEY, List.of());
+        }
+        return internal;
+    }
+
+    /** Returns the start and all instances that are reachable from it through instances that pass the test. */
+    private static Set<Instance> reachable(
+            Instance start, Map<Instance, Set<Instance>> edges, Predicate<Instance> filter) {
+        Set<Instance> visited = new HashSet<>(Set.of(start));
+        Deque<Instance> toVisit = new ArrayDeque<>(visited);
+        while (!toVisit.isEmpty()) {
+            for (Instance next : edges.getOrDefault(toVisit.remove(), Set.of())) {
+                if (filter.test(next) && visited.add(next)) {
+                    toVisit.add(next);
+                }
+            }
+        }
+        return visited;
+    }
+
+    /**
+     * Returns an entry's local targets under their current names. The routes of a removed rule may still use former
+     * names.
+     */
+    private List<Instance> localTargets(List<Destination> entry) {
+        return entry.stream()
+                .filter(Destination::isLocal)
+                .map(target -> new Instance(
+                        renamedServices.get(target.service()) instanceof Microservice current
+                                ? current.name()
+                                : target.service(),
+                        target.instanceNumber()))
+                .toList();
+    }
+
+    private boolean isRule(Instance instance) {
+        return serviceByInstance.get(instance) instanceof Microservice service && service.isRule();
+    }
+
+    private Microservice service(Instance instance) {
+        return Objects.requireNonNull(serviceByInstance.get(instance));
+    }
+}

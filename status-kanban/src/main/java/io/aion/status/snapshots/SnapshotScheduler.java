@@ -1,0 +1,129 @@
+package io.aion.status.snapshots;
+
+import io.aion.rules.RuleState;
+import io.aion.services.Microservice;
+import io.aion.services.ServicesFile;
+import io.aion.spring.ServicesView;
+import io.aion.spring.erase.Wanted;
+import io.aion.status.rules.RuleHost;
+import io.aion.status.rules.StateErasure;
+import io.aion.status.rules.group.RuleSnapshot;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+
+/**
+ * Takes a snapshot of all rules' state every hour, and shortly after each start and each change to
+ * {@code services.yml}. A dry run (a "trial"), which replays logged kanban through changed rules, starts from such a
+ * snapshot.
+ */
+public final class SnapshotScheduler implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotScheduler.class);
+
+    /** The snapshot interval. A dry run must replay up to this much of the log before its time range. */
+    private static final Duration INTERVAL = Duration.ofHours(1);
+
+    /** The time that the rules get to start and to process their backlog. */
+    private static final Duration STARTUP_DELAY = Duration.ofSeconds(10);
+
+    private final RuleHost ruleHost;
+    private final ServicesView services;
+    private final SnapshotStore store;
+    private final Clock clock;
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofVirtual().name("rule-snapshots").factory());
+
+    /** Creates the scheduler, which does nothing until {@link #start}. */
+    public SnapshotScheduler(RuleHost ruleHost, ServicesView services, SnapshotStore store, Clock clock) {
+        this.ruleHost = ruleHost;
+        this.services = services;
+        this.store = store;
+        this.clock = clock;
+    }
+
+    /**
+     * Starts taking snapshots. Must be called before the rules start. If they have never run, this stores an empty
+     * snapshot, which tells dry runs that there was no earlier state.
+     */
+    public void start() {
+        try {
+            if (store.list().isEmpty() && !ruleHost.hasStoredState()) {
+                store.write(clock.millis(), List.of());
+            }
+        } catch (DataAccessException e) {
+            LOG.debug("it is not known whether the rules have a past: {}", e.toString());
+        }
+        services.onChange(_ -> timer.schedule(this::takeSnapshot, STARTUP_DELAY.toMillis(), TimeUnit.MILLISECONDS));
+        timer.scheduleWithFixedDelay(this::takeSnapshot, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /**
+     * Takes and stores a snapshot. The method is synchronized so that {@link #erase} can't miss a snapshot that is
+     * taken but not stored yet.
+     */
+    synchronized void takeSnapshot() {
+        try {
+            int instanceCount = services.current().microservices().values().stream()
+                    .filter(Microservice::isRule)
+                    .mapToInt(Microservice::scale)
+                    .sum();
+            long takenAt = clock.millis();
+            List<RuleSnapshot> states = ruleHost.snapshots();
+            // Skip an incomplete snapshot, because a dry run would assume that the missing rules had no state.
+            if (states.size() == instanceCount) {
+                store.write(takenAt, states);
+            }
+        } catch (RuntimeException e) {
+            // The health check already reports that Redis is unreachable.
+            LOG.debug("trials will begin from an earlier snapshot: {}", e.toString());
+        }
+    }
+
+    /** Erases the requested personal data from all stored snapshots. */
+    public synchronized void erase(Wanted request) {
+        ServicesFile currentFile = services.current();
+        StateErasure erasure = new StateErasure(request, currentFile);
+        for (SnapshotSummary snapshot : store.list()) {
+            List<RuleSnapshot> before = store.read(snapshot).orElse(List.of());
+            List<RuleSnapshot> after = before.stream()
+                    .map(rule -> rule.entries().isEmpty() ? rule : withoutErasedData(rule, snapshot.at(), currentFile, erasure))
+                    .toList();
+            if (!after.equals(before)) {
+                store.write(snapshot.at(), after);
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+
+    /**
+     * Returns a rule's snapshot without the erased data. Only the rule itself can interpret its entries. So if the rule
+     * has been removed or has changed its kind, all entries are dropped. Otherwise the rule also drops the entries that
+     * it no longer uses.
+     */
+    private static RuleSnapshot withoutErasedData(RuleSnapshot stored, long takenAt, ServicesFile currentFile, StateErasure erasure) {
+        String name = stored.instance().service();
+        RuleState state = new RuleState();
+        currentFile.microservice(name)
+                .filter(service -> service.readyMade()
+                        .filter(readyMade -> readyMade.name().equals(stored.kind()))
+                        .isPresent())
+                .map(currentFile::createRule)
+                .ifPresent(rule -> {
+                    stored.entries().forEach(state::put);
+                    state.apply(rule.start(state, takenAt));
+                    state.apply(rule.erase(state, erasure.forRule(name)));
+                });
+        return new RuleSnapshot(stored.instance(), stored.kind(), state.entries(), stored.taken());
+    }
+}
