@@ -47,7 +47,7 @@ public final class AionApi {
     private final ApiAddresses addresses;
     private final Supplier<String> tokenSupplier;
     private final int timeoutMillis;
-    /** Waits for slow modifying requests. Null if the normal timeout applies to them. */
+    /** Waits for the responses to slow modifying requests. Null if the normal timeout applies to those requests. */
     private final @Nullable SlowRequestWaiter waiter;
 
     /**
@@ -146,7 +146,8 @@ public final class AionApi {
     /**
      * Streams a text response in chunks until the server closes it. A chunk may end within a line.
      *
-     * @param follow whether to disable the read timeout, and to treat a broken connection as a normal end
+     * @param follow whether the response may be endless. If so, there is no read timeout, and a broken connection
+     *     counts as a normal end
      */
     public void stream(String path, boolean follow, Consumer<String> onChunk) {
         try {

@@ -8,8 +8,9 @@ import java.util.stream.Stream;
 public record ApiResponse(int status, String body) {
 
     /**
-     * Returns the error message: the {@code detail} or {@code title} of an RFC 9457 problem, or else the status.
-     * Returns the first line of a plain text body, but only the status for an HTML page.
+     * Returns the error message: the {@code detail} or {@code title} of an RFC 9457 problem, or else the status with
+     * the body's {@code error} field, if any. For a body that is not JSON, returns its first line, or only the status
+     * if the body is empty or HTML.
      */
     public String errorMessage() {
         try {

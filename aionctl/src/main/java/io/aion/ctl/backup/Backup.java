@@ -92,7 +92,7 @@ public final class Backup {
     }
 
     /**
-     * Writes the header, the Redis export, the files and, with {@code withLog}, the database file that holds the log.
+     * Writes the header, the Redis export, the files and, with {@code withLog}, the database file of the kanban log.
      */
     private void addAll(boolean withLog, Instant now) throws IOException {
         Optional<URI> redisUrl = device.ownServerUrl("redis");

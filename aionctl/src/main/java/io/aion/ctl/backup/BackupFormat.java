@@ -29,7 +29,9 @@ import javax.crypto.spec.PBEKeySpec;
  */
 final class BackupFormat {
 
-    /** The version line. Increase its number when a change of format keeps an older AION from restoring a backup. */
+    /**
+     * The first line of the file. Increase its number when the format changes so that an older AION can't restore it.
+     */
     private static final byte[] VERSION_LINE = "AION backup 1\n".getBytes(UTF_8);
 
     /**
@@ -44,7 +46,7 @@ final class BackupFormat {
      */
     static final String ATTRIBUTES_ENTRY = "files.json";
 
-    /** The number that OWASP recommends. */
+    /** The iteration count that OWASP recommends for PBKDF2 with HMAC-SHA256. */
     private static final int PBKDF2_ITERATIONS = 600_000;
 
     private static final int SALT_BYTES = 16;

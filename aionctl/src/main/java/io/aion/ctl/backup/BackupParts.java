@@ -24,8 +24,8 @@ final class BackupParts {
     static final String REPLACED_MARKER = ".before-restore-";
 
     /**
-     * The entries of the home that are skipped, or only partly backed up. All other entries that are not hidden are
-     * included, so that a folder that AION adds later is not forgotten.
+     * The entries of the home that are not backed up as a whole. Every other entry that is not hidden is backed up, so
+     * that a folder that a later AION adds is included automatically.
      */
     private static final Set<String> SKIPPED_ENTRIES = Set.of(
             "Data",

@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Holds the file of AION's embedded log store in append-only mode, so that a sequential copy of the file is consistent.
+ * Keeps the file of AION's embedded log store in append-only mode, so that a sequential copy of the file is consistent.
  * The store speaks MongoDB's protocol. This class encodes the one command by hand, to avoid depending on a driver.
  */
 final class LogStoreHold {

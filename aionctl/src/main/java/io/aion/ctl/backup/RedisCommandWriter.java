@@ -22,7 +22,7 @@ final class RedisCommandWriter {
 
     RedisCommandWriter(OutputStream out, String fromNamespace, String toNamespace) {
         this.out = out;
-        // Matches "aion:KIND:NAMESPACE", and the start of "aion:{KIND:NAMESPACE}...".
+        // Matches keys such as "aion:KIND:NAMESPACE" and "aion:{KIND:NAMESPACE}...", up to the end of the namespace.
         namespacePattern = Pattern.compile("^(aion:\\{?\\w+:)" + Pattern.quote(fromNamespace) + "(?=}|$)");
         targetNamespace = toNamespace;
     }

@@ -209,9 +209,9 @@ public final class Restore {
     }
 
     /**
-     * Moves the existing parts aside, together with SQLite's journal files, and returns their new paths. Also moves
-     * aside the parts of this home that the backup lacks, so that this machine's own key and state do not mix with the
-     * restored ones.
+     * Renames the existing parts, together with SQLite's journal files, and returns their new paths. Also renames the
+     * parts of this home that the backup lacks, so that this machine's own key and state do not mix with the restored
+     * ones.
      */
     private List<Path> moveExistingAside(String suffix) throws IOException {
         Set<Path> oldParts = new TreeSet<>(parts);

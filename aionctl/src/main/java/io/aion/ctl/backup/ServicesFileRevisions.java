@@ -66,8 +66,8 @@ record ServicesFileRevisions(DeviceFolders device) {
     }
 
     /**
-     * Reads a revision. Returns no bytes if a concurrent {@code apply} has deleted the file. The backup later detects
-     * that {@code apply}, and starts over.
+     * Reads a revision. Returns no bytes if a concurrent {@code aionctl apply} has deleted the file. The backup later
+     * detects that change, and starts over.
      */
     private static byte[] read(Path revision) throws IOException {
         try {

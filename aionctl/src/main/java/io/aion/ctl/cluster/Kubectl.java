@@ -93,7 +93,7 @@ public record Kubectl(Env env, String namespace) {
         ProcessBuilder kubectl =
                 new ProcessBuilder(env.variables().getOrDefault("KUBECTL", "kubectl"), "--namespace=" + namespace);
         kubectl.command().addAll(List.of(args));
-        // Over websockets, containerd 1.6 loses the output of short commands now and then.
+        // With websockets, containerd 1.6 occasionally loses the output of short commands.
         kubectl.environment().putIfAbsent("KUBECTL_REMOTE_COMMAND_WEBSOCKETS", "false");
         return kubectl;
     }

@@ -17,7 +17,7 @@ public final class TimeArguments {
      * @throws CommandFailedException if the text is neither
      */
     public static Instant parse(String option, String text, Instant now) {
-        // The text is an age if it passes the validation rule for time spans.
+        // A text without a validation problem is a time span, which is read as an age.
         if (TimeSpans.FORMAT.problem(text).isEmpty()) {
             return now.minus(TimeSpans.parse(text));
         }

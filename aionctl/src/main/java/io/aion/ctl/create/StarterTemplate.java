@@ -67,7 +67,7 @@ enum StarterTemplate {
     /**
      * Returns AION's installation folder, if it contains the example.
      *
-     * @param clientsDir the clients' folder: {@code clients/dist} in a clone, or {@code clientsDir} in the package
+     * @param clientsDir the clients' folder: {@code clients/dist} in a clone, or {@code clients/} in the package
      */
     Optional<Path> findInstallDir(String clientsDir) {
         return findInstallDir(clientsDir, exampleFolder);

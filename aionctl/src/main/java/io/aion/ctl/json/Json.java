@@ -36,8 +36,8 @@ public sealed interface Json {
     record Num(BigDecimal value) implements Json {
 
         /**
-         * Creates a number that was written with a decimal point or an exponent. Gives it at least one decimal place if
-         * it has none, so that {@code 1.2E1} becomes 12.0 and stays distinct from the integer 12.
+         * Creates a number that was written with a decimal point or an exponent. If the value has no decimal places,
+         * adds one, so that {@code 1.2E1} becomes 12.0 and stays distinct from the integer 12.
          */
         static Num decimal(BigDecimal value) {
             return new Num(value.scale() == 0 ? value.setScale(1) : value);

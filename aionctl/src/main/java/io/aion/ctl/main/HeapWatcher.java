@@ -19,7 +19,8 @@ final class HeapWatcher {
     }
 
     private static void run() {
-        // Allow for the initial heap size. It covers the young generation, which is collected anyway.
+        // Tolerate garbage up to the initial heap size. That size covers the young generation, which is collected
+        // anyway.
         long allowanceBytes = Runtime.getRuntime().totalMemory();
         long liveBytes = 0;
         try {

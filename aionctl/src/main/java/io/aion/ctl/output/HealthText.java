@@ -68,16 +68,16 @@ public final class HealthText {
     public static int sortRank(Json worker) {
         String severity = isUnreachable(worker) ? "away" : worker.text("health", "severity");
         int severityRank = List.of("bad", "warn", "away").indexOf(severity);
-        // Workers without their current configuration get rank 3: after the three severities, and before the healthy
-        // workers.
+        // The three severities have the ranks 0 to 2. Workers that lack their current configuration follow with 3, and
+        // healthy workers with 4.
         boolean lacksConfiguration = List.of("refused", "held", "removed").contains(worker.text("state"));
         return severityRank >= 0 ? severityRank : lacksConfiguration ? 3 : 4;
     }
 
     /**
-     * Returns whether a worker is unreachable. A worker with a configuration error shows that error as its state
-     * instead of {@code away}. So a report that is older than 30 s also counts, because connected workers report at
-     * least every 10 s.
+     * Returns whether a worker is unreachable. The state {@code away} is not sufficient, because a configuration error
+     * replaces it. A worker therefore also counts as unreachable if its report is older than 30 s. Connected workers
+     * report at least every 10 s.
      */
     private static boolean isUnreachable(Json worker) {
         return worker.text("state").equals("away") || worker.at("ageMs").number(0) > 30_000;

@@ -34,9 +34,10 @@ public final class BoardView {
     private static final String YELLOW = "\u001B[33m";
     private static final String GREEN = "\u001B[32m";
 
-    /** The terminal width from which all columns are shown. Below {@link #MEDIUM_TERMINAL_WIDTH}, further columns are hidden. */
+    /** The terminal width from which all columns are shown. */
     private static final int WIDE_TERMINAL_WIDTH = 104;
 
+    /** The terminal width from which the state, the median latency and the age are shown. */
     private static final int MEDIUM_TERMINAL_WIDTH = 78;
     /** The maximum number of lines below the table for notes, healthy cycles and named queues. */
     private static final int MAX_FOOTER_LINES = 8;

@@ -26,6 +26,7 @@ import picocli.CommandLine.Parameters;
                 + " AION_HOME/secrets/backup-passphrase, else asks for it or reads it from standard input.")
 public final class BackupCommand extends Subcommand {
 
+    /** The name of the notice file through which AION learns that a backup has failed. */
     private static final String FAILURE_NOTICE = "backup-failed";
 
     @Parameters(
@@ -69,6 +70,7 @@ public final class BackupCommand extends Subcommand {
     }
 
     private void writeToStdout(BackupSource source, Instant now) throws IOException {
+        // A passphrase on standard input takes precedence over the stored one.
         String note = source.prepareContent(now, true).writeTo(env().out());
         if (env().out().checkError()) {
             throw new IOException("standard output did not take the whole backup");
@@ -108,8 +110,8 @@ public final class BackupCommand extends Subcommand {
     }
 
     /**
-     * Leaves a notice for AION if a scheduled local backup, which is one with {@code --keep}, has failed. Returns the
-     * failure, for the caller to throw.
+     * Writes a notice for AION if a scheduled local backup has failed. A backup counts as scheduled if it has
+     * {@code --keep}. Returns the failure, for the caller to throw.
      */
     private RuntimeException reportFailure(RuntimeException failure) {
         try {

@@ -66,6 +66,7 @@ record BackupSource(Env env, boolean withLog) {
         // An empty string means that the stored passphrase is used.
         String typedPassphrase =
                 preferStdin || folders.cluster().isPresent() || !Files.exists(passphraseFile()) ? readPassphrase() : "";
+        // Under sudo, run the backup as the user who owns the home.
         if (System.getProperty("user.name").equals("root") && (int) Files.getAttribute(home(), "unix:uid") != 0) {
             return out -> SubprocessResult.run(commandAsOwner(arguments), new ByteArrayInputStream(typedPassphrase.getBytes(UTF_8)), out)
                     .stderrOrThrow();

@@ -46,8 +46,8 @@ record LocalHome(Path root) {
     }
 
     /**
-     * Detects an unmounted backup disk. Records each backup folder that is on a separate disk, which means neither the
-     * system's disk nor AION's.
+     * Detects an unmounted backup disk. To do so, records each backup folder that is on a separate disk, that is, on
+     * neither the system's disk nor AION's.
      *
      * @throws IOException if the folder used to be on a separate disk, and no longer is
      */
@@ -68,7 +68,7 @@ record LocalHome(Path root) {
         }
     }
 
-    /** Returns the id of the folder's file system. Appending a dot triggers an automounter. */
+    /** Returns the id of the folder's file system. The appended dot makes an automounter mount the folder first. */
     private static Object fileSystemId(Path folder) throws IOException {
         return Files.getAttribute(folder.resolve("."), "unix:dev");
     }

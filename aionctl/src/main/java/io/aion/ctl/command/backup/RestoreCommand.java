@@ -55,7 +55,7 @@ public final class RestoreCommand extends Subcommand {
                     + kubectl.get().namespace());
             return ExitCode.OK.code();
         }
-        // The folders of a pod are present only if this aionctl runs inside that helper pod.
+        // podFolders() is empty unless this aionctl itself runs inside that helper pod.
         DeviceFolders folders = LocalHome.podFolders(env()).orElseGet(this::targetFolders);
         if (!checkOnly && folders.cluster().isEmpty() && Files.exists(folders.home())) {
             String owner = Files.getOwner(folders.home()).getName();

@@ -47,6 +47,7 @@ abstract class AbstractEraseCommand extends AionCommand {
         }
         Json result = requestErasure(api, selection, false);
         output.show(env(), result, width -> formatErasure("erased: ", result));
+        // "waits" lists the reasons why some data could not be erased yet.
         if (!result.items("waits").isEmpty()) {
             env().printErr("AION tries again until nothing is left; 'aionctl get erasures' shows how far it is");
         }

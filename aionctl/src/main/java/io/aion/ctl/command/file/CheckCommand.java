@@ -43,7 +43,7 @@ public final class CheckCommand extends Subcommand {
                 "whether these workers have joined, or are nodes of a cluster",
                 file.parsed().targetNodes());
         printUnchecked("whether the programs of these are installed", servicesWithProgram);
-        // A microservice blocks alarms if its full queue would stall the kanban that an alarm rule needs.
+        // Alarm blockers are microservices whose full queue would stall the kanban that an alarm rule needs.
         List<String> alarmBlockers = new Backpressure(services).alarmBlockers();
         if (!alarmBlockers.isEmpty()) {
             env().println("alarms stop if one of these is down until its disk buffer is full: "

@@ -100,8 +100,7 @@ final class CsvListValidator {
 
     /**
      * Returns the machine and tag names that may reach an alarm rule, to detect misspelt names in its limits. The
-     * result may contain too much: it has the senders' names, their setting keys and units, and every cell of their
-     * lists.
+     * result is a superset: it has the senders' names, their setting keys and units, and every cell of their lists.
      *
      * <p>Returns empty if the names can't be determined, because a sender is not a machine connector, or its list is
      * missing.

@@ -29,8 +29,8 @@ abstract class FileCommand extends AionCommand {
     private final OutputOption output = new OutputOption();
 
     /**
-     * Reads the services.yml, and tells AION which local files it refers to, without uploading them yet. If the file
-     * mentions the setting {@code machines}, which lists the machines to connect to, validates its CSV files first.
+     * Reads the services.yml, and tells AION which local files it refers to, without uploading them yet. If the text
+     * contains {@code machines}, the setting that lists the machines to connect to, first validates the CSV lists.
      */
     FileChange prepareChange(AionApi api) {
         String text = InputFile.read(env(), file, ExitCode.WRONG_FILE);

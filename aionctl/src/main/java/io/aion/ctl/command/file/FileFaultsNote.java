@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Reports problems in a services.yml that was edited directly on the device. The author did not run {@code apply} and
- * so saw no errors. Status commands print this note instead.
+ * Reports problems in a services.yml that was edited directly on the device. Whoever edited it did not run
+ * {@code aionctl apply}, and so saw no errors. Status commands therefore print this note.
  */
 public final class FileFaultsNote {
 
     /**
-     * The text of the only warning that is reported. Other warnings may persist for years, and {@code apply} has shown
-     * them.
+     * The text that identifies the only warning to report. Other warnings are omitted, because they may persist for
+     * years, and {@code aionctl apply} has already shown them.
      */
     private static final String STOPS_ALL_WARNING = "ENDS EVERY MICROSERVICE";
 

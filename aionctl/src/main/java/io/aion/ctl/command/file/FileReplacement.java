@@ -30,7 +30,7 @@ final class FileReplacement {
     void run(Env env, AionApi api, FileChange change, boolean rollback, String successMessage) {
         String path = rollback ? "/api/file?rollback=true&dryRun=" : "/api/file?dryRun=";
         if (!dryRun && !skipConfirmation && env.inIsTerminal() && env.errIsTerminal()) {
-            // Do a dry run first (the path ends in "dryRun="), to learn what needs confirmation.
+            // Do a dry run first, to learn what needs confirmation.
             confirmRisks(env, change.submit(api, "PUT", path + true), change);
         }
         if (!dryRun) {

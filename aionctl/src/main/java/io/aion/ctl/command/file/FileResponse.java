@@ -68,10 +68,10 @@ public final class FileResponse {
     }
 
     /**
-     * Describes the paths that exist in the local folder, but are missing or another file in AION's services folder.
-     * Returns empty if there are none.
+     * Describes the paths that exist in the local folder, but are missing from AION's services folder or are a
+     * different file there. Returns empty if there are none.
      *
-     * @param field the list of paths to check in the response
+     * @param field the name of the response's list of paths to check
      */
     private Optional<String> folderMismatch(String field, Path localFolder) {
         String servicesDir = body.text("servicesDir", "folder");

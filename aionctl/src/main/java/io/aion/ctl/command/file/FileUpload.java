@@ -33,12 +33,13 @@ import java.util.regex.Pattern;
  */
 record FileUpload(Path folder, String manifestId, List<ProgramFile> missingFiles) {
 
-    /** The chunk size. In Base64 it is 1 MiB, the default request limit of an Ingress. */
+    /**
+     * The chunk size. Encoded as Base64, a chunk takes 1 MiB, which is the default request size limit of a Kubernetes
+     * Ingress.
+     */
     private static final int CHUNK_BYTES = 768 << 10;
 
-    /**
-     * Matches the keys that can refer to files. Without any of them, the request for the referenced paths is skipped.
-     */
+    /** Matches the keys of services.yml that can refer to files. A file without such a key needs no upload. */
     private static final Pattern FILE_REFERENCE_KEYS = Pattern.compile("command|env|readyMade|pages");
 
     /**

@@ -45,10 +45,10 @@ public final class RollbackCommand extends AionCommand {
     }
 
     /**
-     * Returns the revision that was in effect before an active or reverted roll-out, or empty if there is none.
+     * Returns the revision that was in effect before an active or rolled-back roll-out, or empty if there is none.
      *
-     * <p>After a revert, the result is the newest revision, because the revert restored it. The usual default is the
-     * second newest revision, which would apply the faulty change again.
+     * <p>For a rolled-back roll-out, that is the newest revision, because the rollback restored it. The usual default,
+     * the second newest revision, would apply the faulty change again.
      */
     private static Optional<String> revisionBeforeRollout(AionApi api, List<String> ids) {
         Json rollout = RolloutStatusCommand.fetch(api);

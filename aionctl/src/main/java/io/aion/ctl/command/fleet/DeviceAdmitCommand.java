@@ -17,6 +17,7 @@ import picocli.CommandLine.Parameters;
                 + " devices that wait for admission.")
 public final class DeviceAdmitCommand extends AionCommand {
 
+    /** The endpoint for the devices that wait for admission. */
     private static final String APPLICANTS_PATH = "/api/trust/applicants";
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "ID", description = "Id of the waiting device.")

@@ -100,7 +100,7 @@ public final class GetKanbanCommand extends ShowCommand {
     }
 
     private void saveRecording(AionApi api, Path file) {
-        // The time range is not a filter here, because LogSpan takes it separately.
+        // Omit the time range, because the reader takes it as separate arguments.
         Map<String, String> query = filterParameters(null, null);
         Instant now = env().clock().instant();
         LogRangeReader span = new LogRangeReader(
@@ -187,7 +187,10 @@ public final class GetKanbanCommand extends ShowCommand {
                 .lines(width);
     }
 
-    /** Returns the send time, or the log time for a plain AMQP message, which has no send time. */
+    /**
+     * Returns the time at which the kanban was sent. A plain AMQP message has no such time, so returns the time at
+     * which it was logged.
+     */
     private static String sentTime(Json kanban) {
         return kanban.text(kanban.at("sent").isNull() ? "at" : "sent");
     }

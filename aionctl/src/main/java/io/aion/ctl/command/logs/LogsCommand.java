@@ -131,8 +131,8 @@ public final class LogsCommand extends AionCommand {
         Set<String> masterServices = WorkerLogs.serviceNames(fleet.responses().stream().limit(1));
         Set<String> workerServices = WorkerLogs.serviceNames(fleet.responses().stream().skip(1));
         Matcher nameMatcher = INSTANCE_NAME.matcher(serviceName);
-        // Three cases need the stored logs: --device with --follow, the name of an instance on a worker, and the name
-        // of a microservice on a worker. In every other case, the last branch returns false.
+        // The stored logs are needed in three cases: --device is combined with --follow, the name is an instance on a
+        // worker, or the name is a microservice on a worker. The last branch handles all other cases.
         if (deviceOption.name().isPresent() && follow) {
             // Checks that the device has the microservice, and splits an instance name into name and number.
             resolveInstanceNumbers(deviceOption.targetApi(master));
@@ -157,6 +157,7 @@ public final class LogsCommand extends AionCommand {
         WorkerLogs logs =
                 new WorkerLogs(env(), master, deviceOption, StoredLogs.requestPath(serviceName, instanceNumber == null ? 0 : instanceNumber), output);
         int defaultLines = since == null ? DEFAULT_LINES : MAX_LINES;
+        // A negative --lines means the maximum.
         logs.printLast(
                 since == null ? "" : StoredLogs.validateTime(since),
                 lineCount == null ? defaultLines : lineCount < 0 ? MAX_LINES : lineCount);
@@ -271,6 +272,7 @@ public final class LogsCommand extends AionCommand {
 
     /** Prints the output of one instance and, with {@code --follow}, reconnects whenever the stream ends. */
     private void print(AionApi api, int instance, InterleavedOutput.Source source) {
+        // A negative --lines means the maximum.
         print(api, instance, lineCount == null ? DEFAULT_LINES : lineCount < 0 ? MAX_LINES : lineCount, source);
         // Reconnect, because AION closes the stream after a long idle time, when too many clients follow, and at
         // shutdown.

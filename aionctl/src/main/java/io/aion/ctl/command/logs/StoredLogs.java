@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Reads the log lines that avis-backend has stored. Unlike an instance's output files, they have timestamps. */
+/**
+ * Reads the log lines that AION's avis-backend service has stored. Unlike the lines in an instance's output files,
+ * these lines have timestamps.
+ */
 final class StoredLogs {
 
     /** The maximum number of lines in one response. */

@@ -29,8 +29,8 @@ final class WorkerLogs {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /**
-     * How far each poll looks back. It is longer than a poll that waits for an unresponsive worker, so that no lines
-     * are missed between two polls.
+     * How far back each poll looks. This period exceeds the time that a poll may wait for an unresponsive worker, so no
+     * lines are missed between two polls.
      */
     private static final String POLL_LOOKBACK = "30s";
 

@@ -238,7 +238,7 @@ public final class DescribeCommand extends ShowCommand {
                 lines.add("  " + row.text("number") + " " + BoardView.backlogWarning(row));
             }
             String numberPrefix = "  " + row.text("number") + " ";
-            // Notes on kanban that the instance took without reporting a result.
+            // Add notes on kanban that the instance consumed without reporting a result.
             List<String> unreported = UnreportedText.lines(row);
             for (int i = 0; i < unreported.size(); i++) {
                 lines.add((i == 0 ? numberPrefix : " ".repeat(numberPrefix.length())) + unreported.get(i));

@@ -62,8 +62,8 @@ public final class DrainCommand extends AionCommand {
             List<Json> stoppingNow = response.items("stopping");
             stoppingNow.stream().map(Json::text).filter(stoppingInstances::add).forEach(instance -> env().printErr("ending " + instance));
             env().err().flush();
-            // After an error, retry at once if kanban were moved. Otherwise, if instances had to stop, retry until the
-            // deadline: RabbitMQ notices only a moment later that they are gone.
+            // Only a round with errors is repeated. If it moved kanban, repeat it at once. Otherwise, if instances had
+            // to stop, poll until the deadline, because RabbitMQ needs a moment to notice that they are gone.
             shouldRetry = !errors.isEmpty() && (movedThisRound > 0 || (!stoppingInstances.isEmpty() && PollDelay.sleep(deadlineNanos, POLL_INTERVAL)));
         }
         movedCounts.forEach((route, count) -> env().println(count + " moved from " + route));

@@ -70,6 +70,7 @@ public final class TopCommand extends AionCommand {
 
     private Json services = Json.NULL;
     private Json queues = Json.NULL;
+    /** The lines that describe the instances that are still starting. */
     private List<String> startingLines = List.of();
     /** A warning that RabbitMQ blocks publishers or that the log lags, or an empty string. */
     private String warning = "";
@@ -125,7 +126,8 @@ public final class TopCommand extends AionCommand {
                 String brokerAlarm = api.getOrNull("/api/topology").text("alarm");
                 env().printErr(BoardView.totalsLine(board) + (brokerAlarm.isEmpty() ? "" : "  " + brokerAlarm));
                 services = api.getOrNull("/api/services");
-                // Print a problem only once per instance. The lines can't be compared, because their figures change.
+                // Print a problem only once per instance. Compare instance names, because the figures in the lines keep
+                // changing.
                 List<String> problems = BoardView.problems(board, services);
                 problems.stream()
                         .filter(line -> !reportedInstances.contains(instanceNameOf(line)))

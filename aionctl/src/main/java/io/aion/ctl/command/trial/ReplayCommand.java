@@ -66,7 +66,7 @@ public final class ReplayCommand extends AionCommand {
     @Override
     protected ExitCode run(AionApi api) {
         String yamlText = TrialSupport.fetchCurrentFile(api);
-        // Alarm limits are in AION's services folder, which the response to this request names.
+        // The files with alarm limits are in AION's services folder. The response to this request names that folder.
         Wiring wiring = TrialSupport.parseCurrent(yamlText, Optional.empty())
                 .withLimits(() -> Path.of(api.send("POST", "/api/file/wanted", "application/yaml", yamlText)
                         .text("folder")));

@@ -44,7 +44,7 @@ import picocli.CommandLine.Option;
  *
  * <p>Rules, which are built-in microservices such as {@code alarm}, can always run in a dry run. The user's own
  * programs may have side effects, so the user can exclude them. A microservice that is affected but does not run is
- * <em>watched</em>: only the kanban that it would receive are compared.
+ * <em>observed</em>: only the kanban that it would receive are compared.
  */
 @Command(
         name = "try",
@@ -182,7 +182,7 @@ public final class TryCommand extends AionCommand {
     }
 
     /**
-     * Selects the microservices that run in the dry run, and the watched ones. The scope covers the microservices that
+     * Selects the microservices that run in the dry run, and the observed ones. The scope covers the microservices that
      * changed in services.yml, and two more groups. Forced microservices are included although they are unchanged.
      * Edited microservices have program files that are newer than the recording.
      *
@@ -196,8 +196,8 @@ public final class TryCommand extends AionCommand {
         Set<String> editedServices = new HashSet<>();
         newWiring.services().forEach((name, service) -> {
             boolean hasInput = service.hasQueue() && !newWiring.senders(name).isEmpty();
-            // A rule is forced by --all or --recording. So is a connector that has input and whose settings refer to
-            // kanban fields. A user's program that has input is forced only by --all.
+            // --all and --recording force every rule, and every connector that has input and whose settings refer to
+            // kanban fields. Only --all forces a user's program that has input.
             if (service.isRule()
                             || (hasInput
                                     && !Placeholders.of(newWiring, name).requiredFields().isEmpty())

@@ -111,12 +111,12 @@ public final class TestEvaluator implements Pipeline.Observer {
     }
 
     /** Returns the kanban that each microservice in {@code expect} has received. */
-    Map<String, List<KanbanSpec>> onReceived() {
+    Map<String, List<KanbanSpec>> receivedKanban() {
         return toSpecs(receivedByService);
     }
 
     /** Returns the kanban that each microservice has dead-lettered. */
-    Map<String, List<KanbanSpec>> onParked() {
+    Map<String, List<KanbanSpec>> deadLetteredKanban() {
         return toSpecs(deadLettersByService);
     }
 

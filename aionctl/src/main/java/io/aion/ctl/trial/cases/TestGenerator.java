@@ -43,8 +43,8 @@ public record TestGenerator(Wiring wiring, ProgramManager programs, List<String>
                 new TestCase("", 0, time, List.of(new TestCase.Play(recordingFile)), Map.of(), expectations, Map.of());
         TestEvaluator evaluator = new TestRun(test, wiring, programs).run();
         String text = PlainValues.toCompactJson("what happened at " + time) + ":\n  given:\n    - {recording: "
-                + recordingFile.getFileName() + "}\n" + formatSection("expect", evaluator.onReceived())
-                + formatSection("dead", evaluator.onParked());
+                + recordingFile.getFileName() + "}\n" + formatSection("expect", evaluator.receivedKanban())
+                + formatSection("dead", evaluator.deadLetteredKanban());
         try {
             String existingText = Files.exists(file)
                     ? TextEncoding.text(Files.readAllBytes(file)).stripTrailing() + "\n\n"

@@ -38,7 +38,7 @@ public record Findings(List<ExecutedService> executed, List<ObservedService> obs
             return outputs.recordedCount() + outputs.simulatedCount() + deadLetteredCount() > 0;
         }
 
-        // Dead letters count as differences only if their number has changed.
+        // Returns the differences. Dead letters count as differences only if their number has changed.
         Stream<Difference> differences() {
             return Stream.concat(
                     outputs.differences().stream(),

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FindingsCollector implements Pipeline.Observer {
 
-    /** An output this close to the end of the time range may have its partner just outside the range. */
+    /** An output this close to the end of the time range may have its matching output just outside the range. */
     private static final Duration END_MARGIN = Duration.ofSeconds(2);
 
     private final Wiring oldWiring;
@@ -235,7 +235,8 @@ public final class FindingsCollector implements Pipeline.Observer {
                     .microservice(service.name())
                     .flatMap(Microservice::readyMade)
                     .isPresent();
-            // The user did not allow the program, or it is a built-in connector, or else it is a source of kanban.
+            // The reason is one of three: the user did not allow the program, it is a built-in connector, or it is a
+            // source.
             return Optional.of(service.isBlockedProgram() ? UntriedReason.PROGRAM : isReadyMade ? UntriedReason.READY_MADE : UntriedReason.SOURCE);
         }
         return scope.rewired().contains(service.name()) && service.recordedInputs() + service.simulatedInputs() == 0

@@ -195,6 +195,7 @@ final class OutputComparison {
             return;
         }
         stats.add(kanban);
+        // The three counts are: unchanged, removed, added.
         timeline.add(kanban.eventTime(), 0, stats == recordedStats ? 1 : 0, stats == simulatedStats ? 1 : 0);
         DifferenceKind kind = new DifferenceKind(type, kanban.connectionKey().equals(Kanban.DEFAULT_KEY) ? "" : kanban.connectionKey());
         addToGroup(differenceGroups, kind, kanban.eventTime(), preview(kanban.kanban().metadata()));

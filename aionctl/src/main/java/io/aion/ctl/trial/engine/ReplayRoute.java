@@ -79,6 +79,7 @@ public record ReplayRoute(List<String> sources, List<String> intermediates) {
         // direct receivers.
         Set<String> receivers = wiring.downstream(Set.of(name), _ -> false);
         receivers.removeAll(targets);
+        // The connector "lines" also writes to a machine.
         if (target.readyMade()
                 .filter(connector ->
                         connector.has(Trait.REACHES_MACHINE) || connector.name().equals("lines"))

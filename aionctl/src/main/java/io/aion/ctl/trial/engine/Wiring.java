@@ -190,7 +190,7 @@ public final class Wiring {
     }
 
     /**
-     * Returns the microservices downstream of {@code receiverNames}. The search includes each microservice that it reaches, but
+     * Returns the microservices downstream of {@code names}. The search includes each microservice that it reaches, but
      * continues past it only if {@code canTraverse} accepts it.
      */
     public Set<String> downstream(Collection<String> names, Predicate<String> canTraverse) {
@@ -198,7 +198,7 @@ public final class Wiring {
     }
 
     /**
-     * Returns the microservices upstream of {@code receiverNames}. The search includes each microservice that it reaches, but
+     * Returns the microservices upstream of {@code names}. The search includes each microservice that it reaches, but
      * continues past it only if {@code canTraverse} accepts it.
      */
     public Set<String> upstream(Collection<String> names, Predicate<String> canTraverse) {
