@@ -24,8 +24,8 @@ import java.util.function.Consumer;
  * recorded outputs of the microservices that do not run.
  *
  * <p>A <em>program</em> is a microservice with its own process, unlike a rule, which is built into AION. A kanban that
- * may reach a program gets copies of its files. If the files no longer exist, the kanban is skipped. The later outputs
- * of its flow are skipped too, if they were recorded for a microservice that runs.
+ * may reach a program gets copies of its files. If the files no longer exist, the kanban is skipped. The outputs that
+ * the running microservices recorded later in that flow are then skipped too.
  */
 public final class Playback {
 

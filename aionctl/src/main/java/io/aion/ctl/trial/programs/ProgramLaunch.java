@@ -74,7 +74,8 @@ record ProgramLaunch(Env env, ServicesFile servicesFile, Path servicesDir, Micro
                 .orElse(service.command().isEmpty() ? List.of("./run") : service.command())
                 .forEach(part -> command.add(VariableExpansion.expand(part, variables)));
         String executable = command.getFirst();
-        // Use the first of three possible locations where the executable exists.
+        // A relative executable may be in the working directory, next to services.yml, or next to the working
+        // directory.
         if (executable.contains("/")) {
             Stream.of(workingDirectory.resolve(executable), servicesDir.resolve(executable), workingDirectory.resolveSibling(executable))
                     .filter(Files::exists)

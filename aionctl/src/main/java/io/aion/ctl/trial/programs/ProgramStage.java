@@ -64,6 +64,7 @@ final class ProgramStage implements Stage {
     /** As in production, timers fire this much later, to allow for kanban that are still in transit. */
     private static final Duration TIMER_GRACE_PERIOD = Duration.ofSeconds(1);
 
+    /** The type of the message that {@link #stop} publishes to mark the end of the program's outputs. */
     private static final String END_MARKER = "end";
     private static final int LOG_TAIL_LINES = 10;
 
@@ -79,6 +80,7 @@ final class ProgramStage implements Stage {
     private List<OutputKanban> currentBatch = List.of();
     private @Nullable Channel channel;
     private @Nullable Process process;
+    /** The queue that receives the program's outputs, receipts and dead letters. */
     private String replyQueue = "";
 
     ProgramStage(ProgramLaunch launch, Supplier<Sandbox> sandbox, Duration timeout) {
@@ -87,6 +89,7 @@ final class ProgramStage implements Stage {
         this.timeout = timeout;
     }
 
+    /** Processes a batch, then fires the timers that are due by the simulated time {@code until}. */
     @Override
     public void handle(List<OutputKanban> inputBatch, Instant until, boolean isLast, OutputListener listener) {
         try {
@@ -246,9 +249,9 @@ final class ProgramStage implements Stage {
             OutputKanban parent = trail.parents().isEmpty()
                     ? null
                     : inputs.get(trail.parents().getFirst());
-            // This time is used only for an output that answers no input. A timer's output has a parent id, and its
-            // flow id encodes the simulated time. If the program starts a flow itself, the flow id encodes the real
-            // time, so use `until` instead.
+            // An output that matches no input needs another time. A timer's output has a parent id, and its flow id
+            // encodes the simulated time. If the program starts a flow itself, the flow id encodes the real time, so
+            // use `until` instead.
             Instant fallbackTime = trail.parents().isEmpty() ? until : timeEncodedIn(trail.flow(), until);
             listener.onOutput(new OutputKanban(
                     new Names.Instance(launch.service().name(), key.number()),
@@ -258,6 +261,7 @@ final class ProgramStage implements Stage {
                     parent == null ? fallbackTime : parent.sentAt(),
                     KanbanCodec.decode(properties.getContentType(), message.getBody(), KanbanLimits.GRPC)
                             .kanban(),
+                    // The receiver "DEVICE/" stands for another device.
                     key.device().isEmpty() ? "" : key.device() + "/",
                     Duration.of(trail.left() - trail.entered(), ChronoUnit.MICROS),
                     parent));

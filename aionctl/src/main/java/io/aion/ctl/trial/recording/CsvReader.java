@@ -41,12 +41,14 @@ final class CsvReader {
 
     private CsvRows rowParser = new CsvRows(',');
     /**
-     * The path of each column within an entry. An unnamed column has an empty path. Empty until the header is found.
+     * The path of each column within an entry. An unnamed column has an empty path. The list is empty until the header
+     * is found.
      */
     private List<List<Object>> columnPaths = List.of();
     /** Whether the file has AION's own format, in which {@code 1,5} is a string and spaces are significant. */
     private boolean isNativeFormat;
 
+    /** The decimal separators of the file's unambiguous numbers, or null until an ambiguous cell needs them. */
     private @Nullable Set<Character> decimalSeparators;
 
     /** Creates a reader. {@code zone} applies to times without an offset. */

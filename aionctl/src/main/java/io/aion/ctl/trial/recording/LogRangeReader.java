@@ -147,9 +147,10 @@ public final class LogRangeReader implements Recording {
                 Collections.reverse(entries);
                 return Optional.of(entries);
             }
+            // "reached" is how far back in time the search has got.
             Duration timeCovered = Duration.between(Instant.parse(page.text("reached")), end);
-            // Give up if the pages so far cover so little time that the slice would exceed twice the target size, or
-            // once four times that size has been read.
+            // The slice is too large if it would exceed twice the target size, judging by the time that its pages cover
+            // so far. It is also too large once four times the target size has been read.
             boolean isTooLarge = pageCount > 4 * TARGET_PAGES_PER_SLICE
                     || timeCovered.multipliedBy(2L * TARGET_PAGES_PER_SLICE).compareTo(Duration.between(start, end)) < 0;
             if (canShrink && isTooLarge) {

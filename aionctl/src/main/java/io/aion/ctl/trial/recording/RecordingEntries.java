@@ -27,7 +27,7 @@ public final class RecordingEntries {
      * <ul>
      *   <li>A receipt, which has no key. It records that an input was handled without an output.
      *   <li>An unreadable message, which has an error in {@code bad}.
-     *   <li>A note from the sender {@code ByHand.SERVICE}. AION logs one when a user resends or drops a dead letter, or
+     *   <li>A note from the sender {@code ManualAction.SERVICE}. AION logs one when a user resends or drops a dead letter, or
      *     replays a kanban.
      * </ul>
      */

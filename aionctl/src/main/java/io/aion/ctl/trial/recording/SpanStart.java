@@ -53,7 +53,7 @@ public record SpanStart(boolean isStateKnown, StartState state, Instant readFrom
                 .takeWhile(snapshot -> !hasKanbanBefore(api, timeOf(snapshot)))
                 .toList();
         // A snapshot after `from` is usable only if it is "blank": no rule had earlier state. Snapshots older than the
-        // log are usable only if they are "idle": no rule had consumed a kanban since it started.
+        // log are usable only if they are "idle": no rule had consumed a kanban since the rule started.
         if (candidates.isEmpty()
                 || (lastIndex < 0 && !candidates.getFirst().at("blank").isTrue())
                 || !olderThanLog.stream().allMatch(snapshot -> snapshot.at("idle").isTrue())) {
@@ -96,6 +96,7 @@ public record SpanStart(boolean isStateKnown, StartState state, Instant readFrom
                                     asLong(entry.at("due")),
                                     entry.at("evictable").isTrue())));
             Map<String, Instant> lastSentAtBySender = new HashMap<>();
+            // "taken" holds, for each sender, the send time of the last kanban that the rule consumed.
             rule.at("taken")
                     .fields()
                     .forEach((sender, micros) ->
