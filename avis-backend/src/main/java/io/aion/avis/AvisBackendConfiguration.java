@@ -96,7 +96,10 @@ public class AvisBackendConfiguration {
         return new TroubleReader(() -> services.addressOf("send-anything"));
     }
 
-    /** In all-in-one, the other services share this process's port, which is known once the web server has started. */
+    /**
+     * Locates the other services in all-in-one. They share this process's port, which is known once the web server has
+     * started.
+     */
     @Bean
     ServiceLocations servicesBeside(Environment environment) {
         return _ -> Optional.ofNullable(environment.getProperty("local.server.port"))

@@ -19,6 +19,7 @@ class GatewayConfiguration {
         return properties.gateway().settings();
     }
 
+    /** Locates the other services by their configured addresses. */
     @Bean
     @Primary
     ServiceLocations servicesElsewhere(ApiGatewaySettings settings) {

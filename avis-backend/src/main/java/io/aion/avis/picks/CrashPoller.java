@@ -65,6 +65,7 @@ public final class CrashPoller {
                 picker.recordCrash(
                         service,
                         instance.path("number").asInt(1),
+                        // "copy" numbers the concurrent runs of one instance, from 1.
                         instance.path("copy").asInt(1),
                         exit.path("code").asInt(0),
                         exitTime);

@@ -42,6 +42,7 @@ public final class PickRules {
         this.picker = picker;
         this.followedFile = new ReloadableFile<>(
                 home.config().resolve(PickRulesFile.FILE_NAME),
+                // The copy of the last valid file.
                 new AtomicFile(home.root().resolve("avis").resolve("rules.yml")),
                 PickRules::parse,
                 List.of());

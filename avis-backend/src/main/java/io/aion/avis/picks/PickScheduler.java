@@ -26,7 +26,10 @@ public final class PickScheduler implements AutoCloseable {
     private final PickNotifier notifier;
     private final Thread thread = Thread.ofVirtual().name("picks-rounds").unstarted(this::run);
 
-    /** Only the polling thread uses this field and the next. -1 makes the first round see a change. */
+    /**
+     * The values seen in the previous round, or -1 before the first. Only the polling thread uses this field and the
+     * next.
+     */
     private long lastLineCount = -1;
 
     private long lastVersion = -1;

@@ -26,6 +26,7 @@ final class TroublePoller {
     private final Picker picker;
     private final Clock clock;
     private final Instant startedAt;
+    /** The number of consecutive polls in which each current alert has appeared. */
     private Map<String, Integer> pollCountByAlert = Map.of();
 
     TroublePoller(TroubleReader troubleReader, Picker picker, Clock clock) {

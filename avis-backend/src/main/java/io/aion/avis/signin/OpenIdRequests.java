@@ -48,6 +48,7 @@ final class OpenIdRequests implements AuthorizationRequestRepository<OAuth2Autho
         SessionCookie.OPEN_ID.set(
                 response,
                 id,
+                // Mark the cookie as secure if the callback uses HTTPS.
                 Objects.requireNonNullElse(request.getRedirectUri(), "").startsWith("https:"));
     }
 

@@ -72,6 +72,7 @@ final class ForwardSession {
                     LOG.warn("no logs are taken from {}: {}", sender, rejectionReason);
                     return;
                 }
+                // 0 disables the timeout.
                 socket.setSoTimeout(0);
             }
             try (ChunkAcknowledger acknowledger = new ChunkAcknowledger(out)) {
@@ -140,6 +141,7 @@ final class ForwardSession {
     private void flushBatch() throws InterruptedIOException {
         if (!batch.isEmpty()) {
             try {
+                // Null, because these lines have no read position to store.
                 writer.add(batch, null);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

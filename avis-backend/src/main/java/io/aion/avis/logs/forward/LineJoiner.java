@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 public final class LineJoiner {
 
     /**
-     * Each container can have two incomplete lines: one on stdout and one on stderr. Beyond this limit, the oldest
-     * incomplete line is emitted as it is.
+     * The limit beyond which the oldest incomplete line is emitted as it is. Each container can have two incomplete
+     * lines: one on stdout and one on stderr.
      */
     private static final int MAX_INCOMPLETE_LINES = 8;
     /** Limits a line to 1 MiB of pieces, because a progress bar may never end its line. */

@@ -38,6 +38,7 @@ public record ReceivedRecord(
      * @param droppedChars the number of characters already cut from the end of {@code joinedText}
      */
     LogLine toLogLine(byte[] joinedText, long droppedChars) {
+        // Drop a trailing line break.
         int length = joinedText.length > 0 && joinedText[joinedText.length - 1] == '\n' ? joinedText.length - 1 : joinedText.length;
         String text = new String(joinedText, 0, length, StandardCharsets.UTF_8);
         if (!extraFields.isEmpty()) {

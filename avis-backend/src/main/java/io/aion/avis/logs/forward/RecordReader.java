@@ -11,8 +11,9 @@ import org.msgpack.core.MessageUnpacker;
 import org.msgpack.value.ValueType;
 
 /**
- * Converts MessagePack records to {@link ReceivedRecord}s. The text comes from a field such as {@code log} or
- * {@code message}. Other fields are appended as JSON, except for routine container and journal metadata.
+ * Converts the log records of Fluentd's forward protocol from MessagePack to {@link ReceivedRecord}s. The text comes
+ * from a field such as {@code log} or {@code message}. Other fields are appended as JSON, except for routine container
+ * and journal metadata.
  */
 final class RecordReader {
 
@@ -33,6 +34,7 @@ final class RecordReader {
 
     private String service = "";
     private byte[] message = NO_MESSAGE;
+    /** The id that the pieces of a split line share, or empty for a whole line. */
     private String partialId = "";
     private boolean isLastPiece;
     private StandardStream stream = StandardStream.ANY;
@@ -84,6 +86,7 @@ final class RecordReader {
                 if (LEVEL_FIELDS.contains(name)) {
                     readLevel(name);
                 } else if (IGNORED_FIELDS.contains(name) || name.startsWith("_") || name.startsWith("partial_")) {
+                    // The journal's metadata fields start with an underscore.
                     in.skipValue();
                 } else {
                     appendExtra(name);

@@ -29,7 +29,8 @@ final class SenderStream extends FilterInputStream {
     /**
      * Wraps a sender's stream.
      *
-     * @param shouldPause whether to pause; must be false with TLS, where a short read does not mean that no data is waiting
+     * @param shouldPause whether to pause. Must be false with TLS, where more data may be waiting even after a short
+     *     read
      * @param flusher called between messages, before a read that may block
      */
     SenderStream(InputStream in, boolean shouldPause, LineFlusher flusher) {

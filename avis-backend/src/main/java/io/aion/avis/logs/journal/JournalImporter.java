@@ -140,6 +140,7 @@ public final class JournalImporter implements AutoCloseable {
             }
             line = toLogLine(entry);
         } catch (JacksonException e) {
+            // Keep an entry that is not valid JSON as plain text.
             line = new LogLine(SERVICE_NAME, 0, StandardStream.ANY, LineLevel.NONE, clock.millis(), text);
         }
         lines.add(line);

@@ -64,7 +64,7 @@ public final class BlockBuilder {
     }
 
     /** Sets the position up to which this block covers an instance's output. */
-    public void readPositions(String instance, String position) {
+    public void setReadPosition(String instance, String position) {
         readPositions.put(instance, position);
     }
 

@@ -64,7 +64,7 @@ public final class LineContextSearch {
                 ? LineId.parse(parts.group(2)).map(from -> {
                     boolean isNewer = parts.group(1).equals("newer");
                     ContextSide side = readSide(from, isNewer, limit, allServices);
-                    // A page links only to the next page in its own direction.
+                    // Omit the page token for the opposite direction, and both tokens after the last page.
                     return toResponse(hit, side.lines(), isNewer || side.isComplete(), !isNewer || side.isComplete());
                 })
                 : Optional.empty();

@@ -65,10 +65,12 @@ public final class LineErasureController {
     }
 
     /**
-     * Returns whether a block (stored consecutive lines of one service) must be searched. For a time range, the block
-     * must belong to the microservice and overlap the range. For a person, the block must have lines from before the
-     * request. That test also accepts future timestamps from a clock that was ahead, so it is applied to both the
-     * earliest and the latest timestamp.
+     * Returns whether a block (stored consecutive lines of one service) must be searched.
+     *
+     * <p>For a time range, the block must belong to the microservice and overlap the range.
+     *
+     * <p>For a person, the block's earliest or latest timestamp must pass {@code isBeforeCutoff}. The latest one
+     * matters because that method also accepts timestamps in the future, from a clock that was ahead.
      */
     private static boolean mayContain(Block block, Wanted request) {
         Span span = request.span();

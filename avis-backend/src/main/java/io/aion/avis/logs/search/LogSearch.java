@@ -36,6 +36,7 @@ public final class LogSearch {
     LineView.Page find(LogQuery query) {
         List<Block> blocks = index.find(query::mayMatch);
         LogQuery.LineMatcher matcher = query.new LineMatcher();
+        // The heap holds the remaining matches of each block read so far. The block with the newest match comes first.
         PriorityQueue<Deque<StoredLine>> heap = new PriorityQueue<>(Comparator.<Deque<StoredLine>>comparingLong(
                         lines -> lines.getLast().sequence())
                 .reversed());
@@ -43,8 +44,7 @@ public final class LogSearch {
         long startNanos = System.nanoTime();
         int nextBlock = 0;
         while (found.size() < query.limit()) {
-            // The heap holds the remaining matches of each block read so far. Read another block only if it may have a
-            // newer line.
+            // Read another block only if it may have a newer line than the heap.
             if (nextBlock < blocks.size() && (heap.isEmpty() || blocks.get(nextBlock).lastSequence() > newestSequence(heap))) {
                 long resumeAt = Math.max(blocks.get(nextBlock).lastSequence(), heap.isEmpty() ? 0 : newestSequence(heap)) + 1;
                 // At the time limit, end the page, provided that the search has advanced.

@@ -55,7 +55,7 @@ final class OpenBlocks {
             out.add(block.add(nextSequence++, accepted));
         }
         if (block != null && position != null) {
-            block.readPositions(position.instance(), position.position());
+            block.setReadPosition(position.instance(), position.position());
         }
     }
 

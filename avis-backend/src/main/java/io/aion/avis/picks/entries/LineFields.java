@@ -59,6 +59,7 @@ public final class LineFields {
                 case 'n' -> value.append('\n');
                 case 'r' -> value.append('\r');
                 case 't' -> value.append('\t');
+                // A Unicode escape, with four hexadecimal digits.
                 case 'u' -> {
                     int code = parseHex(text, pos + 1);
                     value.append(code < 0 ? 'u' : (char) code);

@@ -59,7 +59,7 @@ final class OpenEntry {
                 && shape == LineShape.HEADLINE
                 && LineShape.mayNameException(keyLines.getLast().line().text())) {
             // In the state PYTHON_LINE, the last key line is only presumed to be the traceback's exception. If that key
-            // line also looks like an exception, the traceback is complete, and the new line starts a separate error.
+            // line is named like an exception, the traceback is complete, and the new line starts a separate error.
             return TraceState.NONE;
         }
         // After an ordinary line, an indented line starts its own entry if it is a warning or worse, or matches a rule.

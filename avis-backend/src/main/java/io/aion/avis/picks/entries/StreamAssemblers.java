@@ -64,7 +64,7 @@ public final class StreamAssemblers {
         stream.assembler.add(line, rule);
     }
 
-    /** Emits the open entries of streams that have paused. */
+    /** Emits the open entries of streams that have paused. {@code now} is the monotonic time, in milliseconds. */
     public void emitPaused(long now) {
         for (StreamState stream : streams.values()) {
             if (now - stream.lastLineMillis >= SHORT_PAUSE_MILLIS) {

@@ -12,8 +12,8 @@ public final class CountHistory {
 
     private static final long UNIT_MILLIS = 15_000;
     /**
-     * This and the following durations are in units of 15 s. {@link #DAY_UNITS} is 25 hours, so that the whole last day keeps
-     * its 10-minute buckets.
+     * The constants ending in {@code _UNITS} count units of 15 s. {@link #DAY_UNITS} is 25 hours, so that the whole
+     * last day keeps its 10-minute buckets.
      */
     private static final int HALF_HOUR_UNITS = 120;
 
@@ -154,6 +154,7 @@ public final class CountHistory {
     /** Distributes a bucket's count evenly over the intervals that it overlaps, without rounding losses. */
     private static void distribute(long count, long begin, long end, long from, long to, int[] histogram) {
         long position = Math.max(begin, from);
+        // The part of the count that falls before `position`.
         long assigned = position > begin ? count * (position - begin) / (end - begin) : 0;
         while (position < Math.min(end, to)) {
             int interval = (int) ((position - from) * histogram.length / (to - from));

@@ -122,7 +122,7 @@ public record Pick(
     }
 
     /**
-     * Returns a copy that records a match by a notifying rule.
+     * Returns a copy that records a match by a rule that sends notifications.
      *
      * @param matchTimes the time of each rule's last match, in epoch milliseconds
      * @param rule the name of the rule that must send a notification, or empty

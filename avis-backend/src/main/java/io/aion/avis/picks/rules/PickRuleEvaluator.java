@@ -35,6 +35,7 @@ public final class PickRuleEvaluator {
         /** The number of matches that led up to picks, since the last call of {@link #takeEarlierMatches}. */
         private int earlierMatches;
 
+        /** The monotonic time at which the current silence began, in milliseconds. */
         private long silentSince;
         /** When {@link #checkSilence} last requested a save. */
         private long saveRequestedAt;
@@ -65,7 +66,7 @@ public final class PickRuleEvaluator {
     /**
      * The state of a silence timer: how long no matching line has arrived.
      *
-     * @param told whether {@link #checkSilence} has already reported it
+     * @param told whether {@link #checkSilence} has already reported this silence
      */
     public record SilenceTimer(long millis, boolean told) {}
 
@@ -117,7 +118,7 @@ public final class PickRuleEvaluator {
     public void applyGracePeriod(long monotonicMillis) {
         for (RuleCounters state : counters) {
             if (!state.silenceReported) {
-                // Ensure that the grace period remains on the timer, or the rule's whole limit if that is shorter.
+                // Leave at least the grace period on the timer, or the rule's whole limit if that is shorter.
                 state.silentSince =
                         Math.max(state.silentSince, monotonicMillis - Math.max(0, state.rule.silenceMillis() - GRACE_MILLIS));
             }
@@ -182,7 +183,7 @@ public final class PickRuleEvaluator {
                 .orElse("");
     }
 
-    /** Excludes a period in which senders were blocked from the silence timers that have not fired. */
+    /** Turns back the silence timers that have not fired, by a period in which the senders were blocked. */
     public void excludeFromSilence(long blockedMillis, long monotonicMillis) {
         counters.stream()
                 .filter(state -> !state.silenceReported)

@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
  * merging, splitting and erasing.
  *
  * <p>A group has a pattern: the text of its lines, with a wildcard for each varying word. A group has at most one pick,
- * so the same id addresses both. Merged groups remain separate objects. Their {@code shownAs} is the number of the one
- * group that represents them all.
+ * so the same id addresses both. Merged groups remain separate objects. Their {@link MessageGroup#displayId()}
+ * identifies the group that represents them all.
  */
 public final class PickChanges {
 

@@ -225,7 +225,7 @@ public final class Picks {
         return histogram[0];
     }
 
-    /** Returns a service's picks in the period. Merged groups have the same {@code shownAs} id, and share one view. */
+    /** Returns a service's picks in the period. Merged groups have the same display id, and share one view. */
     private static List<PickView> views(ServicePicks service, PickView.Period period) {
         Map<Integer, List<MessageGroup>> groupsByShownId = new HashMap<>();
         for (MessageGroup group : service.groups().all()) {
@@ -253,7 +253,7 @@ public final class Picks {
                 // handOn lists the rules with a pending notification, one name per line.
                 for (String name : pick.handOn().lines().toList()) {
                     Optional<PendingNotification> notification =
-                            shared.findRule(name).flatMap(rule -> pendingNotifications(service, group, pick.last(), rule, period));
+                            shared.findRule(name).flatMap(rule -> toNotification(service, group, pick.last(), rule, period));
                     notification.ifPresentOrElse(notifications::add, () -> group.markNotified(name));
                 }
             }
@@ -261,7 +261,7 @@ public final class Picks {
         return notifications;
     }
 
-    private static Optional<PendingNotification> pendingNotifications(
+    private static Optional<PendingNotification> toNotification(
             ServicePicks service, MessageGroup group, long pickedAt, PickRule rule, PickView.Period period) {
         // Also search around the pick's own time, because the clock may have been changed after the pick was made.
         return Stream.of(period, period.around(pickedAt))

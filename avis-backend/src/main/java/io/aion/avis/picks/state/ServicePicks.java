@@ -67,7 +67,7 @@ final class ServicePicks {
     /** The five-minute window of the last reported burst, so that each window is reported only once. */
     private long reportedBurstWindow;
 
-    /** The time that the latest call has passed in. Callbacks such as {@link #onEntry} read it. */
+    /** The time passed to the most recent call. Callbacks such as {@link #onEntry} read it. */
     private PickTime now;
     private boolean changed;
     private long pickedCount;

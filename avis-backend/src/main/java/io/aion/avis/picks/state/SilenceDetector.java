@@ -47,7 +47,7 @@ final class SilenceDetector {
         lastLineAt = now;
     }
 
-    /** Excludes a period in which the service was blocked from the current pause. */
+    /** Shortens the current pause by a period in which the service was blocked. */
     void excludeFromSilence(long blockedMillis, long now) {
         lastLineAt = Math.min(lastLineAt + blockedMillis, now);
     }
