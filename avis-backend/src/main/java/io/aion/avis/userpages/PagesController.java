@@ -121,8 +121,8 @@ public final class PagesController {
     }
 
     /**
-     * Returns the newest logged events of all alarm rules. For older events, pass the response's {@code reached} as
-     * {@code to}.
+     * Returns the newest logged events of all alarm rules. The response's {@code reached} is the time back to which the
+     * log was read. Pass it as {@code to} to get older events.
      *
      * @param thing a machine's name; alarms about other machines are omitted
      * @param from the start, in epoch milliseconds

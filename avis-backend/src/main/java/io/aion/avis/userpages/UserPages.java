@@ -127,8 +127,8 @@ public final class UserPages implements SmartLifecycle, LineCopyHolder {
     }
 
     /**
-     * Returns, for each {@code tiles} or {@code rows} entry of the pages, the items (such as machines) that have
-     * values.
+     * Returns, for each {@code tiles} or {@code rows} entry of the pages, the "things" that have values. A thing is the
+     * item, such as a machine, that one tile or row shows.
      */
     Map<ShowItem.Repeat, ShownThings> things() {
         PipelineAccess access = pipeline;

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** The permissions of a signed-in user. */
 public enum Role {
-    /** May use the pages of services.yml and shelve their alarms, but not AION's own page or API. */
+    /** May use the web pages that services.yml defines, and shelve their alarms. May not use AION's own page or API. */
     SCREEN,
     /** May read, but not make changes. */
     VIEWER,

@@ -72,7 +72,10 @@ public record FieldValue(String json, long at, long pause) {
         return Optional.empty();
     }
 
-    /** An index beyond a list reads as null, so that an empty query result clears the previous row from the screen. */
+    /**
+     * Returns whether the key is an index beyond the list's end. Such an index reads as null, so that an empty query
+     * result clears the previous row from the screen.
+     */
     private static boolean isIndexBeyondEnd(List<?> list, String key) {
         return key.matches("[0-9]{1,9}") && Integer.parseInt(key) >= list.size();
     }

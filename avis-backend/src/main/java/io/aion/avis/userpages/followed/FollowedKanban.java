@@ -34,8 +34,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Holds the data that user-defined pages display: recent kanban, each microservice's latest kanban, field values and
- * charts ("curves"). The data comes from the kanban log, and is saved with its {@code logPosition}, so that reading
- * resumes there after a crash.
+ * charts ("curves"). The data comes from the kanban log, and is saved with the log position that it has reached, so
+ * that reading resumes there after a crash.
  *
  * <p>All other positions are sequence numbers in the buffer of recent kanban. A browser passes its last position to
  * {@link #since} to get the kanban that follow.
@@ -101,7 +101,7 @@ public final class FollowedKanban {
         logPosition = stored.read();
     }
 
-    /** Adapts the retained data to the pages of a services.yml. Returns whether they need any data. */
+    /** Adapts the retained data to the pages of a services.yml. Returns whether the pages need any data. */
     public synchronized boolean configure(ServicesFile config) {
         followedServices = collect(config, UserPage::followedServices);
         fields = collect(
@@ -183,7 +183,7 @@ public final class FollowedKanban {
     /** Finds the thing that the kanban's {@code by} field names, and updates that thing's value and chart. */
     private void addToThing(ThingField field, Kanban content, long eventTime) {
         Optional<FieldValue.FoundValue> thingName = FieldValue.find(content.metadata(), field.by());
-        // A machine's kanban may lack the field with the machine's name. Derive the name from its other metadata then.
+        // If a machine's kanban lacks the "by" field, derive the machine's name from the other metadata.
         if (thingName.isEmpty()
                 && field.by().equals(LimitTable.MACHINE_FIELD)
                 && content.metadata().containsKey("machine")) {
@@ -199,6 +199,7 @@ public final class FollowedKanban {
         if (thing.isEmpty() || found.isEmpty()) {
             return;
         }
+        // add returns true for a new thing, which may need a chart.
         if (latestData.things().add(field, thing.get(), found.get(), eventTime, clock.millis()) && thingCurveFields.contains(field)) {
             updateCurves();
         }

@@ -16,7 +16,9 @@ import java.util.stream.Stream;
  */
 public record ThingField(FieldPath field, String by) {
 
-    /** Returns the fields of all values and curves, and the {@link #nameField} field for each {@code tags} entry. */
+    /**
+     * Returns the fields of all values and curves. For each {@code tags} entry, also returns the {@link #nameField}.
+     */
     public static List<ThingField> of(ShowItem.Repeat repeat) {
         return Stream.concat(
                         ShowItem.ofType(ShowItem.Reading.class, repeat.show()).stream()

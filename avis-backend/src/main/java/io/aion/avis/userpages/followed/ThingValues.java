@@ -29,7 +29,7 @@ public final class ThingValues {
 
     /**
      * The entries of each field, by thing name in order of arrival. Only the earliest things get a chart (see
-     * {@link #curveKeys}). This order thus keeps a new thing from taking the chart of an older thing.
+     * {@link #curveKeys}). The order keeps a new thing from taking the chart of an older thing.
      */
     private final Map<ThingField, Map<String, Entry>> byField = new HashMap<>();
 

@@ -75,7 +75,8 @@ public final class KanbanFeed implements AutoCloseable {
     private final DataLinks links;
     private final Clock clock;
     /**
-     * The recent kanban. A fast flow may end before its sender has received the flow's id and calls {@link #trackReply}.
+     * The recent kanban. They are kept because a fast flow may end before its sender has received the flow's id and has
+     * called {@link #trackReply}.
      */
     private final RecentItems<LoggedKanban> recent = new RecentItems<>(MAX_RECENT_KANBAN, MAX_RECENT_BYTES, LoggedKanban::sizeInBytes, 0);
     /**
@@ -118,6 +119,7 @@ public final class KanbanFeed implements AutoCloseable {
         if (readsContinuously) {
             startReader();
         } else {
+            // Stop the reader only if it is idle.
             stopReader(false);
         }
         if (System.nanoTime() - lastSaveNanos >= SAVE_INTERVAL.toNanos()) {

@@ -33,8 +33,8 @@ public final class PlantWatch implements AutoCloseable {
 
     /**
      * The AION services that supply health data. While one of them has an alert itself, the alerts about microservices
-     * may be outdated. Kanban still flow in that case, so those alerts do not disable a screen's inputs and buttons.
-     * Each control still reports whether its write arrived.
+     * may be outdated. Kanban still flow in that case, so outdated alerts must not disable a screen's inputs and
+     * buttons. Each control still reports whether its write arrived.
      */
     private static final Set<String> HEALTH_SOURCES = Set.of("service-broker", "send-anything");
 
@@ -127,7 +127,10 @@ public final class PlantWatch implements AutoCloseable {
         }
     }
 
-    /** Returns whether a screen is still open. If not, discards the alarms and alerts, which would become outdated. */
+    /**
+     * Returns whether a screen is still open. If none is, marks polling as stopped, and discards the alarms and alerts,
+     * which would become outdated.
+     */
     private synchronized boolean continueOrStopPolling() {
         if (System.nanoTime() - lastUsedNanos >= IDLE_TIMEOUT.toNanos()) {
             thread = null;

@@ -51,7 +51,7 @@ public final class ReplyTracker {
     /** The handling of one kanban by one instance. */
     private record Step(String kanbanId, String service, int instanceNumber) {}
 
-    /** The state of the flow after another of its kanban. */
+    /** The state of the flow after one of its kanban has been processed. */
     enum FlowOutcome {
         /** A reply may still come. */
         GOES_ON,
@@ -66,9 +66,9 @@ public final class ReplyTracker {
     }
 
     /**
-     * Processes a log record of this flow. It is a microservice's output or, if {@code entry()} is null, a note that
-     * the microservice handled a kanban without output. An output without a next microservice is the reply, if its
-     * sender matches {@link #replyService}. The receivers of any other output become expected steps.
+     * Processes a log record of this flow. The record is a microservice's output or, if {@code entry()} is null, a
+     * receipt stating that the microservice handled a kanban without output. An output without a next microservice is
+     * the reply, if its sender matches {@link #replyService}. The receivers of any other output become expected steps.
      */
     FlowOutcome onKanban(LoggedKanban kanban, InstanceRoutes routes) {
         OutputRoutingKey key = kanban.key();
@@ -83,6 +83,7 @@ public final class ReplyTracker {
                 receivers.forEach(receiver -> expectedSteps.add(new Step(kanban.trail().id(), receiver.service(), receiver.instanceNumber())));
             }
         }
+        // A handled step is normally in both sets, hence the factor 2.
         untrackable |= expectedSteps.size() + handledSteps.size() > 2 * MAX_STEPS;
         if (untrackable) {
             return FlowOutcome.GOES_ON;

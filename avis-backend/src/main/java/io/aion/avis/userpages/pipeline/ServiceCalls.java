@@ -22,8 +22,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Calls AION's other services on behalf of the web pages that users define in services.yml. If a service is unreachable
- * or responds with an error status, the call throws an {@link ErrorResponseException} for the browser. The exception to
- * this is {@link #fetchFile}, which returns a response with an error status to its caller.
+ * or responds with an error status, the call throws an {@link ErrorResponseException} for the browser. Only
+ * {@link #fetchFile} returns a response with an error status instead of throwing.
  */
 public final class ServiceCalls {
 
@@ -36,7 +36,7 @@ public final class ServiceCalls {
     /** Longer than the 9.5 s after which status-kanban abandons a send and reports the reason. */
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(12);
 
-    /** The idle timeout. Event streams send data at least every 10 s. */
+    /** The maximum wait for more data of a response. Event streams send data at least every 10 s. */
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
 
     private static final byte[] NO_BODY = {};
@@ -90,7 +90,7 @@ public final class ServiceCalls {
         return send(SERVICE_BROKER, method, "/api/data?" + query, headers, NO_BODY);
     }
 
-    /** Returns the alarms of all rules that are raised, shelved, or cleared but unacknowledged. */
+    /** Returns every rule's alarms that are raised, shelved, or cleared but unacknowledged. */
     public JsonNode alarms() throws InterruptedException {
         return get(STATUS_KANBAN, "/api/board/alarms?all=true");
     }

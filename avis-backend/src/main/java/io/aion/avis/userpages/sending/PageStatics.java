@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads and writes static kanban (values that are stored under a topic) for one user-defined page, as far as
- * services.yml permits. Reads and writes run one at a time.
+ * services.yml permits. Reads and writes run one at a time, but deletions do not wait.
  */
 public final class PageStatics {
 

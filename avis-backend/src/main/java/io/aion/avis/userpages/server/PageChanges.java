@@ -91,7 +91,7 @@ record PageChanges(String page, AuditLog audit, String user, Optional<Role> role
 
     /**
      * Removes a tile or row from a dashboard, such as that of a retired machine. Only an operator may do so. Unlike
-     * shelving, the removal does not expire, and alarm rules no longer report that the machine is silent.
+     * shelving, the removal has no time limit. Afterwards, alarm rules no longer report that the machine is silent.
      */
     Object forget(PageShow show, String index) throws IOException, InterruptedException {
         return runAudited("forget", () -> {
@@ -108,8 +108,8 @@ record PageChanges(String page, AuditLog audit, String user, Optional<Role> role
     }
 
     /**
-     * Runs a change, and writes an audit entry if it fails with an HTTP error. An I/O error is not audited. The change
-     * itself audits its success.
+     * Runs a change, and writes an audit entry if it fails with an HTTP error. An I/O error is not audited. On success,
+     * the change writes its own entry.
      */
     private Object runAudited(String action, Change change) throws IOException, InterruptedException {
         try {

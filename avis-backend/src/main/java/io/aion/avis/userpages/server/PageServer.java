@@ -45,7 +45,7 @@ public final class PageServer implements AutoCloseable {
     /**
      * Starts the server.
      *
-     * @param pem the PEM text from which {@code parseSslBundle} was created
+     * @param pem the PEM text from which {@code tls} was created
      * @throws IOException if the port can't be bound
      */
     public PageServer(UserPage page, String pem, Optional<SslBundle> tls, PageServlet servlet) throws IOException {

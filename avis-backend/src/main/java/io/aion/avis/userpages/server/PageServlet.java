@@ -71,9 +71,11 @@ public final class PageServlet extends HttpServlet {
     private final PageSending sending;
     private final PageStatics statics;
     private final PageShow show;
+    /** Supplies the version of the page's code. Open browsers reload when it changes. */
     private final Supplier<String> version;
     private final SignInForm signInForm;
     private final CallRateLimiter rateLimiter;
+    /** Limits the page's open WebSockets. */
     private final Semaphore browserPermits = new Semaphore(MAX_BROWSERS);
 
     public PageServlet(UserPage page, PageDependencies dependencies, PipelineAccess pipeline) {

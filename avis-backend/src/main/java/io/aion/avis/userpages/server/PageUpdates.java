@@ -61,7 +61,8 @@ final class PageUpdates implements AutoCloseable {
     private final Set<String> answeredFlows = new HashSet<>();
     private final StringBuilder frame = new StringBuilder();
     /**
-     * The microservices of which the browser may have missed a kanban. Each stays here until its next kanban is sent.
+     * The microservices for which the browser may have missed a kanban. Each stays in this set until its next kanban is
+     * sent.
      */
     private final Set<String> servicesWithGap = new HashSet<>();
 
@@ -93,8 +94,8 @@ final class PageUpdates implements AutoCloseable {
     }
 
     /**
-     * Sends all pending updates. Returns whether the caller may pause, so that further kanban can gather into one
-     * frame. It may if kanban were sent and the browser awaits no reply.
+     * Sends all pending updates. Returns true if kanban were sent and the browser awaits no reply. The caller may then
+     * pause, so that further kanban can gather into one frame.
      */
     boolean send(JsonNode request, String user, Optional<Role> role, boolean isHeartbeat, FrameSender out)
             throws IOException, InterruptedException {
@@ -202,8 +203,8 @@ final class PageUpdates implements AutoCloseable {
         if (position == 0) {
             long resumePosition = request.path("position").asLong(0);
             position = resumePosition == 0 ? pipeline.followed().position() : Math.abs(resumePosition);
-            // A negative position means that the browser had a gap. The gap remains for each microservice without a
-            // latest kanban to send.
+            // A negative position means that the browser had a gap. The gap remains for each microservice that has no
+            // latest kanban.
             services.stream()
                     .filter(service ->
                             resumePosition < 0 && pipeline.followed().latestKanban(service).isEmpty())

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/** Computes a version of a page's code, so that open browsers reload when it changes. */
+/** Computes a version that identifies a page's code, so that open browsers can reload when the code changes. */
 final class PageVersion {
 
     private static final Duration SCAN_INTERVAL = Duration.ofSeconds(3);

@@ -52,10 +52,11 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
             @Nullable Evidence trend) {}
 
     /**
-     * The field that raised an alarm, for the machine whose field {@code by} has the value {@code thing}.
+     * Identifies the trend that shows an alarm's cause: a microservice's {@code field}, limited to the machine whose
+     * field {@code by} has the value {@code thing}.
      *
      * @param raised the time at which the value was measured
-     * @param value the value as JSON text, or empty if it is not a number
+     * @param value the value that raised the alarm, as JSON text, or empty if it is not a number
      */
     public record Evidence(String service, String field, String by, String thing, long raised, String value) {}
 
@@ -129,8 +130,8 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
     }
 
     /**
-     * Returns the microservice that sends readings to the rule. If several do, only the machine's connector and the
-     * microservices that it sends to match. Returns an empty string unless exactly one matches.
+     * Returns the microservice that sends readings to the rule. If several do, it must be the machine's connector, or a
+     * microservice that this connector sends to. Returns an empty string unless exactly one qualifies.
      */
     private String selectSender(String rule, String connector) {
         List<String> candidates = sendersTo(rule);

@@ -36,7 +36,8 @@ public final class PageShow {
     private final ShowControls controls;
     private final ShowAlarms alarms;
     /**
-     * A hash of {@code show}. Browsers identify a control by its index, which may mean another control after a change.
+     * A hash of {@code show}. Browsers identify a control by its index, and the same index may denote another control
+     * after {@code show} has changed.
      */
     private final String revision;
 
@@ -52,7 +53,7 @@ public final class PageShow {
         revision = Integer.toHexString(page.show().toString().hashCode());
     }
 
-    /** Returns the screen's state as JSON. Times refer to AION's clock. */
+    /** Returns the dashboard's state as JSON. Times refer to AION's clock. */
     public synchronized String currentJson() {
         // Start the background polling of alarms, or keep it running.
         pipeline.plant().keepAlive();
@@ -141,7 +142,7 @@ public final class PageShow {
         return new ShownThings(repeat, pipeline, alarms.current().orElse(List.of()));
     }
 
-    /** Accepts only a tile or row that the screen shows, so that a browser can't inject an arbitrary value. */
+    /** Accepts only a tile or row that the dashboard shows, so that a browser can't inject an arbitrary value. */
     private static Thing requireThing(ShownThings things, JsonNode body) {
         return things.find(body.path("thing").asString(""))
                 .orElseThrow(() ->

@@ -136,8 +136,8 @@ public final class ShowAlarms {
                 .filter(rule -> rules.contains(rule.path("service").asString()))
                 .map(JsonNode::deepCopy)
                 .forEach(show.putArray("coverage")::add);
-        // Replace the reason for a silent machine. That reason comes from the machine's connector, and may reveal the
-        // machine's address.
+        // For a machine that has stopped sending, replace the reason with a fixed text. The original comes from the
+        // machine's connector, and may reveal the machine's address.
         show.path("coverage").findParents("cause").stream()
                 .filter(node -> node.path("cause").asString().equals("silent"))
                 .forEach(node -> ((ObjectNode) node).put("reason", "its readings have stopped"));

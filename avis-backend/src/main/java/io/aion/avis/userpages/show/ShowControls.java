@@ -55,8 +55,10 @@ final class ShowControls {
     record Write(String flow, String state, long at, String reason) {}
 
     /**
-     * Identifies a control. Within a tile or row, {@code thingByField} maps the identifying field to its value; otherwise it
-     * is empty.
+     * Identifies a control.
+     *
+     * @param thingByField for a control within a tile or row, maps the identifying field to the item (such as a
+     *     machine) that the tile or row shows; otherwise empty
      */
     record Control(ShowItem item, Map<String, Thing> thingByField) {
         static Control standalone(ShowItem item) {

@@ -72,8 +72,8 @@ public final class ShowTrends {
     /** Returns a machine's tags, as {@code MachineTags} in clients/web defines them. */
     public JsonNode tags(String service, UnaryOperator<String> requestParam) throws InterruptedException {
         Map<String, String> query = authorizedQuery(service, requestParam);
-        // The log is searched backwards, so start at the machine's last reading. Otherwise days of log would be scanned
-        // for a machine that is silent.
+        // The log is searched backwards, so start at the machine's last reading. Otherwise the search would scan days
+        // of the log for a machine that has stopped sending.
         page.repeats().stream()
                 .flatMap(repeat -> ThingField.of(repeat).stream())
                 .filter(ThingField.nameField(service, requestParam.apply("by"))::equals)

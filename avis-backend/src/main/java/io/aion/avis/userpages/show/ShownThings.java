@@ -139,8 +139,8 @@ public final class ShownThings {
     }
 
     /**
-     * Returns the known thing that the first of an alarm's {@code by} values names. A rule may prefix a machine's name
-     * with its connector, as in {@code broker/press1}. That name also matches the thing {@code press1}.
+     * Returns the first of an alarm's {@code by} values, if it is the name of a known thing. A rule may prefix a
+     * machine's name with its connector, as in {@code broker/press1}. That name also matches the thing {@code press1}.
      */
     static Optional<String> thingNameOf(JsonNode by, Set<String> knownNames) {
         return by.valueStream()
