@@ -64,6 +64,7 @@ final class AionPair implements ClientPair {
 
     private static InstanceEnvironment environment(
             BrokerAddress broker, String service, String exchange, String queue, Duration cycle) {
+        // Instance 1 of a microservice with scale 1, on the device "bench".
         return new InstanceEnvironment(
                 broker,
                 service,

@@ -34,8 +34,8 @@ import tools.jackson.databind.json.JsonMapper;
 record BenchmarkVirtualHost(URI management, String name, BrokerAddress broker) implements AutoCloseable {
 
     /**
-     * The same limits as service-broker's defaults: the bytes per queue, of the dead letters and of the log, and the
-     * log's maximum age.
+     * The same limits as service-broker's defaults: the maximum bytes of each queue, of the dead letters and of the
+     * log, followed by the log's maximum age.
      */
     private static final TopologyLimits LIMITS = new TopologyLimits(64 << 20, 64 << 20, 1 << 30, Duration.ofDays(7));
 
@@ -129,6 +129,7 @@ record BenchmarkVirtualHost(URI management, String name, BrokerAddress broker) i
                 .statusCode();
     }
 
+    /** Returns the user and the password in a URI. */
     private static String[] credentials(URI uri) {
         return uri.getUserInfo().split(":", 2);
     }

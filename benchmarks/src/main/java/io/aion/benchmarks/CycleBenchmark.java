@@ -20,7 +20,10 @@ final class CycleBenchmark {
 
     private final Duration cycle;
     private final int warmUpCount;
-    /** {@code times[0][i]} is when kanban i was due, and {@code times[hop][i]} is when that hop's handler got it. */
+    /**
+     * The times in nanoseconds. {@code times[0][i]} is when kanban i was due, and {@code times[hop][i]} is when that
+     * hop's handler received it.
+     */
     private final long[][] times;
 
     private final CountDownLatch pendingHops;

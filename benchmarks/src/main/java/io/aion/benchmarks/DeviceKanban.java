@@ -84,8 +84,8 @@ final class DeviceKanban {
     }
 
     /**
-     * Counts numbered kanban until {@code expectedCount} have arrived. Twice a second, prints the time and the numbers of
-     * kanban that arrived, were skipped, and were late or duplicated.
+     * Counts numbered kanban until {@code expectedCount} have arrived. Twice a second, prints the time and three
+     * counts: arrived, skipped, and late or duplicated.
      */
     static void countArrivals(BrokerAddress broker, int expectedCount) throws InterruptedException {
         DeviceKanban counter = new DeviceKanban();

@@ -19,6 +19,7 @@ final class LatencyMeter {
     private final long[] sentAtNanos = new long[1 << 20];
 
     private final AtomicLong receivedCount = new AtomicLong();
+    // The histograms keep three significant digits.
     private volatile Histogram histogram = new ConcurrentHistogram(MAX_LATENCY_NANOS, 3);
     private long lastTag;
 

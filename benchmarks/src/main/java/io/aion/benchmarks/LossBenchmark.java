@@ -88,6 +88,7 @@ final class LossBenchmark {
 
     private MicroserviceClient connect(String service) {
         return MicroserviceClient.connect(
+                // Instance 1 of a microservice with scale 1, on the device "bench".
                 new InstanceEnvironment(
                         broker,
                         service,

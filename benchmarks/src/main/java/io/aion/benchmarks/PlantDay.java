@@ -54,8 +54,8 @@ final class PlantDay {
         Map<String, Object> tags = new LinkedHashMap<>();
         for (int register = 0; register < 100; register += isPartial ? 10 : 1) {
             long wave = register % 10 == 0 ? Math.round(60 * Math.sin(second / 8.0 + plc + register)) : 0;
-            // Each kind has 20 tags, such as "pressure7". A value is an arbitrary base from 30 to 50, plus a sine wave
-            // if it changes.
+            // Each kind has 20 tags, such as "pressure7". A value is an arbitrary base from 30 to 50. A changing
+            // register adds a sine wave to its base.
             tags.put(
                     TAG_KINDS.get(register / 20) + (register % 20 + 1),
                     (300 + (plc * 37 + register * 11) % 200 + wave) / 10.0);

@@ -59,6 +59,7 @@ final class PressDay {
         RULES.forEach(rule -> batch.add(receipt(converted, rule)));
     }
 
+    /** Returns the receipt with which a microservice reports that it handled the parent kanban without output. */
     static KanbanDocument receipt(Trail parent, String service) {
         Trail receiptTrail = childTrail(parent, service);
         BasicProperties properties = TrailHeaders.toProperties(receiptTrail, Receipt.CONTENT_TYPE);

@@ -127,7 +127,7 @@ final class RuleBenchmark {
         return serviceStatus == null ? 0 : serviceStatus.path(field).asDouble(0);
     }
 
-    /** Fetches the live status of each service, by name. */
+    /** Returns the live status of each service, by name. */
     private Map<String, JsonNode> liveStatus() {
         HttpRequest request =
                 HttpRequest.newBuilder(URI.create(apiUrl + "/api/board/glance")).build();

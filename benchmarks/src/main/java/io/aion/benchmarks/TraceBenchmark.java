@@ -202,6 +202,7 @@ final class TraceBenchmark {
     private static String kanbanId(int flow, int hop) {
         long millis = START_MICROS / 1_000 + (long) flow * HOPS_PER_FLOW;
         return hop == 0
+                // The prime factor only spreads the last part of the UUID.
                 ? String.format("%08x-%04x-7000-8000-%012x", millis >> 16, millis & 0xffff, flow * 7919L)
                 : KanbanId.derive("f" + flow, "s", 1, hop);
     }
