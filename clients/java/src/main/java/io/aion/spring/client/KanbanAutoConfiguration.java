@@ -109,9 +109,10 @@ public class KanbanAutoConfiguration {
     }
 
     /**
-     * Reports UP if the client is connected, and UNKNOWN if the application runs without AION. A client with a listener
-     * counts as connected only while it consumes its queue. The function creates the {@code Health} type of Spring Boot
-     * 3 or 4 from a status and details.
+     * Reports UP if the client is connected, DOWN if it is not, and UNKNOWN if the application runs without AION. A
+     * client with a listener counts as connected only while it consumes its queue.
+     *
+     * @param health creates the {@code Health} type of Spring Boot 3 or 4 from a status and details
      */
     private static <T> T health(MicroserviceClient client, BiFunction<String, Map<String, String>, T> health) {
         String queue = client.environment().queue();

@@ -91,8 +91,8 @@ final class ListenerMethod implements Handler {
     }
 
     /**
-     * Adds {@link #outputAdvice} to the bean's proxy, unless the proxy already has it. Each call repeats this step, because
-     * a scope such as {@code @RefreshScope} may have replaced the bean.
+     * Adds {@link #outputAdvice} to the bean's proxy, unless the proxy already has it. Runs before each call of the
+     * listener, because a scope such as {@code @RefreshScope} may have replaced the bean.
      */
     private void addOutputAdvice() {
         Object target = bean instanceof ScopedObject scoped ? scoped.getTargetObject() : bean;

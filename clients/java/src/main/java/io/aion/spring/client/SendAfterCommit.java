@@ -19,8 +19,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class SendAfterCommit implements TransactionSynchronization {
 
     /**
-     * How long to wait for all publisher confirms, which outlasts a RabbitMQ restart. After a timeout, the client keeps
-     * retrying in the background.
+     * How long to wait for all publisher confirms. It is long enough for a RabbitMQ restart. After a timeout, the
+     * client keeps retrying in the background.
      */
     private static final int CONFIRM_TIMEOUT_SECONDS = 10;
 
