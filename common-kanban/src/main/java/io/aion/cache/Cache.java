@@ -22,8 +22,8 @@ public final class Cache implements AutoCloseable {
     public static final Duration KEEP = Duration.ofHours(1);
 
     /**
-     * The maximum time to live. Kanban payloads share the cache, and live longer by default. A full cache evicts the
-     * entries that expire first, so it evicts these values before fresh payloads.
+     * The maximum time to live. Kanban payloads share the cache, and live longer by default. A full cache first evicts
+     * the entries that expire soonest, so it evicts these values before fresh payloads.
      */
     private static final Duration MAX_TTL = Duration.ofHours(12);
 

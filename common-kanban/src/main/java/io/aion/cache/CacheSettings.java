@@ -23,7 +23,8 @@ public record CacheSettings(String host, int port, int payloadInCache, Duration 
     public static final int MAX_VALUE = 16 * 1024 * 1024;
 
     /**
-     * The default lifetime of a payload, 24 h. A payload thus still exists if its failed reader is fixed the same day.
+     * The default lifetime of a payload, 24 h. If a reading microservice fails and is fixed the same day, its payloads
+     * still exist.
      */
     public static final Duration PAYLOAD_KEEP = Duration.ofHours(24);
 

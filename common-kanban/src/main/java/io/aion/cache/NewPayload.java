@@ -4,7 +4,10 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The bytes of a new payload for an output. They are written after the handler returns. */
+/**
+ * The bytes of a new payload (binary attachment) for an outgoing kanban. A handler's payloads are written after the
+ * handler returns.
+ */
 public final class NewPayload implements Payload {
 
     private final byte[] bytes;

@@ -140,8 +140,8 @@ final class PayloadFiles {
      */
     void deleteExpired(String instance, Instant now, Duration maxAge) throws IOException {
         List<Path> oldFiles = olderThan(listFiles(folder(instance), ""), now.minus(maxAge));
-        // The system clock may have jumped ahead, so check again with DateFile's trusted time, which ignores a recent
-        // jump. Reading that time costs disk I/O, so do it only if a file looks old.
+        // The system clock may have jumped ahead, so check again with the trusted time, which ignores a recent jump.
+        // Reading that time costs disk I/O, so do it only if a file looks old.
         if (!oldFiles.isEmpty()) {
             Instant trustedNow = TrustedTimeFiles.trustedTime(dataFolder, folder(instance), now);
             for (Path file : olderThan(oldFiles, trustedNow.minus(maxAge))) {

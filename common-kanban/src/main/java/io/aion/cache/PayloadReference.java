@@ -63,6 +63,7 @@ public record PayloadReference(Place place, String of, String key, long bytes, i
                 readString(members, "of"),
                 readString(members, "key"),
                 readInteger(members.get("bytes"), "bytes"),
+                // Clamp before the cast, so that an out-of-range count stays invalid instead of overflowing.
                 members.containsKey("readers")
                         ? (int) Math.max(0, Math.min(readInteger(members.get("readers"), "readers"), Integer.MAX_VALUE))
                         : 1);
@@ -88,7 +89,7 @@ public record PayloadReference(Place place, String of, String key, long bytes, i
         return "aion:payload:" + of + ":" + key;
     }
 
-    /** Returns a key that identifies the payload, regardless of size and readers. */
+    /** Returns a string that identifies the payload, regardless of size and readers. */
     String identity() {
         return place.wireName() + " " + key + " " + of;
     }

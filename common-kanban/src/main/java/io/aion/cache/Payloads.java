@@ -166,7 +166,10 @@ public final class Payloads implements AutoCloseable {
         return kanban.withMetadata(metadata);
     }
 
-    /** Releases payloads that this instance has handled, in the background. Each is deleted after its last reader. */
+    /**
+     * Releases, in the background, payloads that this instance has handled. Each payload is deleted once its last
+     * reader has released it.
+     */
     public void free(List<PayloadReference> handled) {
         for (PayloadReference ref : handled) {
             if (ref.readers() == 1) {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param kanbanUrl {@code AION_KANBAN_URL}: the HTTP address of status-kanban, for static kanban; empty if not set
  * @param cache {@code REDIS_HOST}, {@code REDIS_PORT} and the payload settings
  * @param cycle {@code AION_CYCLE_MICROS}: the period within which each kanban must be handled; zero if not set
- * @param inMemory {@code AION_IN_MEMORY}: whether the kanban of each connection key use an in-memory queue; empty if
+ * @param inMemory {@code AION_IN_MEMORY}: for each connection key, whether its kanban use an in-memory queue; empty if
  *     not set
  * @param multiple {@code AION_MULTIPLE}: whether several processes of this instance share its queue. Each process then
  *     takes one kanban at a time
@@ -162,6 +162,7 @@ public record InstanceEnvironment(
     public static InstanceEnvironment from(Function<String, @Nullable String> variables) {
         String service = requiredString(variables, "SERVICE_NAME", "the microservice's name in services.yml");
         String url = requiredString(variables, "AION_AMQP_URL", "amqp://user:password@host:port/vhost");
+        // The last two arguments of optionalInt are the fallback and the minimum.
         int number = optionalInt(variables, "MS_NUMBER", optionalInt(variables, "MSNUMBER", 1, 1), 1);
         return new InstanceEnvironment(
                 new BrokerAddress(url),

@@ -56,9 +56,9 @@ public final class MicroserviceClient implements AutoCloseable {
     private static final ZoneOffset AION_CORE_OFFSET = ZoneOffset.ofHours(9);
 
     /**
-     * How long to collect receipts into one message if kanban arrive every few milliseconds (a short cycle). A receipt
-     * tells the log that a kanban was handled without an output. The delay is a multiple of common cycle times, so that
-     * the message is sent between two kanban.
+     * How long to collect receipts into one message when kanban arrive every few milliseconds (a short cycle). A
+     * receipt tells the log that a kanban was handled without an output. The delay is a multiple of common cycle times,
+     * so that the message is sent between two kanban.
      */
     private static final Duration SHORT_CYCLE_RECEIPT_DELAY = Duration.ofMillis(20);
 
@@ -262,8 +262,8 @@ public final class MicroserviceClient implements AutoCloseable {
     }
 
     /**
-     * Returns an initial kanban for a service that starts its own flows ({@code startup}, {@code interval}). Only the
-     * start time, data path and instance number are set.
+     * Returns an initial kanban for a microservice that starts its own flows, as with {@code startup} or
+     * {@code interval} in services.yml. Only the start time, data path and instance number are set.
      */
     public Kanban firstKanban() {
         String startAt = START_AT_FORMAT.format(OffsetDateTime.ofInstant(clock.instant(), AION_CORE_OFFSET));

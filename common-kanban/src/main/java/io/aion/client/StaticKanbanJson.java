@@ -20,7 +20,7 @@ import tools.jackson.core.json.JsonFactory;
 
 /**
  * Parses the HTTP responses for {@link StaticKanban}. A static kanban is a value that AION's service status-kanban
- * retains under a topic. Each becomes a {@link Kept}: the kanban and its ID.
+ * retains under a topic. Each value is parsed into a {@link Kept}, which holds the kanban and its ID.
  */
 final class StaticKanbanJson {
 

@@ -18,6 +18,7 @@ import tools.jackson.core.json.JsonFactory;
 final class KanbanJsonWriter {
 
     private static final JsonFactory FACTORY = new JsonFactory();
+    /** The string length from which {@link #writeString} tries a bulk copy. */
     private static final int BULK_COPY_MIN_LENGTH = 256;
 
     private final JsonGenerator out;

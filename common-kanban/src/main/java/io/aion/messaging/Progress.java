@@ -50,6 +50,7 @@ public record Progress(String kanban, String flow, double done, String text) {
 
     /** Truncates the text and clamps the fraction instead of failing, because both are only displayed. */
     public Progress {
+        // The comparison is false for NaN, which thus becomes 0.
         done = done >= 0 ? Math.min(done, 1) : 0;
         text = text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT);
     }

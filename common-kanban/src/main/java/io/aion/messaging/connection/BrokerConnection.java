@@ -63,7 +63,10 @@ public final class BrokerConnection implements AutoCloseable {
     private final Spool spool = new Spool();
     private final List<AlarmListener> alarmListeners = new CopyOnWriteArrayList<>();
     private final CurrentConnection currentConnection = new CurrentConnection();
-    /** The last logged reason why there is no connection; empty while there is one. Only the connecting thread uses it. */
+    /**
+     * The last logged reason why there is no connection; empty while connected. Only the connecting thread uses this
+     * field.
+     */
     private String loggedReason = "";
 
     private BrokerConnection(BrokerAddress address, String name, ExecutorService deliveryExecutor) {
@@ -93,8 +96,8 @@ public final class BrokerConnection implements AutoCloseable {
                         TimeUnit.SECONDS,
                         new SynchronousQueue<>(),
                         Threads.daemonFactory("kanban-" + name + "-"),
-                        // The pool rejects tasks only after close(). A connection that opens late may still notify its
-                        // consumers then.
+                        // The pool rejects tasks only after close(). Discard them, because a connection that opens late
+                        // may still notify its consumers after close().
                         new ThreadPoolExecutor.DiscardPolicy()));
     }
 
@@ -208,7 +211,7 @@ public final class BrokerConnection implements AutoCloseable {
                 LOG.warn("can't connect to RabbitMQ at {}: {}; trying again until it is there", address, reason);
                 loggedReason = reason;
             }
-            currentConnection.failureReason(reason);
+            currentConnection.setDisconnectReason(reason);
         }
     }
 
@@ -218,8 +221,8 @@ public final class BrokerConnection implements AutoCloseable {
             connection.abort(CLOSE_TIMEOUT_MILLIS);
             return;
         }
-        // Add this listener last. If the connection is already lost, the listener runs immediately, and it ignores a
-        // connection that is not yet registered as the current one.
+        // Add this listener after trySet. If the connection is already lost, the listener runs immediately, and would
+        // ignore a connection that is not yet the current one.
         connection.addShutdownListener(cause -> onLost(connection, cause));
     }
 

@@ -76,7 +76,7 @@ public final class ChannelRecovery {
     }
 
     /**
-     * Opens a channel and passes it to the {@link ChannelUser} until the channel is lost. Returns the failure to report, or an
+     * Opens a channel, and lets the {@link ChannelUser} use it until it is lost. Returns the failure to report, or an
      * empty string.
      */
     private String openAndUseChannel(Connection current, long epoch) throws InterruptedException {

@@ -51,7 +51,7 @@ final class CurrentConnection {
     }
 
     /** Records why the last attempt to connect has failed. */
-    synchronized void failureReason(String reason) {
+    synchronized void setDisconnectReason(String reason) {
         disconnectReason = reason;
     }
 

@@ -23,8 +23,8 @@ public final class QueueDepths {
     /** Stays below the 250 ms after which RabbitMQ reports an unresponsive queue as empty. */
     private static final long SLOW_REPLY_NANOS = Duration.ofMillis(200).toNanos();
     /**
-     * How long a connection counts as new. After a RabbitMQ restart, queues looked empty for up to 0.4 s, and devices
-     * may be slower.
+     * How long a connection counts as new. In measurements, queues looked empty for up to 0.4 s after a RabbitMQ
+     * restart. The limit leaves a margin for slower devices.
      */
     private static final long NEW_CONNECTION_NANOS = Duration.ofSeconds(2).toNanos();
 
@@ -49,7 +49,7 @@ public final class QueueDepths {
      */
     public record Depth(int ready, int consumers) {
 
-        /** Returns whether this is also what RabbitMQ reports for an unresponsive queue. */
+        /** Returns whether both counts are zero, which RabbitMQ also reports for an unresponsive queue. */
         private boolean isZero() {
             return ready == 0 && consumers == 0;
         }

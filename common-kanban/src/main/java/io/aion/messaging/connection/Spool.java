@@ -21,7 +21,10 @@ import org.slf4j.LoggerFactory;
 public final class Spool {
     private static final Logger LOG = LoggerFactory.getLogger(Spool.class);
 
-    /** A body up to this size always stays on the heap, where it takes less space than its properties. */
+    /**
+     * A body up to this size always stays on the heap, because it takes less space than the message's properties do
+     * anyway.
+     */
     private static final int SMALL_BODY_BYTES = 1 << 10;
 
     /**
@@ -78,7 +81,8 @@ public final class Spool {
         default void release() {}
 
         /**
-         * Gives up a body that another thread may still be reading. Its file stays open until it is garbage-collected.
+         * Abandons a body that another thread may still be reading. The body's file stays open until it is
+         * garbage-collected.
          */
         default void abandon() {}
 
@@ -95,7 +99,7 @@ public final class Spool {
         if (bytes.length <= SMALL_BODY_BYTES) {
             return () -> bytes;
         }
-        // A single body may exceed the limit, so that a large kanban without a backlog needs no file.
+        // The first body on the heap may exceed the limit, so that a large kanban without a backlog needs no file.
         if (heapBytes > 0 && heapBytes + bytes.length > heapLimitBytes) {
             try {
                 return writeToFile(bytes);
