@@ -30,8 +30,8 @@ public final class TrustedClock {
     public static final Instant EARLIEST_PLAUSIBLE = Instant.parse("2026-01-01T00:00:00Z");
 
     /**
-     * Whether to trust the clock immediately if it falls back to before {@link #EARLIEST_PLAUSIBLE}, as after a reset, and then
-     * returns to its former time.
+     * Whether to immediately trust a clock that recovers from a reset. Such a clock falls back to before
+     * {@link #EARLIEST_PLAUSIBLE}, and then returns to its former time.
      */
     private final boolean trustRecovery;
 
@@ -138,6 +138,7 @@ public final class TrustedClock {
     /** Tracks a clock that is set back, so that correcting it again does not count as a forward jump. */
     private void trackSetBack(Instant wallNow, Duration offset, Instant monotonicNow) {
         if (!trustRecovery && wallNow.isBefore(EARLIEST_PLAUSIBLE)) {
+            // The clock is unset, and its recovery must count as a jump, so forget the earlier setting.
             offsetBeforeSetBack = null;
         } else if (trustedOffset != null && trustedOffset.minus(offset).compareTo(JUMP_THRESHOLD) > 0) {
             // The clock was set back. If that happens repeatedly, remember the largest earlier offset.

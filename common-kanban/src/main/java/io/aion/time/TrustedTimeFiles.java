@@ -9,11 +9,13 @@ import java.time.Instant;
 
 /**
  * Provides a trusted time for deleting old files. A clock that is wrongly far ahead would make all files look old.
- * {@link TrustedClock} detects such a clock only in a long-running program, so this class serves programs that run briefly.
+ * {@link TrustedClock} detects such a clock only in a long-running program, so this class serves programs that run
+ * briefly.
  *
- * <p>The time comes from the timestamps of two files. AION's service data-sweeper updates one every 10 minutes. In case
- * that service is not running, each cleanup also leaves an empty marker file in the folder that it cleans. The clients
- * in all languages follow the test cases in {@code clients/conformance/ages.json}.
+ * <p>The time comes from the timestamps of two files. AION's service data-sweeper updates the first file every 10
+ * minutes. The second is an empty marker file that each cleanup leaves in the folder that it cleans, in case the
+ * data-sweeper is not running. The clients in all languages follow the test cases in
+ * {@code clients/conformance/ages.json}.
  */
 public final class TrustedTimeFiles {
 

@@ -43,7 +43,10 @@ public final class Names {
     /** The queue in which new kanban wait while a route between two microservices is being changed. */
     public static final String HOLD_QUEUE = BEFORE_PREFIX + "routes";
 
-    /** Marks the {@link #intakeQueue} of a device's queue. It cannot occur in a name that {@link #escape} has encoded. */
+    /**
+     * Marks the {@link #intakeQueue} of a device's queue. The mark cannot occur in a name that {@link #escape} has
+     * encoded.
+     */
     private static final String INTAKE_MARK = "%next";
 
     private static final String DEFAULT_SUFFIX = ".default";
@@ -125,12 +128,12 @@ public final class Names {
     }
 
     /**
-     * Returns the queue that takes new kanban while the given queue has a {@link #spillQueue}: {@code before.a.001.next} for
-     * {@code before.a.001}, and {@code device.d%next.a.001} for {@code device.d.a.001}.
+     * Returns the queue that takes new kanban while the given queue has a {@link #spillQueue}:
+     * {@code before.a.001.next} for {@code before.a.001}, and {@code device.d%next.a.001} for {@code device.d.a.001}.
      *
-     * <p>These names make a downgrade safe. An older release takes such a queue for a {@link #secondQueue} or for the
-     * queue of a removed device, and unbinds it. That release would leave a queue with an unknown name bound, and the
-     * queue would block senders once it is full.
+     * <p>These names make a downgrade safe. An older release of AION mistakes such a queue for a {@link #secondQueue}
+     * or for the queue of a removed device, and unbinds it. With any other name, the queue would stay bound, and would
+     * block senders once it is full.
      */
     public static String intakeQueue(String queue) {
         int deviceNameEnd = (queue + ".").indexOf('.', DEVICE_PREFIX.length());
@@ -277,6 +280,7 @@ public final class Names {
             return new Instance("", 0);
         }
         String digits = queue.substring(dot + 1);
+        // At most nine digits always fit an int.
         boolean isNumeric = digits.length() <= 9 && digits.chars().allMatch(c -> c >= '0' && c <= '9');
         if (digits.isEmpty() || !isNumeric) {
             return new Instance("", 0);

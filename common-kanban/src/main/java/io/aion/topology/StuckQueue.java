@@ -24,8 +24,8 @@ public record StuckQueue(
         String outage) {
 
     /**
-     * The prefix of the outage text of a rule, which is a built-in microservice that only computes. The rest of the
-     * text gives the cause and the fix.
+     * The prefix of the outage text that a rule (a built-in microservice that only computes) reports when it cannot
+     * check its condition or limits. The rest of the text gives the cause and the fix.
      */
     public static final String CANNOT_JUDGE_PREFIX = "can't judge: ";
     /** The outage text of a rule that is blocked by a full queue. Only the service broker knows which queue. */

@@ -56,7 +56,7 @@ final class DurableState {
 
     DurableState(ReceiverSettings settings) {
         this.settings = settings;
-        // The journal's folder is next to that of the crash markers. A receiver without that folder has no state.
+        // The journal's folder is next to that of the crash marks. A receiver without that folder has no state.
         Path crashMarkFolder = settings.marks();
         journal = crashMarkFolder == null ? null : new StateJournal(crashMarkFolder.resolveSibling(".state"));
         storedState = new StoredState(journal);
@@ -104,13 +104,18 @@ final class DurableState {
         });
     }
 
-    /** Returns a delivery for the earliest timer, if it is due by the given epoch milliseconds. */
+    /**
+     * Returns a delivery for the earliest timer, if that timer is due by {@code untilMillis}, in epoch milliseconds.
+     */
     Optional<QueueDelivery> dueTimerCall(KanbanReader reader, long untilMillis) {
         return storedState.nextDueTimer(untilMillis)
                 .map(timer -> localDelivery(reader, timer.id(), timer.id(), TrailHeaders.TIMER, timer.name()));
     }
 
-    /** Stores the changes with the outputs, if the handler has used the state. */
+    /**
+     * Stores the state changes together with the outputs. Does nothing if the handler has not used the state and this
+     * is not a timer call.
+     */
     void commit(QueueDelivery kanban, HandlerAttempt attempt, long startMicros, long endMicros) throws IOException {
         JournalRecord changes = attempt.pendingChanges(kanban.isLocal());
         if (changes == null) {
@@ -133,7 +138,10 @@ final class DurableState {
         storedState.markSent(kanban.trail().id());
     }
 
-    /** Moves a kanban to the dead-letter queue. A failed timer is also removed, so that it does not fire again. */
+    /**
+     * Moves a kanban to the dead-letter queue. If it is a timer call, also removes the timer, so that it does not fire
+     * again.
+     */
     void deadLetter(QueueDelivery kanban, String reason) {
         String timerName = kanban.isLocal() ? TrailHeaders.stringValue(kanban.properties(), TrailHeaders.TIMER) : "";
         if (!timerName.isEmpty()) {

@@ -30,11 +30,12 @@ import org.jspecify.annotations.Nullable;
 final class HandlerAttempt implements Work {
 
     /**
-     * An output. It is encoded immediately, so that {@code finish} can reject it while the handler is running.
+     * An output of the handler. It is encoded immediately, so that {@code finish} can reject it while the handler is
+     * running.
      *
      * @param newPayloads the new payloads (binary attachments) to write before sending; null for none
-     * @param payloadReferences the output's unparsed payload references. An input payload that they name is forwarded, and must
-     *     not be freed. Null if the input or the output has no payloads
+     * @param payloadReferences the output's unparsed payload references. An input payload that they name is forwarded,
+     *     and must not be freed. Null if the input or the output has no payloads
      */
     record EncodedOutput(
             PublishTarget target,
@@ -54,7 +55,7 @@ final class HandlerAttempt implements Work {
     private final boolean inputHasPayloads;
 
     private final List<EncodedOutput> finishedOutputs = new ArrayList<>(1);
-    /** Whether the handler has returned, after which no output would be sent. */
+    /** Whether the handler has returned. Further outputs and state changes are then rejected. */
     private volatile boolean handlerReturned;
     /** Null until the handler uses the state. */
     private @Nullable StateChanges changes;
@@ -248,7 +249,6 @@ final class HandlerAttempt implements Work {
         return Payloads.unused(input, forwarded);
     }
 
-    /** Returns the outputs so far. */
     List<EncodedOutput> finishedOutputs() {
         return finishedOutputs;
     }

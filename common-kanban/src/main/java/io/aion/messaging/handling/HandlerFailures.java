@@ -36,8 +36,8 @@ final class HandlerFailures {
     }
 
     /**
-     * Selects the user's frames. These are the frames with the same package prefix as the handler, which is the
-     * outermost frame outside the frameworks.
+     * Returns the innermost frames of the user's code. The outermost frame outside the frameworks is taken to be the
+     * handler, and frames with the same package prefix count as the user's code.
      */
     private static List<StackTraceElement> userFrames(Throwable failure, Class<?> caller) {
         List<StackTraceElement> frames = Arrays.stream(failure.getStackTrace())

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides whether to retry a handler that has thrown.
  *
- * @param stopSignal counted down at shutdown, which ends a pause between attempts early
+ * @param stopSignal counted down at shutdown, which ends the backoff between attempts early
  * @param caller the class that calls the handler. Error messages omit its stack frame and those of its callers
  */
 record HandlerRetries(ReceiverSettings settings, DurableState state, CountDownLatch stopSignal, Class<?> caller) {
@@ -24,7 +24,8 @@ record HandlerRetries(ReceiverSettings settings, DurableState state, CountDownLa
     private static final Logger LOG = LoggerFactory.getLogger(HandlerRetries.class);
 
     /**
-     * Pauses and returns true if the handler gets another attempt. Otherwise moves the kanban to the dead-letter queue.
+     * Waits for the backoff and returns true if the handler gets another attempt. Otherwise moves the kanban to the
+     * dead-letter queue and returns false.
      */
     boolean retryOrDeadLetter(QueueDelivery kanban, int attempt, Throwable failure, Duration pause) {
         if (failure instanceof GiveUp || failure instanceof PayloadGone) {

@@ -164,7 +164,7 @@ public final class KanbanReceiver implements AutoCloseable {
         stopSignal.countDown();
         QueueDelivery current = currentRedelivery.get();
         if (current != null) {
-            // Remove the crash marker: a kill during the shutdown must not count against this kanban.
+            // Remove the crash mark: a kill during the shutdown must not count against this kanban.
             crashMarks.removeMark(current.trail().id());
         }
         long startNanos = System.nanoTime();
@@ -243,7 +243,7 @@ public final class KanbanReceiver implements AutoCloseable {
     }
 
     /**
-     * Handles a kanban. A redelivery is counted in a marker file, so that a kanban that keeps crashing the process is
+     * Handles a kanban. A crash mark counts its redeliveries, so that a kanban that keeps crashing the process is
      * dead-lettered.
      */
     private void handleWithCrashMark(QueueDelivery kanban) {

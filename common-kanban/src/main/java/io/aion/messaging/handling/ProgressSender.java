@@ -14,7 +14,10 @@ import java.time.Duration;
  */
 final class ProgressSender {
 
-    /** At this interval, a hundred reporting instances use a tenth of the throughput of AION's kanban log. */
+    /**
+     * Limits the load on AION's kanban log: a hundred instances that report at this interval use a tenth of its
+     * throughput.
+     */
     private static final Duration MIN_INTERVAL = Duration.ofMillis(500);
 
     private final KanbanSender sender;

@@ -21,11 +21,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends a {@link Receipt}, which tells the kanban log that kanban were handled without an output. Acknowledges these
- * kanban when RabbitMQ confirms the receipt. One receipt is in flight at a time, and kanban that finish meanwhile share
- * the next one. The prefetch limits the number of waiting kanban.
+ * kanban when RabbitMQ confirms the receipt. One receipt is in flight at a time, and the kanban that are handled
+ * meanwhile share the next receipt. The reader's prefetch limits how many kanban can wait.
  *
- * <p>A receipt also waits up to {@link #maxDelay} for more kanban, because each receipt costs RabbitMQ about as much work
- * as a kanban.
+ * <p>A receipt also waits up to {@link #maxDelay} for more kanban, because each receipt costs RabbitMQ about as much
+ * work as a kanban.
  */
 final class ReceiptSender {
 
@@ -86,7 +86,7 @@ final class ReceiptSender {
     private void awaitBatch() {
         synchronized (lock) {
             try {
-                // The next kanban waits until a redelivered kanban is acknowledged, so the batch would not fill up.
+                // Do not delay a redelivered kanban: no further kanban is handled until it is acknowledged.
                 Monitors.await(
                         lock,
                         maxDelay,

@@ -32,7 +32,8 @@ public final class DeadHeaders {
     /** The maximum length of the reason, which leaves space for other headers. */
     private static final int MAX_REASON_LENGTH = 4_000;
     /**
-     * If the headers are too large in total, only small ones are kept: at most {@link #MAX_SMALL_HEADERS}, of this size each.
+     * The maximum size of a small header. If the headers are too large in total, only the first
+     * {@link #MAX_SMALL_HEADERS} small ones are kept.
      */
     private static final int MAX_SMALL_HEADER_BYTES = 255;
 
@@ -47,9 +48,9 @@ public final class DeadHeaders {
     public record FailureInfo(String reason, String queue, String service, int number, Instant at) {}
 
     /**
-     * Returns the original properties with these headers, marked as persistent. Drops the user ID, because RabbitMQ
-     * closes a channel that publishes under another user's name. Drops the expiration, because a dead letter waits for
-     * an operator.
+     * Returns the original properties with the dead-letter headers added, marked as persistent. Drops the user ID,
+     * because RabbitMQ closes a channel that publishes under another user's name. Drops the expiration, because a dead
+     * letter waits for an operator.
      */
     public static AMQP.BasicProperties toDeadLetterProperties(AMQP.BasicProperties properties, FailureInfo failure) {
         return properties
@@ -68,7 +69,10 @@ public final class DeadHeaders {
                 + note;
     }
 
-    /** Adds these headers. If the result would not fit in an AMQP frame, keeps only the small original headers. */
+    /**
+     * Adds the dead-letter headers. If the result would not fit in an AMQP frame, keeps only the small original
+     * headers.
+     */
     public static Map<String, Object> addTo(@Nullable Map<String, Object> headers, FailureInfo failure) {
         Map<String, Object> original = headers == null ? Map.of() : headers;
         Map<String, Object> result = merge(original, failure, "");
@@ -111,9 +115,9 @@ public final class DeadHeaders {
     }
 
     /**
-     * Reads these headers. For a message that RabbitMQ itself dead-lettered, reads the latest {@code x-death} entry
-     * instead, which RabbitMQ lists first. An older entry may be misleading, because some queues use dead-lettering
-     * only to forward messages.
+     * Reads the dead-letter headers. For a message that RabbitMQ itself dead-lettered, reads the latest {@code x-death}
+     * entry instead, which RabbitMQ lists first. An older entry may be misleading, because some queues use
+     * dead-lettering only to forward messages.
      *
      * @param headers the headers of a message in the queue {@code dead} or {@code unrouted}, from AMQP or JSON
      */

@@ -114,7 +114,7 @@ public final class LogBatch {
         return entries;
     }
 
-    /** The first of a kanban's two lines. Times are epoch microseconds. A member of the wrong type counts as absent. */
+    /** The first of a kanban's two lines. A JSON field of the wrong type counts as absent. */
     private static final class TrailLine {
         String routingKey = "";
         String id = "";

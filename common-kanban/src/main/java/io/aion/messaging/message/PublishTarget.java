@@ -29,7 +29,7 @@ public record PublishTarget(String exchange, String routingKey) {
         return new PublishTarget(Names.afterExchange(service), Names.afterKey(connectionKey, instanceNumber));
     }
 
-    /** Returns the target of an output for another device, which bypasses the routes of its connection key. */
+    /** Returns the target of an output for another device. Such an output bypasses the routes of its connection key. */
     public static PublishTarget onAfterExchange(String service, String connectionKey, int instanceNumber, String device) {
         return new PublishTarget(Names.afterExchange(service), Names.afterKey(connectionKey, instanceNumber, device));
     }

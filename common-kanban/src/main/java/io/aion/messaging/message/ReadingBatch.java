@@ -16,9 +16,8 @@ import java.util.zip.GZIPInputStream;
 /**
  * Unpacks a message that carries up to 64 kanban with readings from machines. Its format is a gzipped {@link LogBatch}.
  *
- * <p>A kanban's ID starts with a timestamp. Within a batch, the rest of the ID is the same, except for the last two
- * hexadecimal digits, which number the kanban from 0. A receiver that remembers IDs to detect duplicates therefore
- * needs only one entry per batch.
+ * <p>The IDs in a batch differ only in the leading timestamp and in the last two hexadecimal digits, which number the
+ * kanban from 0. A receiver that remembers IDs to detect duplicates therefore needs only one entry per batch.
  */
 public final class ReadingBatch {
     /** The tag of a consumer that unpacks batches. */

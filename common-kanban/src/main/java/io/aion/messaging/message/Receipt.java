@@ -47,7 +47,7 @@ public final class Receipt {
 
     private Receipt() {}
 
-    /** Encodes a receipt from the tracing data of each handler call. A trail's first parent is the handled kanban. */
+    /** Encodes a receipt from one trail per handler call. A trail's first parent is the handled kanban. */
     public static byte[] write(List<Trail> trails) {
         // 200 bytes per kanban is only an estimate for the initial capacity.
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(trails.size() * 200);

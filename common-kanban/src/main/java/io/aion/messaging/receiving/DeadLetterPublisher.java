@@ -49,7 +49,7 @@ final class DeadLetterPublisher {
     private final ReentrantLock publishLock = new ReentrantLock(true);
 
     /**
-     * The latch of the newest dead letter, which opens after that letter's first publish attempt. The next dead letter
+     * The latch of the newest dead letter, which opens after the first attempt to publish it. The next dead letter
      * waits for this latch, so that dead letters stay in order.
      */
     private final AtomicReference<CountDownLatch> latestAttemptLatch = new AtomicReference<>(new CountDownLatch(0));

@@ -15,7 +15,10 @@ import io.aion.messaging.message.TrailHeaders;
  */
 public interface Delivery {
 
-    /** Returns the kanban, with its queue's {@code processNumber} and this device as {@code nextDeviceName}. */
+    /**
+     * Returns the kanban. Its {@code processNumber} is the receiving instance's number, and its {@code nextDeviceName}
+     * is this device.
+     */
     Kanban kanban();
 
     /** Returns the kanban's ID, origin and timing. */
@@ -27,8 +30,8 @@ public interface Delivery {
     }
 
     /**
-     * Returns whether the body is third-party data instead of a kanban. Such a body appears in the metadata, and
-     * unchanged in {@link #body()}.
+     * Returns whether the body is third-party data instead of a kanban. Such data is available in the metadata of
+     * {@link #kanban()}, and unchanged from {@link #body()}.
      */
     boolean isForeign();
 

@@ -154,7 +154,7 @@ public final class KanbanReader implements AutoCloseable {
     }
 
     /**
-     * Waits until this reader has had no kanban for this long.
+     * Waits until this reader has had no kanban for the given time.
      *
      * @return false if the reader was closed meanwhile
      */
@@ -217,8 +217,8 @@ public final class KanbanReader implements AutoCloseable {
     }
 
     /**
-     * Closes like {@link #closeAsync}, but waits until RabbitMQ has requeued the unsettled kanban. The wait ends after 10
-     * s or on an interrupt.
+     * Closes like {@link #closeAsync}, but waits until RabbitMQ has requeued the unsettled kanban. The wait ends after
+     * 10 seconds or on an interrupt.
      */
     public void closeAndAwaitRequeue() {
         close(Duration.ZERO, QueueSubscription::closeAndWait);
@@ -344,7 +344,7 @@ public final class KanbanReader implements AutoCloseable {
         }
     }
 
-    /** Subscribes on each new channel. */
+    /** Subscribes to the queue on each new channel. */
     private final class QueueSubscriber implements ChannelRecovery.ChannelUser {
 
         /** The last logged reason why the queue can't be read; empty while it can. */
@@ -385,7 +385,7 @@ public final class KanbanReader implements AutoCloseable {
         }
     }
 
-    /** Takes the deliveries of one channel. */
+    /** Buffers the deliveries of one channel, and passes them to the consumer's executor. */
     private final class DeliveryListener implements QueueSubscription.SubscriptionListener {
         private final Executor executor = connection.newConsumerExecutor();
 

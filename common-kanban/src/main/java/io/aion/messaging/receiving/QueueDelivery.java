@@ -23,8 +23,8 @@ public final class QueueDelivery implements Delivery {
     private final AMQP.BasicProperties properties;
 
     /**
-     * Weak, because a decoded kanban takes up to ten times the size of its body, and hundreds of kanban may wait for
-     * their acknowledgement.
+     * The decoded kanban. The reference is weak, because a decoded kanban takes up to ten times the size of its body,
+     * and hundreds of kanban may wait for their acknowledgement.
      */
     private volatile WeakReference<Kanban> decoded;
 

@@ -56,7 +56,7 @@ final class QueueSubscription {
     private final String queue;
     private final int maxPrefetch;
     private final SubscriptionListener listener;
-    /** A single instance, so that an {@link AckBatch} runs it only once. */
+    /** The flush as a single {@code Runnable} instance, so that an {@link AckBatch} runs it only once. */
     private final Runnable flushTask = this::flush;
     /** Also serves as the lock for the next two fields. */
     private final PendingAcks pendingAcks = new PendingAcks();
@@ -93,8 +93,8 @@ final class QueueSubscription {
 
     /**
      * Settles one kanban per tag, and acknowledges the messages that are then complete. Inside an {@link AckBatch}, the
-     * write is deferred to its end. Tags of older channels are ignored: RabbitMQ redelivers their messages, and the
-     * reader recognises them by ID.
+     * write is deferred to the end of the batch. Tags of older channels are ignored: RabbitMQ redelivers their
+     * messages, and the reader recognises them by ID.
      *
      * @param afterAck runs when the acknowledgement is written, if this call completed a message
      */

@@ -83,7 +83,10 @@ final class ReceiveWindow {
     private boolean isReading;
     /** The number of threads in {@link #awaitSettled}. */
     private int waiterCount;
-    /** Calls of {@link QueueSubscription#acknowledge} that are not written yet. */
+    /**
+     * The number of {@link QueueSubscription#acknowledge} calls whose acknowledgements are not yet written to the
+     * channel.
+     */
     private int unwrittenAcks;
 
     private long lastActivityNanos = System.nanoTime();
@@ -155,7 +158,7 @@ final class ReceiveWindow {
                 handledCount++;
                 rememberHandledId(slot.id);
             } else {
-                // Do not remember the ID, because an operator may resend the dead letter with it.
+                // Do not remember the ID, because an operator may resend the dead letter with the same ID.
                 deadLetteredCount++;
             }
             unwrittenAcks++;
@@ -225,7 +228,10 @@ final class ReceiveWindow {
         return !closing;
     }
 
-    /** Records that a subscription has started. Its channel may have closed in the meantime. */
+    /**
+     * Records that a subscription has started. The reader counts as reading only if that subscription is still the
+     * current one.
+     */
     synchronized void onSubscribed(QueueSubscription started) {
         subscriptionCount++;
         isReading = subscription == started;

@@ -36,9 +36,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Publishes kanban to RabbitMQ as persistent messages with confirms. The unconfirmed kanban form the window, which
- * holds at most {@link SenderSettings#inFlight()}. The sender writes on the caller's thread, and blocks that thread
- * while RabbitMQ is slow, full or unreachable. After a nack or a lost connection, it resends the affected kanban before
- * any new kanban, oldest first and with the same ID.
+ * holds at most {@link SenderSettings#inFlight()} kanban. The sender writes on the caller's thread, and blocks that
+ * thread while RabbitMQ is slow, full or unreachable. After a nack or a lost connection, it resends the affected kanban
+ * before any new kanban, oldest first and with the same ID.
  *
  * <p>Order is kept per target, except that a resent kanban may have been overtaken. {@link SenderStats#reordered()}
  * counts those cases, and {@link SenderSettings#strictOrder()} prevents them. Thread-safe; it does not order the kanban
@@ -99,7 +99,7 @@ public final class KanbanSender implements AutoCloseable {
         return send(target, encode(kanban), trail);
     }
 
-    /** Sends a body from {@link #encode(Kanban)}, like {@link #send(Target, Kanban, Trail)}. */
+    /** Sends a body from {@link #encode(Kanban)}, like {@link #send(PublishTarget, Kanban, Trail)}. */
     public CompletableFuture<Void> send(PublishTarget target, byte[] body, Trail trail) throws InterruptedException {
         TrailHeaders.checkLengths(trail);
         return publish(target, () -> properties(trail, TrailHeaders.NO_UNKNOWN_FIELDS), body);
@@ -119,7 +119,7 @@ public final class KanbanSender implements AutoCloseable {
         return Optional.ofNullable(publish(target, () -> properties(trail, unknownFields), body, timeout.toNanos()));
     }
 
-    /** Sends a kanban as a transient message. Its send time is taken after the wait for the window. */
+    /** Sends a kanban as a transient message. The send time is set only when the window has room. */
     TransientMessage sendTransient(PublishTarget target, byte[] body, Trail trail) throws InterruptedException {
         TrailHeaders.checkLengths(trail);
         // A one-element array, so that the lambda can pass out the trail with its send time.
@@ -259,7 +259,10 @@ public final class KanbanSender implements AutoCloseable {
         }
     }
 
-    /** Passes RabbitMQ's answers on each new channel to the window, and resends on the recovery thread. */
+    /**
+     * Passes RabbitMQ's confirms, nacks and returns on each new channel to the window. Also resends the pending
+     * messages, on the recovery thread.
+     */
     private final class ConfirmHandler implements ChannelRecovery.ChannelUser {
 
         @Override
@@ -276,6 +279,7 @@ public final class KanbanSender implements AutoCloseable {
                     (sequence, multiple) -> reportFullQueue(window.onNack(epoch, sequence, multiple)));
             lastChannel = channel;
             if (!window.trySetChannel(channel, epoch)) {
+                // The sender has been closed.
                 BrokerConnection.abortChannel(channel);
                 return false;
             }

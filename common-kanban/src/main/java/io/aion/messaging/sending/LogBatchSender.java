@@ -55,7 +55,7 @@ final class LogBatchSender implements AutoCloseable {
     }
 
     /**
-     * Creates a batcher that owns the sender.
+     * Creates an instance that owns the given sender.
      *
      * @param sender has its own connection, so that no kanban waits behind a batch
      */

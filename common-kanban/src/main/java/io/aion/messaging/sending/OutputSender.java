@@ -55,7 +55,7 @@ public final class OutputSender implements AutoCloseable {
     }
 
     /**
-     * Returns a sender that sends the given keys in memory.
+     * Returns a sender that sends the outputs with the given connection keys in memory.
      *
      * @param logSender sends the batches on a different connection than {@code sender}; closed with this object
      */
@@ -69,7 +69,7 @@ public final class OutputSender implements AutoCloseable {
         return sender;
     }
 
-    /** Sends like {@link KanbanSender#send(Target, byte[], Trail)}, but also blocks while the log is stalled. */
+    /** Sends like {@link KanbanSender#send(PublishTarget, byte[], Trail)}, but also blocks while the log is stalled. */
     public SendResult send(PublishTarget target, byte[] body, Trail trail) throws InterruptedException {
         if (logBatchSender == null || !target.exchange().equals(afterExchange) || !inMemoryKeys.isInMemory(target.routingKey())) {
             CompletableFuture<Void> confirmed = sender.send(target, body, trail);

@@ -5,7 +5,7 @@ import java.time.Duration;
 
 /**
  * The state machine that throttles a sender after a nack from a full queue. The sender first waits for all outstanding
- * responses. It then resends one message at a time with growing pauses, and returns to full speed after enough
+ * confirms and nacks. It then resends one message at a time with growing pauses, and returns to full speed after enough
  * consecutive confirms.
  */
 sealed interface SendPace {
@@ -95,7 +95,7 @@ sealed interface SendPace {
      *
      * @param confirmCount the number of consecutive confirms
      * @param pause the pause before the next message; may be zero
-     * @param previousPause the previous pause; zero after a confirm
+     * @param previousPause the pause after the latest nack, from which the next pause grows; zero after a confirm
      */
     record OneAtATime(PaceLimits limits, int confirmCount, Duration pause, Duration previousPause) implements SendPace {
         @Override

@@ -50,6 +50,7 @@ final class SendWindow {
 
     /** Whether RabbitMQ blocks publishers because of a resource alarm. */
     private boolean blocked;
+    /** Whether RabbitMQ has confirmed, nacked or rejected a message on the latest channel. */
     private volatile boolean hasAnswer;
 
     private boolean closing;

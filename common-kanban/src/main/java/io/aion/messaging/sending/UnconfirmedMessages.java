@@ -45,6 +45,7 @@ final class UnconfirmedMessages {
         String refusalReason;
 
         private long sequence;
+        /** Whether a later message for the same target was confirmed first. */
         private boolean overtaken;
 
         OutgoingMessage(PublishTarget target, AMQP.BasicProperties properties, byte[] body) {
@@ -91,7 +92,7 @@ final class UnconfirmedMessages {
     private long reorderedCount;
 
     /**
-     * Creates an empty list.
+     * Creates an instance without messages.
      *
      * @param waitForRoute whether to resend an unroutable message instead of refusing it. AION declares an exchange
      *     shortly before its first binding, so a message can be unroutable for a moment

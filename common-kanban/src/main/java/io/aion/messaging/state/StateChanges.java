@@ -88,7 +88,7 @@ public final class StateChanges implements State {
         if (!firedTimerName.isEmpty() && dueTime.toEpochMilli() <= eventTime.toEpochMilli()) {
             throw new KanbanRefused("the call of a timer can only set later ones, but '" + name + "' is not later");
         }
-        // A fixed clock puts the due time into the UUIDv7.
+        // The timer's ID is a UUIDv7. A clock that is fixed at the due time puts that time into the ID.
         changedTimers.put(checkName(name), KanbanId.newFlowId(Clock.fixed(dueTime, ZoneOffset.UTC)));
     }
 

@@ -31,7 +31,7 @@ public final class StateJournal {
 
     private static final Logger LOG = LoggerFactory.getLogger(StateJournal.class);
 
-    /** Syncs are delayed, because one per kanban would wear out flash and slow the handler down. */
+    /** Delays each sync, because a sync per kanban would wear out flash storage and slow the handler down. */
     private static final Executor SYNC_EXECUTOR =
             CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, task -> Threads.start("flush", task));
     /** The journal is compacted when it has doubled and grown by this many more bytes. */
@@ -43,6 +43,7 @@ public final class StateJournal {
     /** The length in bytes of the complete records, which is where the next record starts. */
     private long size;
 
+    /** The length in bytes after the last compaction; 0 before the first. */
     private long compactedSize;
 
     /**

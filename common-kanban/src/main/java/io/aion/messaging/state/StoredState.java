@@ -84,7 +84,7 @@ public final class StoredState {
         return !timers.isEmpty();
     }
 
-    /** Returns the earliest timer, if it is due by the given epoch milliseconds. */
+    /** Returns the earliest timer, if that timer is due by {@code untilMillis}, in epoch milliseconds. */
     public Optional<StoredTimer> nextDueTimer(long untilMillis) {
         return hasTimers() && timersByDueTime.first().time() <= untilMillis ? Optional.of(timersByDueTime.first()) : Optional.empty();
     }
