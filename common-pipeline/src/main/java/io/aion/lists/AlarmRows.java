@@ -78,7 +78,7 @@ final class AlarmRows {
         cells.computeIfPresent("text", (_, text) -> text.replaceFirst("^[a-z]{2}-[A-Z]{2}=", ""));
         cells.computeIfPresent("text", (_, text) -> text.replaceAll("<field ref=[^>]*>", "…"));
         cells.values().removeIf(cell -> cell.matches("(?i)|-|n/a|<(no value|kein wert)>"));
-        // Reduces "{::[PLC]faults}" to "faults".
+        // Reduces "{::[PLC]faults}" to "faults", and appends the bit number.
         cells.computeIfPresent(
                 "tag",
                 (_, tag) -> tag.replaceFirst("^\\{(.*)}$", "$1").replaceFirst("^(::)?\\[[^]]*]", "")
@@ -121,8 +121,8 @@ final class AlarmRows {
                 .filter(key -> !modeWord.isEmpty() && (" " + LimitColumns.HEADERS.get(key)).contains(" " + modeWord + " "))
                 .findFirst();
         cells.put(namedColumn.orElse(operator.matches("<=?") ? "low" : "high"), number.replaceFirst(UNIT_SUFFIX, ""));
-        // If the row has no operator and its mode names no column, it may test for equality. For that, its mode must be
-        // on/off or a priority. If the number comes from the column "limit", it must also be 0 or 1.
+        // If the row has no operator and its mode names no column, the row tests for equality on two conditions. The
+        // mode must be on/off or a priority. If the number comes from the column "limit", it must be 0 or 1.
         Optional<Comparison> equality = Optional.of(Comparison.EQUAL)
                 .filter(_ -> ON_OFF_MODE.matcher(mode).matches() || LimitColumns.PRIORITY_BY_WORD.containsKey(modeWord))
                 .filter(_ -> !cells.containsKey("limit") || number.matches("[01]"));

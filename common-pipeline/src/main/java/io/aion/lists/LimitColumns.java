@@ -20,9 +20,9 @@ final class LimitColumns {
     private static final String HIGH_WORDS = "high hi max oben";
 
     /**
-     * The accepted headers by column key, separated by spaces and in order of precedence. The headers "min" and "max"
-     * come last, because they often mean the sensor's range. A trip limit is the outer, more severe level (low-low or
-     * high-high).
+     * The accepted headers by column key. The headers of a key are separated by spaces, in order of precedence. The
+     * headers "min" and "max" come last, because they often mean the sensor's range. A trip limit is the outer, more
+     * severe level (low-low or high-high).
      */
     static final Map<String, String> HEADERS = Map.ofEntries(
             entry("machine", "machine machinename device devicename plc maschine 設備名 sps gerät 設備 装置名"),
@@ -139,6 +139,7 @@ final class LimitColumns {
         return Stream.of(kinds.split(" "))
                 .flatMap(kind -> Stream.of(sides.split(" ")).flatMap(side -> Stream.of(kind + side, side + kind)))
                 .distinct()
+                // Each # in the template stands for the word.
                 .map(word -> "# #limit limit# #grenze #grenzwert #alarmgrenze #値 ".replace("#", word))
                 .collect(Collectors.joining());
     }

@@ -43,7 +43,7 @@ public final class LimitsFile extends ListFile {
     /** The maximum file size, which is enough for 100,000 rows with a text each. */
     static final int MAX_BYTES = 8 << 20;
 
-    /** The number of leading bytes that {@link #of} examines to tell the two kinds of list apart. */
+    /** The number of leading bytes that {@link #of} examines to tell a list of limits from an alarm list. */
     private static final int PROBE_BYTES = 8 << 10;
 
     private static final int MAX_TEXT_LENGTH = 500;
@@ -205,7 +205,8 @@ public final class LimitsFile extends ListFile {
         // "1,500" counts as a decimal only if another number, such as "0,5", shows that the file uses that decimal
         // separator.
         ambiguousNumbers.stream().filter(number -> !decimalSeparators.contains(number.separator())).forEach(this::rejectAmbiguous);
-        // A disabled row becomes a limit without bounds, which overrides the row for all machines.
+        // A disabled row becomes a limit without bounds. For that row's machine, it overrides a row that applies to all
+        // machines.
         for (Row row : disabledRows) {
             String tag = row.cells().getOrDefault("tag", "");
             limitsOfMachine(row).putIfAbsent(tag, Limit.of(tag, null, null, BigDecimal.ZERO, 0, "", ""));
@@ -366,8 +367,8 @@ public final class LimitsFile extends ListFile {
     }
 
     /**
-     * Stores the limit of a valid row. If the tag already has a limit, the new limit is distinguished by a key that
-     * includes its trigger, such as "high 90".
+     * Stores the limit of a valid row. If the tag already has a limit, the new limit gets a key that includes its
+     * trigger, such as "high 90".
      */
     private void storeLimit(Row row, Limit limit) {
         if (errorsInCurrentRow == 0) {

@@ -124,6 +124,7 @@ public abstract class ListFile {
                     List.of(text.replaceAll("[\\x00\\x1A\\uFEFF]", "").split("\r\n?|\n", -1));
             for (int i = 0; i < lines.size(); i++) {
                 for (char delimiter : ",;\t|".toCharArray()) {
+                    // The candidate for the header. In a file without a header, it is guessed from the first row.
                     List<String> header = new ArrayList<>(splitCells(new CsvRows(delimiter), lines.get(i)));
                     header.replaceAll(isHeaderless && i == 0 ? AlarmRows::guessHeader : cell -> cell);
                     Map<String, Integer> indexes = columnIndexes(header, acceptedHeaders);

@@ -22,7 +22,10 @@ public final class MachineList extends ListFile {
     /** The key of the column with the machine's address. */
     private final String addressKey;
 
-    /** The line on which each machine name and each full address (all other cells of a row) first occurred. */
+    /**
+     * The line on which each machine name and each full address first occurred. A full address is the map of all cells
+     * of a row except the name.
+     */
     private final Map<Object, Integer> firstLines = new HashMap<>();
 
     private final List<String> names = new ArrayList<>();

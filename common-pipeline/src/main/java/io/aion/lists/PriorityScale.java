@@ -26,7 +26,7 @@ final class PriorityScale {
 
     /** The largest number that the list is known to contain, but at least 3. */
     private final int largestNumber;
-    /** The top of the scale if larger numbers are more urgent, or 0 if smaller numbers are. */
+    /** The top of the scale if larger numbers are more urgent, or 0 if smaller numbers are more urgent. */
     private int ascendingScaleTop;
 
     PriorityScale(int largestNumber) {

@@ -88,7 +88,7 @@ public final class TagList extends ListFile {
 
     @Override
     protected void onHeader(Map<String, Integer> indexes, List<String> header) {
-        // These columns have no effect without a scale column, so report them as ignored.
+        // These columns have no effect without a scale column. Removing them gets them reported as ignored.
         if (!indexes.containsKey("scale")) {
             indexes.keySet().removeAll(Set.of("rawLow", "rawHigh", "scaledLow", "scaledHigh", "negate"));
         }

@@ -47,6 +47,7 @@ public final class TagRanges extends ListFile {
             ReadyMade connector = sender.readyMade()
                     .filter(readyMade -> readyMade.has(Trait.REACHES_MACHINE))
                     .orElse(null);
+            // The setting is compared in its text form, in which a unit's own tag list appears as "read=".
             if (connector == null || sender.setting("units").contains("read=")) {
                 return new TagRanges();
             }

@@ -16,6 +16,7 @@ final class IgnoreRules {
     /** Matches one glob element: a double star, a character class, or a single character that may be escaped. */
     private static final Pattern TOKEN = Pattern.compile("\\*\\*/?|\\[\\^?[\\w.-]+]|\\\\?.");
 
+    /** A pattern, with whether it excludes the matching paths. A negated pattern includes them again. */
     private record IgnorePattern(Pattern regex, boolean ignores) {}
 
     private final List<IgnorePattern> patterns = new ArrayList<>();
@@ -28,6 +29,7 @@ final class IgnoreRules {
     IgnoreRules(String text) {
         for (String line : text.replace("\uFEFF", "").lines().toList()) {
             boolean isNegated = line.strip().startsWith("!");
+            // Remove the "!", any leading "./" or "/", and any trailing "/".
             String pattern = line.strip().substring(isNegated ? 1 : 0).strip().replaceAll("^(\\.?/)+|/+$", "");
             if (!pattern.isEmpty() && !line.startsWith("#")) {
                 String regex = TOKEN.matcher(pattern).replaceAll(token -> Matcher.quoteReplacement(toRegex(token)));

@@ -70,8 +70,8 @@ public record ProgramManifest(List<ProgramFile> files) {
     }
 
     /**
-     * Returns whether a path stays inside its folder and has no control characters. U+FFFD marks a name that Java could
-     * not decode.
+     * Returns whether a path stays inside its folder and has no control characters. Also rejects U+FFFD, which marks a
+     * name that Java could not decode.
      */
     public static boolean isValidPath(String path) {
         return path.chars().noneMatch(c -> Character.isISOControl(c) || c == 0xFFFD)

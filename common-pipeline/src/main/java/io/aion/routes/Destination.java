@@ -23,7 +23,7 @@ public record Destination(String device, String service, int instanceNumber, boo
     }
 
     /**
-     * Returns a copy with normal priority. The queue of that copy may still hold kanban from before the route became
+     * Returns a copy with normal priority. The normal-priority queue may still hold kanban from before the route became
      * urgent.
      */
     public Destination withNormalPriority() {

@@ -37,9 +37,9 @@ public final class InstanceRoutes {
     /**
      * Returns the distinct destinations of a finished kanban, from the entry for its key or else from {@code default}.
      *
-     * @param service the service that finished it; an unknown one has no destinations
+     * @param service the service that finished the kanban; an unknown service has no destinations
      * @param key its connection key; empty means {@code default}
-     * @param instanceNumber the instance that finished it, from 1; an unknown one has no destinations
+     * @param instanceNumber the sending instance, from 1; an unknown instance has no destinations
      */
     public List<Destination> destinations(String service, String key, int instanceNumber) {
         Microservice source = file.microservices().get(service);

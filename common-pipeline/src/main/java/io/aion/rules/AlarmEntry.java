@@ -89,11 +89,11 @@ final class AlarmEntry {
      */
     boolean isMachineSpecific;
     /**
-     * The {@link #SIDE_FIELD} that was violated when the delay began. It lets the delay continue across an invalid value.
-     * Used only with {@code limits}.
+     * The value of {@link #SIDE_FIELD} when the delay began. It lets the delay continue across an invalid value. Used
+     * only with {@code limits}.
      */
     String initialSide;
-    /** Who acknowledged the alarm or, on a shelved copy, who shelved it. */
+    /** Who acknowledged the alarm, and when. On a shelved copy, who shelved the alarm. Null if unacknowledged. */
     ListedAlarm.@Nullable Seen acknowledgement;
     String shelveReason;
 
@@ -129,7 +129,7 @@ final class AlarmEntry {
         return phase.storedName().equals(stored.get("phase"));
     }
 
-    /** Returns the {@link #SIDE_FIELD} of a stored entry. */
+    /** Returns the value of {@link #SIDE_FIELD} in the kanban of a stored entry. */
     static String sideOf(Map<String, @Nullable Object> stored) {
         return readText(Metadata.asObject(stored.get("metadata")), SIDE_FIELD);
     }
@@ -163,7 +163,8 @@ final class AlarmEntry {
 
     /**
      * Adapts a running delay to new settings, and returns the timer's new due time. If the new delay has already
-     * passed, it ends now. An earlier end would backdate the output, and a downstream rule would reject it as late.
+     * passed, the delay ends now. An earlier end would backdate the output, and a downstream rule would reject it as
+     * late.
      *
      * @param due the timer's current due time. It is on the clock of {@code now}, while {@link #deadline} is in event
      *     time

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * is late or its source's clock has jumped. It then decides whether the reading starts or ends the alarm.
  *
  * <p>An alarm is normal until its condition holds, then pending until its delay has passed, and then raised. Clearing
- * may have a delay too, during which {@link AlarmEntry#clearingKanban} is set. For an alarm on a {@link Limit}, a value's
- * side says whether it is too high, too low, invalid or OK. The parameter {@code group} holds the fields that identify
- * the series.
+ * may have a delay too, during which {@link AlarmEntry#clearingKanban} is set. For an alarm on a {@link Limit}, a
+ * value's side says whether it is too high, too low, invalid or OK. In this class, a {@code group} holds the fields
+ * that identify the series.
  *
  * <p>A reading may be older than the latest one for three reasons. If its source's clock was set back, the alarm
  * follows that clock. If the reading took a slower path through the pipeline, it was overtaken, and must not end an

@@ -116,6 +116,8 @@ sealed class AlarmRule implements Rule permits LimitRule {
                     received);
             return new AlarmReading(settings, state, entryName, input).evaluateCondition(group, now);
         }
+        // The kanban is an operator's action. Except for FORGET, an action that names no machine applies to the listed
+        // alarm if there is exactly one.
         return action.kind() == OperatorAction.Kind.FORGET
                 ? forget(
                         state, name -> hasMachine ? name.equals(entryName) : action.forgets(groupOfEntry(name)), action, input)
@@ -125,7 +127,8 @@ sealed class AlarmRule implements Rule permits LimitRule {
 
     /**
      * Returns the machine that the input belongs to, or an empty string if the input uses the shared entry. If only one
-     * machine feeds the rule, it uses the shared entry, unless the kanban or an existing entry names that machine.
+     * machine feeds the rule, that machine uses the shared entry, unless the kanban or an existing entry names that
+     * machine.
      */
     private String machineOf(RuleState state, RuleInput input) {
         String machine = machineOf(input.metadata(), input.sender());

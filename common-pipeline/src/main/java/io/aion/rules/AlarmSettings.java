@@ -117,8 +117,8 @@ final class AlarmSettings {
     }
 
     /**
-     * Returns whether a kanban clears a raised alarm. No kanban does while {@code when} holds, because the next kanban
-     * would raise the alarm again.
+     * Returns whether a kanban clears a raised alarm. A kanban never clears it while {@code when} holds, because the
+     * next kanban would raise the alarm again.
      */
     boolean shouldClear(Map<String, @Nullable Object> metadata, ExpressionScope scope) {
         if (until.isEmpty()) {

@@ -77,6 +77,7 @@ final class AlarmTransition {
 
     /** Handles an entry's timer: forgets an expired series, ends a shelving, or completes a delay. */
     Step wake(String entryName) {
+        // If the series expires before its timer is due, the expiry has caused this call.
         if (Expiry.expiresAt(state.value(entryName)) < state.dueTime(entryName)) {
             drop(alarm.latestEventTime + Expiry.idleMillis(state.value(seriesName)), Map.of("reason", "forgotten"));
             List.of(seriesName, UNSEEN_PREFIX + seriesName, SHELF_PREFIX + seriesName).forEach(this::remove);

@@ -113,7 +113,8 @@ final class CounterIncrease {
         // After a reset, the counter has risen from 0 to its current value.
         BigDecimal gain = wrappedRise.orElse(isSmallFall ? ZERO : Decimals.of(value).max(ZERO));
         // Defer a large gain until the next value confirms it. Otherwise the caller might send its total before the
-        // gain could be corrected.
+        // gain could be corrected. A gain is large above 100 and above ten times the last rise, unless it comes from a
+        // wraparound to a value other than 0.
         boolean isPlausible =
                 (wrappedRise.isPresent() && Decimals.of(value).signum() != 0) || isAtMost(gain, HUNDRED.max(lastRise.multiply(TEN)));
         Map<String, @Nullable Object> updated = new HashMap<>(state);

@@ -36,8 +36,8 @@ public record Coverage(int limits, List<Blind> blind) {
      *     (the value is unusable), {@code stale} (the tag stopped arriving), {@code dependent} (another required tag is
      *     unusable) or {@code impossible} (the tag's type can't violate the limit)
      * @param reason the cause in readable form
-     * @param trouble whether to raise a health alert; false if an alarm reports the cause already, or if it may be
-     *     intended
+     * @param trouble whether to raise a health alert; false if an alarm reports the cause already, or if the cause may
+     *     be intended
      */
     public record Blind(String machine, String tag, int limits, String cause, String reason, boolean trouble) {
 
@@ -74,6 +74,7 @@ public record Coverage(int limits, List<Blind> blind) {
         if (readingsByMachine.isEmpty()) {
             readingsByMachine.put("", List.of());
         }
+        // The keys of the limits whose tag arrives from at least one machine.
         Set<String> arrivingTags = new HashSet<>();
         List<Blind> blind = new ArrayList<>();
         int limitCount = 0;

@@ -135,6 +135,7 @@ final class Cron {
             if (range.matches()) {
                 from = range.group(1) == null ? min : parseValue(range.group(1), min, names);
                 boolean isSingleValue = range.group(1) != null && range.group(3) == null;
+                // Without an end, a single value ends at itself. "*" and a start with a step run up to the maximum.
                 to = range.group(2) != null ? parseValue(range.group(2), min, names) : isSingleValue ? from : max;
                 // Sunday ends a range such as "fri-sun".
                 to = max == SUNDAY && to == 0 && from > 0 ? SUNDAY : to;

@@ -120,7 +120,8 @@ final class EvaluationGuard {
     }
 
     private void enter(Symbol node) {
-        // Nodes that $eval has just created are not corrected yet. They count as not optional.
+        // Apply the corrections here too, because the nodes that $eval has just created lack them. Such nodes count as
+        // not optional.
         JsonataCorrections.apply(node, false);
         openNodes.push(node);
         retainedBytesOnEntry.push(retainedBytes);

@@ -35,7 +35,7 @@ record Expiry(long afterMillis) {
         return Metadata.getLong(Metadata.asObject(entry.get(KEY)), EXPIRES_AT_KEY, StateEntry.NEVER);
     }
 
-    /** Returns the time between an entry's last kanban and its expiry. */
+    /** Returns how long an entry may be idle: the time from its last kanban to its expiry. */
     static long idleMillis(Map<String, @Nullable Object> entry) {
         return expiresAt(entry) - Metadata.getLong(Metadata.asObject(entry.get(KEY)), LAST_SEEN_KEY);
     }

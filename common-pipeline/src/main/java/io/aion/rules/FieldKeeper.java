@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class FieldKeeper {
 
     private static final String FIELDS_KEY = "fields";
-    /** The key of a map in the entry, which records for each field the sender and machine that last supplied it. */
+    /** The entry key for a map that records, for each field, the sender and machine that last supplied the field. */
     private static final String SUPPLIERS_KEY = "read";
 
     /** The entry key for the time at which a field last changed. */

@@ -83,8 +83,8 @@ final class FieldTally {
 
     /**
      * Adds a counter's gain over the given duration. Also subtracts any earlier gain that has proved wrong, as when an
-     * apparent reset was only a bad reading. If that overcount exceeds this window's increase, it belongs to an earlier
-     * window and is ignored.
+     * apparent reset was only a bad reading. If that overcount exceeds this window's increase, the overcount belongs to
+     * an earlier window and is ignored.
      */
     void addIncrease(CounterIncrease.Change change, long millis) {
         addToCount("increaseMillis", millis);

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param receivedAt when the reading arrived on the device's wall clock, in epoch milliseconds
  * @param maxGapMillis the milliseconds without a reading after which the machine counts as silent
  * @param offlineReason the connector's error while the machine is unreachable; otherwise empty
- * @param limitsHash the hash of the machine's limits. If the limits file changes it, the marks are outdated
+ * @param limitsHash the hash of the machine's limits. The marks are outdated if the current limits have another hash
  * @param marks the mark of each limit, such as {@link #CHECKED}
  * @param lastValues the last value of each tag that is used by a limit with a condition or a tag-supplied bound
  * @param arrivalTimes when each tag last arrived, for senders whose tags arrive separately; see {@link TagMemory}

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     to {@code high}
  * @param lowOver the value at which a low alarm clears: the bound plus the hysteresis
  * @param highOver the value at which a high alarm clears: the bound minus the hysteresis
- * @param delay how long the limit must be violated before the alarm is raised
+ * @param delay how many milliseconds the limit must be violated before the alarm is raised
  * @param priority empty to use the rule's priority. The same applies to {@code text}
  * @param level distinguishes the alarms of one tag: empty for the first, {@code trip} for the outer bounds (low-low and
  *     high-high), or the {@link #triggerText} of a further row
@@ -130,7 +130,8 @@ public record Limit(
                     ? List.of(HIGH)
                     : List.of();
         }
-        // A side is fine if it has no fixed bound, or if the most extreme value violates it. Return the other sides.
+        // A side is reachable if the most extreme value violates it. A side without a fixed bound counts as reachable
+        // too.
         boolean isLowFine = !Double.isFinite(low) || sideOf(min, OK).equals(LOW);
         boolean isHighFine = !Double.isFinite(high) || sideOf(max, OK).equals(HIGH);
         return isLowFine ? isHighFine ? List.of() : List.of(HIGH) : isHighFine ? List.of(LOW) : List.of(LOW, HIGH);
@@ -171,6 +172,7 @@ public record Limit(
 
     /** Returns the limit with the higher priority, or this one if they are equal. */
     Limit moreUrgent(Limit other) {
+        // An empty priority stands for the rule's priority.
         List<String> mostUrgentFirst = List.of("high", "", "normal", "low");
         return mostUrgentFirst.indexOf(other.priority) < mostUrgentFirst.indexOf(priority) ? other : this;
     }

@@ -73,7 +73,7 @@ final class LimitReading {
     /** The field that identifies the machine, with its value; empty for an unnamed machine. */
     private final Map<String, Object> machineGroup;
     private final long now;
-    /** The end of the names of all state entries of this machine. */
+    /** The suffix of the names of all state entries of this machine. */
     private final String entrySuffix;
     /** The name of the state entry that holds the machine's time and its {@link LastReading}. */
     private final String clockEntryName;
@@ -144,7 +144,7 @@ final class LimitReading {
             }
             boolean isStale = memory.recordArrival(row.path(), value != null);
             // The limit's condition or bound may change in a reading that lacks the tag, so use the tag's last value.
-            // The memory is called even if the value is present, because the call also stores that value.
+            // updateValue() runs even if the value is present, because that call also stores the value.
             if (dependsOnTags && memory.updateValue(row.path()) instanceof Object lastValue && value == null) {
                 value = lastValue;
             }
@@ -319,7 +319,7 @@ final class LimitReading {
 
     /**
      * Removes the entries under a former name of the machine. A raised alarm gets an expiry instead: several machines
-     * may have shared that name, and the right one can still {@link #adoptFormerAlarm} the alarm.
+     * may have shared that name, and the right machine can still take over the alarm with {@link #adoptFormerAlarm}.
      */
     private void retireFormerName(String formerSuffix) {
         state.entries().forEach((name, entry) -> {

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * machine, tag and level (such as warning or trip) has its own alarm. An alarm is pending while its row's delay runs,
  * and is then raised. Its side tells what is wrong with the value: low, high or invalid.
  *
- * <p>The sender is the microservice that passes a reading to this rule. The source is the one where the reading
- * originated, usually a machine's connector.
+ * <p>The sender is the microservice that passes a reading to this rule. The source is the microservice where the
+ * reading originated, usually a machine's connector.
  *
  * <p>The state has one entry per active alarm, and one clock entry per machine and sender, which describes the last
  * reading. This class identifies each kanban's machine, and adapts the state when the file changes.
@@ -224,8 +224,8 @@ final class LimitRule extends AlarmRule {
     }
 
     /**
-     * Adds the machine's name to an input. If only one machine feeds the rule, it stays unnamed, unless the limits file
-     * or the existing state names it.
+     * Adds the machine's name to an input. If only one machine feeds the rule, that machine stays unnamed, unless the
+     * limits file or the existing state names it.
      */
     private RuleInput withMachineName(RuleState state, RuleInput input) {
         if (hasBy || Metadata.has(input.metadata(), LimitTable.MACHINE_FIELD)) {

@@ -24,7 +24,10 @@ public final class LimitTable {
 
     private final Map<String, Map<String, Limit>> byMachine;
     private final boolean isComplete;
-    /** The cached limits of each machine, keyed by those of its {@linkplain #namesOf names} that the file uses. */
+    /**
+     * The cached limits of each machine. The key is the list of the machine's {@linkplain #namesOf names} that occur in
+     * the file.
+     */
     private final Map<List<String>, Rows> rowsCache = new ConcurrentHashMap<>();
 
     /** Creates the limits. The maps must not be modified afterwards. */
@@ -33,7 +36,9 @@ public final class LimitTable {
         this.isComplete = isComplete;
     }
 
-    /** Returns the limits by machine and {@link Limit#key}. Rows for all machines have an empty name. */
+    /**
+     * Returns the limits by machine and {@link Limit#key}. The rows for all machines are under the empty machine name.
+     */
     public Map<String, Map<String, Limit>> byMachine() {
         return byMachine;
     }

@@ -30,7 +30,7 @@ public record ListedAlarm(
         @Nullable Object value,
         @Nullable Long measured) {
 
-    /** Who acknowledged an alarm, and when. The user is empty if the page has no sign-in. */
+    /** Who acknowledged an alarm, and when. The user is empty if the operator's web page has no sign-in. */
     public record Seen(String user, String at) {}
 
     /** Who has shelved an alarm, until when, and why. */

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Detects when a rule's state mixes the values of one field from two origins, such as two machines, and provides the
- * text for a health alert. This does not affect any output, so it is not persisted.
+ * text for a health alert. The detector does not affect any output, so its state is not persisted.
  *
  * <p>A rule keeps separate state for each <em>series</em> of kanban. Users can choose the field that separates the
  * series with the setting {@code by}.

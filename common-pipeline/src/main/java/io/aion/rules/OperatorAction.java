@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * state for each value of that field, such as one alarm per fridge. The field with one value is called a group.
  *
  * @param by the group to act on, such as {@code fridge=f07}; empty for a rule without {@code by}
- * @param since the start time of the acknowledged alarm, so that a newer alarm stays unacknowledged; empty for any
+ * @param since the start time of the acknowledged alarm, so that a newer alarm stays unacknowledged; empty to
+ *     acknowledge any alarm
  * @param user the operator, or empty if unknown
  * @param shelveMillis how long to shelve (suppress) the alarm
  * @param reason the reason for shelving

@@ -61,7 +61,7 @@ public final class RuleRunner {
         return state.nextDueTime() == StateEntry.NEVER ? OptionalLong.empty() : OptionalLong.of(state.nextDueTime());
     }
 
-    /** Returns the end times of the open windows; see {@link RuleState#windowCountByEnd}. */
+    /** Returns the end times of the open windows; see {@link RuleState#windowEnds}. */
     public NavigableSet<Long> windowEnds() {
         return state.windowEnds();
     }

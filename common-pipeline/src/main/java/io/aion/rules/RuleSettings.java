@@ -52,7 +52,7 @@ final class RuleSettings {
         return Metadata.asList(values.get(key));
     }
 
-    /** Returns a duration in milliseconds. */
+    /** Returns a duration setting in milliseconds, or the fallback if the setting is absent or invalid. */
     long millis(String key, long fallback) {
         return parse(RuleSettings::millis, key).orElse(fallback);
     }

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  *     setting {@code by}), which may be empty
  * @param bySender the source of each sender that has only one source
  * @param formerNames the previous name of each renamed source
- * @param maxGaps for each sender with a known sending interval, the time without a kanban after which its machine
- *     counts as silent
+ * @param maxGaps for each sender with a known sending interval, the milliseconds without a kanban after which its
+ *     machine counts as silent
  */
 public record RuleSources(
         boolean several,

@@ -66,7 +66,8 @@ final class SourceClock {
      * @param seriesTime the event time to which the series has already advanced
      */
     boolean detectSetBack(long eventTime, long seriesTime, RuleInput input) {
-        // The series is ahead of the device's clock, and this kanban is closer to it: the earlier times were wrong.
+        // The series is ahead of the device's clock, and this kanban is closer to that clock. The earlier times were
+        // therefore wrong.
         if (Math.abs(eventTime - input.arrivedAt()) < seriesTime - input.arrivedAt()) {
             return true;
         }

@@ -95,6 +95,7 @@ final class TagMemory {
         if (Double.isNaN(condition)) {
             return limit.withBounds(Double.NaN, Double.NaN);
         }
+        // The limit applies if the condition is true, or if it is false and negated.
         return (condition == 0) == terms.negated()
                 ? limit.withBounds(low, high)
                 : limit.withBounds(Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY);

@@ -94,7 +94,7 @@ public record TagPath(String tag, String field, @Nullable TagPath word, int bit,
      * Reads the tag as a nested path such as {@code motor.speed}. If {@code motor} is null, the tag counts as null too.
      */
     private @Nullable Object readNestedPath(Map<String, @Nullable Object> metadata) {
-        // A field name has no dots, so a tag that equals it and has no index is not a nested path.
+        // A field name has no dots. A tag that equals its field name and has no index is therefore not a nested path.
         if (field.equals(tag) && tag.indexOf('[') < 0) {
             return null;
         }

@@ -70,6 +70,10 @@ final class WindowEntry {
     /** The current value of each field that is time-weighted or may be omitted from a partial reading. */
     private final Map<String, @Nullable Object> heldValues;
 
+    /**
+     * Loads an entry. If the entry stores no wake-up time, its timer is due {@code waitMillis} after the end of its
+     * first window.
+     */
     WindowEntry(Map<String, @Nullable Object> stored, long waitMillis) {
         group = Metadata.asObject(stored.get("by"));
         clockState = Metadata.asObject(stored.get(SourceClock.KEY));

@@ -132,9 +132,9 @@ final class WindowRule implements Rule {
                     state.planUpdate(entryName, SourceClock.KEY, clock.stateToStore()));
         }
         boolean isLate = time < windows.closedUntil;
-        // An old time has three possible causes. The source's clock was set back. Or the time comes from the kanban's
-        // own field and precedes the first window, so the kanban goes to a separate, earlier series. Or the kanban is
-        // late.
+        // An old time has three possible causes. First, the source's clock was set back. Second, the time comes from
+        // the kanban's own field and precedes the first window; the kanban then goes to a separate, earlier series.
+        // Third, the kanban is late.
         if ((isLate || time + SourceClock.MAX_REORDER_MILLIS < windows.latestEventTime)
                 && clock.detectSetBack(time, Math.max(windows.latestEventTime, windows.closedUntil), input)) {
             time = handleSetBack(step, time, state.dueTime(entryName) - now);

@@ -46,7 +46,10 @@ final class WindowStateMigration {
         return new Step(List.of(), writtenEntries, Set.of());
     }
 
-    /** Returns whether an entry stays in use. An entry for kanban older than its series' first window always does. */
+    /**
+     * Returns whether an entry stays in use. That is always so for the entry of an "earlier" series, which takes the
+     * kanban that are older than a series' first window.
+     */
     private boolean isCurrent(String name) {
         return settings.isCurrent(name) || name.startsWith(WindowRule.EARLIER_PREFIX);
     }

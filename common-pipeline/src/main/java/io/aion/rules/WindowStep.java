@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Advances the event time of one series (one value of {@code by}) of a {@code window} rule. The constructor loads the
- * series, {@link #advance} collects the due results in {@link #outputs}, and {@link #toStateEntry} returns the state to store.
- * The outputs are the same whether a timer or a later kanban reveals that the time has passed.
+ * series, {@link #advance} collects the due results in {@link #outputs}, and {@link #toStateEntry} returns the state to
+ * store. The outputs are the same whether a timer or a later kanban reveals that the time has passed.
  *
  * <p>If another window rule feeds this one, a due window waits for that upstream rule's pending results.
  *
- * <em>Event time</em> is the time that comes from the kanban, in epoch milliseconds. A window is due
- * {@link WindowSettings#waitMillis} after its end, which leaves time for late kanban. An <em>interim result</em> reports a
- * window that is still open. A field's value lasts until the next kanban, and {@link WindowEntry#addHeldTimeUntil} adds that
- * duration to the open windows.
+ * <p><em>Event time</em> is the time that comes from the kanban, in epoch milliseconds. A window is due
+ * {@link WindowSettings#waitMillis} after its end, which leaves time for late kanban. An <em>interim result</em>
+ * reports a window that is still open. A field's value lasts until the next kanban, and
+ * {@link WindowEntry#addHeldTimeUntil} adds that duration to the open windows.
  */
 final class WindowStep {
 
@@ -224,9 +224,9 @@ final class WindowStep {
         long length = window.end() - window.start();
         settings.functionsByField.keySet().stream().filter(settings::isCounter).forEach(field -> {
             long measuredMillis = window.tally(field).increaseMillis();
-            // After a gap in the readings, the increase covers more than this window. If it exceeds the window by over
-            // 10 %, report its real period. The increase can't be divided among the windows: it is unknown when the
-            // counter rose, and the earlier windows are closed.
+            // After a gap in the readings, the increase covers more than this window. If its period exceeds the
+            // window's length by over 10 %, report that period. The increase can't be divided among the windows: it is
+            // unknown when the counter rose, and the earlier windows are closed.
             if (measuredMillis > length + length / 10) {
                 fields.put(field + ".increaseSeconds", Decimals.toSeconds(measuredMillis));
             }
