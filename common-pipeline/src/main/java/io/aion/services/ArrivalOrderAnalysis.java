@@ -15,7 +15,7 @@ final class ArrivalOrderAnalysis {
     private ArrivalOrderAnalysis() {}
 
     static ArrivalOrder analyze(ServicesFile file, Microservice rule) {
-        // Only alarms use the result. With 'time', the user has chosen the field that defines the order.
+        // Only alarms use the result. If the setting 'time' is present, the field that it names defines the order.
         if (!rule.has(Trait.RAISES_ALARMS) || hasSetting(rule, "time")) {
             return ArrivalOrder.BY_TIME;
         }
@@ -24,13 +24,14 @@ final class ArrivalOrderAnalysis {
         // Search upstream breadth-first. The list grows while it is being read.
         for (int i = 0; i < upstream.size(); i++) {
             Microservice service = upstream.get(i);
-            // With 'keep', a rule adds fields from earlier kanban, so its last output is always the newest state.
+            // With 'keep', a rule adds fields from earlier kanban to each output. The output that arrives last
+            // therefore has the newest state, whatever its time.
             if (service.isRule() && hasSetting(service, "keep")) {
                 return ArrivalOrder.JOINED;
             }
             List<Microservice> senders = service.has(Trait.SOURCE) ? List.of() : senders(file, service);
-            // Windows and alarms emit outputs with past times. A newer kanban, such as one that an operator sends
-            // further downstream, can overtake them. Kanban from several senders can also overtake each other.
+            // Windows and alarms emit outputs whose times are in the past, so a kanban with a later time (from an
+            // operator, for example) can arrive first. Kanban from several senders can also overtake each other.
             boolean emitsPastTimes = service.isWindow() || service.has(Trait.RAISES_ALARMS);
             order = emitsPastTimes || senders.size() > 1 ? ArrivalOrder.MERGED : order;
             // A window emits in time order regardless of its input, so the search ends there.

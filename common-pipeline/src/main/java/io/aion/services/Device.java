@@ -6,7 +6,7 @@ import java.util.List;
  * Another device that runs AION.
  *
  * @param name its name in services.yml
- * @param addr its host name or address; empty if only that device can open the connection
+ * @param addr its host name or address; empty if this device can't connect to it, and waits for it to connect
  * @param sshPort its SSH port, 22 by default
  * @param username its SSH user
  * @param password the SSH password, which is never shown

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The {@code services.yml} of one device, which is called that device's part. The master, the device that manages the
- * others, generates each part from its own file for all devices.
+ * The {@code services.yml} of one device, which is called that device's part. The master is the device that manages the
+ * others. Its own file describes all devices, and it generates each part from that file.
  *
  * @param text the generated file; empty if there are errors
- * @param file the parsed file; empty if there are errors
+ * @param file the parsed file; without microservices if there are errors
  * @param errors the errors, whose line numbers refer to the master's file
  */
 public record DevicePart(String text, ServicesFile file, List<Fault> errors) {

@@ -19,8 +19,8 @@ public final class HostVariables {
     }
 
     /**
-     * Returns the microservices whose host variables the given service refers to. A service gets only those variables,
-     * so adding a microservice does not change the environment of the others and restart them.
+     * Returns the microservices whose host variables the given service refers to. A service gets only those variables.
+     * Otherwise, adding a microservice would change the environment of all others and restart them.
      */
     public static List<Microservice> referencedBy(ServicesFile file, Microservice service) {
         return service.expandableTexts().noneMatch(text -> text.contains(PREFIX))

@@ -52,7 +52,8 @@ import java.util.stream.Stream;
  * @param dropsOldest whether AION drops its oldest kanban instead of blocking senders when the disk space runs out
  *     ({@code whenFull})
  * @param personalData its declaration of personal data, if any
- * @param readyMade the ready-made that it runs; with a {@code command}, only the settings are used
+ * @param readyMade the ready-made that it runs; if {@code command} is also set, that command runs instead and receives
+ *     the settings
  * @param line the line of its name in the file, from 1
  */
 public record Microservice(
@@ -113,8 +114,8 @@ public record Microservice(
     }
 
     /**
-     * Returns whether it may send several readings in one RabbitMQ message. Only a built-in connector that reads
-     * several machines does, and only with normal ordering and without a cycle.
+     * Returns whether it may send several readings in one RabbitMQ message. That requires a built-in connector that
+     * reads several machines, has normal ordering and has no cycle.
      */
     public boolean sendsBatches() {
         return builtInConnector().isPresent()
@@ -152,7 +153,7 @@ public record Microservice(
         return readyMade.isPresent() && readyMade.get().has(trait);
     }
 
-    /** Returns a setting of its ready-made as a text; empty if it has none. */
+    /** Returns a setting of its ready-made as a string, or an empty string if the setting is absent. */
     public String setting(String key) {
         return readyMade
                 .map(builtIn -> builtIn.settings().get(key))
@@ -160,7 +161,10 @@ public record Microservice(
                 .orElse("");
     }
 
-    /** Returns the texts in which {@code $(NAME)} is expanded: its command, environment values and settings. */
+    /**
+     * Returns the texts in which {@code $(NAME)} is expanded: its command, its environment values and, unless it is a
+     * rule, its settings.
+     */
     public Stream<String> expandableTexts() {
         Stream<String> settings =
                 readyMade.filter(_ -> !isRule()).stream().flatMap(builtIn -> builtIn.scalarValues().values().stream());

@@ -34,7 +34,7 @@ public final class NamedFiles {
 
     private NamedFiles() {}
 
-    /** Returns the paths of {@link #ofProgram} and {@link #ofSettings}, whether or not they exist. */
+    /** Returns the paths from {@link #ofProgram} and {@link #ofSettings}, whether or not they exist. */
     public static List<String> of(Microservice service) {
         return Stream.concat(ofProgram(service).stream(), ofSettings(service).stream())
                 .distinct()
@@ -85,6 +85,7 @@ public final class NamedFiles {
         String normalized = Arrays.stream(path.split("/"))
                 .filter(name -> !name.isEmpty() && !name.equals("."))
                 .collect(Collectors.joining("/"));
+        // Reject variables, wildcards, colons (as in URLs), control characters, and segments that start with a dot.
         boolean isPlainPath = normalized.matches("[^$*?:\\p{C}\\p{Zl}\\p{Zp}]+") && !("/" + normalized).contains("/.");
         return isPlainPath && !path.startsWith("/") && !RESERVED_PATH.matcher(normalized).matches() ? Stream.of(normalized) : Stream.empty();
     }

@@ -32,7 +32,7 @@ public record OriginMixing(ServicesFile file) {
     private static final Pattern SELECTS_ORIGIN =
             Pattern.compile("(machine\\.(name|unit|source)|mqtt\\.[\\w.]+|camera|\\$sender)\\s*(=|$)");
 
-    /** Returns the value of {@code by} that would keep the origins apart, or empty if the rule needs none. */
+    /** Returns the value of {@code by} that would keep the origins apart, or empty if the rule needs no change. */
     public Optional<String> suggestedBy(Microservice rule) {
         SourceGraph graph = new SourceGraph(file);
         List<Microservice> sources = graph.upstream(rule, OriginMixing::passesAllOrigins).stream()
@@ -44,7 +44,7 @@ public record OriginMixing(ServicesFile file) {
             return Optional.of(LimitTable.MACHINE_FIELD)
                     .filter(_ -> rule.setting("by").equals("machine.unit") && sources.size() > 1 && mayShareTags(sources));
         }
-        // For each field that an upstream rule produces, that rule's 'by'.
+        // Maps each field that an upstream rule produces to that rule's 'by'.
         Map<String, String> groupingByField = graph.groupingByField(rule);
         boolean isAlarm = rule.has(Trait.RAISES_ALARMS);
         List<Map<?, ?>> machineTags =
@@ -89,6 +89,7 @@ public record OriginMixing(ServicesFile file) {
                                 tags.isEmpty() || !tags.keySet().stream().allMatch(seenTags::add));
     }
 
+    /** Returns whether the service is the built-in connector or rule with the given name. */
     static boolean isKind(Microservice service, String kind) {
         return service.readyMade()
                 .filter(readyMade -> readyMade.name().equals(kind))
@@ -150,12 +151,14 @@ public record OriginMixing(ServicesFile file) {
         boolean hasDeviceLevel = topicLevels(source).stream()
                 .flatMap(List::stream)
                 .anyMatch(level -> level.startsWith("{") && !Origin.identifiesTag(levelName(level)));
+        // Otherwise, a camera source has one camera per instance, and an MQTT source counts as one device.
         return hasDeviceLevel ? 2 : isKind(source, "camera") ? source.scale() : isKind(source, "mqtt") ? 1 : 0;
     }
 
     /**
-     * Returns whether the source's topics differ in a level that could name either a device or a tag. That is so for a
-     * wildcard, for two topics with the same last level, and for a last level whose name suggests neither.
+     * Returns whether it is unclear if the source's MQTT topics stand for different devices or for different tags. That
+     * is so if a topic filter has a wildcard, if two filters have the same last level, or if the last level is a
+     * placeholder whose name suggests neither.
      */
     private static boolean hasUnclearTopics(Microservice source) {
         Set<String> lastLevels = new HashSet<>();
@@ -176,6 +179,7 @@ public record OriginMixing(ServicesFile file) {
                 : List.of();
     }
 
+    /** Returns the name of a placeholder level, such as {@code device} for <code>{device}</code>. */
     private static String levelName(String level) {
         return level.replaceAll("[{}]", "");
     }

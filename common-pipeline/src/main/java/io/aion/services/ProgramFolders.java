@@ -120,7 +120,9 @@ public final class ProgramFolders {
                 .collect(Collectors.joining("/"));
     }
 
-    /** Returns the first segment of a path, unless it is {@code ..} or a hidden folder such as {@code .venv}. */
+    /**
+     * Returns the first segment of a path, or nothing if that segment is {@code ..} or hidden, such as {@code .venv}.
+     */
     private static Stream<String> firstSegment(String path) {
         return segments(path).limit(1).filter(name -> !name.startsWith("."));
     }

@@ -20,7 +20,7 @@ public record Renames(Map<String, String> latestNames) {
         latestNames = OrderedMaps.copy(latestNames);
     }
 
-    /** Returns the renames after the next file has been applied. */
+    /** Returns the renames that result when a file with these microservices is applied. */
     Renames afterApplying(Map<String, Microservice> services) {
         SequencedMap<String, String> names = new LinkedHashMap<>(latestNames);
         // Apply each explicit renamedFrom first. Then treat a former name that reappears as a rename back to it.
@@ -34,7 +34,7 @@ public record Renames(Map<String, String> latestNames) {
 
     /**
      * Records that {@code from} is now called {@code to}. If the latest name of {@code from} is no longer in the file,
-     * all former names that led to it are redirected too. An empty {@code from} is ignored.
+     * that name and all its former names now map to {@code to}. An empty {@code from} is ignored.
      */
     private static void rename(SequencedMap<String, String> names, String from, String to, Set<String> namesInFile) {
         String latestName = names.getOrDefault(from, from);

@@ -167,8 +167,8 @@ public record ServicesFile(
     }
 
     /**
-     * Returns a suggestion to append to an unknown microservice name, starting with a space, or an empty string. It
-     * also recognizes instance names such as {@code camera-002}.
+     * Returns a hint to append to a message about an unknown microservice, or an empty string. The hint starts with a
+     * space. It suggests a similar name, or explains an instance name such as {@code camera-002}.
      */
     public String suggestionFor(String name) {
         Matcher instance = INSTANCE_NAME.matcher(name);

@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 public record SourceGraph(ServicesFile file) {
 
     /**
-     * Extra time before a machine counts as silent. It allows a connector to restart, or to wait for another, slow
-     * unit.
+     * Extra time before a machine counts as silent. It allows a connector to restart, or to wait for a slow unit that
+     * it also reads.
      */
     private static final long GRACE_MILLIS = 15_000;
 
@@ -85,7 +85,7 @@ public record SourceGraph(ServicesFile file) {
      */
     public boolean losesMachineIdentity(Microservice sink) {
         List<Microservice> upstreamServices = upstream(sink, _ -> true);
-        // The sender's name identifies the machine only if each connector reads a single one.
+        // The sender's name identifies the machine only if each connector reads a single machine.
         String senderAlternatives = upstreamServices.stream().anyMatch(SourceGraph::readsSeveralMachines) ? "" : "|\\$sender|machine\\.source";
         // Matches a setting that records the machine, such as {machine.name}, {machine} or {$metadata}.
         Pattern machineReference = Pattern.compile("machine(\\.name|\\.unit|\\??})|\\$metadata" + senderAlternatives);
@@ -153,6 +153,7 @@ public record SourceGraph(ServicesFile file) {
         Map<String, String> groupings = new HashMap<>();
         Predicate<Microservice> hasSingleSender =
                 node -> ArrivalOrderAnalysis.senders(file, node).size() == 1;
+        // Visit the farthest microservice first, so that nearer rules override it.
         for (Microservice node :
                 hasSingleSender.test(rule) ? upstream(rule, hasSingleSender).reversed() : List.<Microservice>of()) {
             String by = node.setting("by");
@@ -230,7 +231,7 @@ public record SourceGraph(ServicesFile file) {
                     ? Rule.of("window", settings, RuleContext.NONE).maxDelayMillis()
                     : emitsRegularly(service) ? 0 : -1;
         } catch (InvalidSettingsException e) {
-            return -1; // the window's own check reports it
+            return -1; // The window's own validation reports this error.
         }
     }
 

@@ -1,4 +1,7 @@
-/** The model of {@code services.yml}. The parser builds it in stages, with the packages yaml, shape, keys and check. */
+/**
+ * The model of {@code services.yml}. The parser builds it in four stages, each in its own subpackage: {@code yaml},
+ * {@code shape}, {@code keys} and {@code check}.
+ */
 @NullMarked
 package io.aion.services;
 

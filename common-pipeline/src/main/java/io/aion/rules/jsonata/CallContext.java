@@ -23,15 +23,15 @@ public final class CallContext {
     /**
      * Creates the context for one evaluation.
      *
-     * @param eventTime the value of {@code $millis()}
-     * @param zone the default time zone; {@link java.time.ZoneOffset#UTC} if the file has none
+     * @param eventTime the kanban's time in epoch milliseconds, which {@code $millis()} returns
+     * @param zone the default time zone; {@link java.time.ZoneOffset#UTC} if services.yml has none
      */
     public CallContext(long eventTime, ZoneId zone) {
         this.eventTime = eventTime;
         this.zone = zone;
     }
 
-    /** Runs the evaluation on this thread. */
+    /** Runs the evaluation on this thread, with this context as the {@link #current} one. */
     public @Nullable Object run(Supplier<@Nullable Object> evaluation) {
         // The Optional carries a null result through the call.
         return ScopedValue.where(CURRENT, this)

@@ -60,10 +60,12 @@ public final class ExpressionLinter {
                 .toList();
     }
 
+    /** Returns whether the node is a string, a number, or a {@code value} node (true, false or null). */
     static boolean isLiteral(Symbol node) {
         return Set.of("string", "number", "value").contains(SyntaxTree.type(node));
     }
 
+    /** Records the variables that a node defines: by assignment, as parameters, or with {@code #} and {@code @}. */
     private void collectVariables(Symbol node) {
         switch (SyntaxTree.type(node)) {
             case "bind", "lambda" ->
@@ -78,7 +80,8 @@ public final class ExpressionLinter {
         String value = SyntaxTree.value(node);
         switch (SyntaxTree.type(node)) {
             case "variable" -> {
-                // A built-in function such as $sum is a variable too, and evaluates to a value on its own.
+                // A built-in function such as $sum also parses as a variable. Evaluating it gives a value, so it is not
+                // reported.
                 if (!definedVariables.contains(value) && Jsonata.jsonata("$" + value).evaluate(null) == null) {
                     findings.add(new Finding(
                             Math.max(0, SyntaxTree.position(node) - value.length() - 1),
@@ -108,7 +111,7 @@ public final class ExpressionLinter {
             addFinding(node, "calls the field " + field + " like a function", "a function begins with $; " + BACKTICKS_HINT);
         }
         List<Symbol> arguments = SyntaxTree.children(node, "arguments");
-        // The number of arguments with which the call ends in a time zone, or -1 for a function that takes none.
+        // The argument count at which the last argument is a time zone, or -1 if the function takes no time zone.
         int arityWithZone = Map.of("now", 2, "fromMillis", 3).getOrDefault(SyntaxTree.calledName(node), -1);
         if (arguments.size() == arityWithZone && isStringLiteral(arguments.getLast())) {
             try {
@@ -119,10 +122,11 @@ public final class ExpressionLinter {
         }
     }
 
+    /** Reports a quoted text where a field was probably meant, and a chained comparison such as {@code 2 < x < 8}. */
     private void checkOperands(Symbol node, String operator, List<Symbol> operands) {
         boolean hasStringLiteral = operands.stream().anyMatch(ExpressionLinter::isStringLiteral);
         boolean isComparison = StrictComparison.OPERATORS.contains(operator);
-        // A string literal is suspicious beside any operator except '&', unless it is compared with a non-literal.
+        // A string literal is expected only in a concatenation ('&') or in a comparison with a non-literal.
         if (hasStringLiteral && (operator.equals("and") || operator.equals("or"))) {
             addFinding(node, "has only a text on one side of '" + operator + "'", "as in: state in ['jam', 'fault']; " + BACKTICKS_HINT);
         } else if (hasStringLiteral && (isComparison ? operands.stream().allMatch(ExpressionLinter::isLiteral) : !operator.equals("&"))) {

@@ -20,8 +20,8 @@ public final class PatternFunctions {
     private static final Pattern GROUP_REFERENCE = Pattern.compile("\\$(\\$|0|[1-9][0-9]?)");
 
     /**
-     * The maximum number of matches. Like {@link #MAX_RESULT_LENGTH}, it is checked while a result is being built, because the
-     * evaluator's own limits apply only to finished results.
+     * The maximum number of matches. This limit and {@link #MAX_RESULT_LENGTH} are checked while a result is being
+     * built, because the evaluator's own limits apply only to finished results.
      */
     private static final int MAX_MATCHES = 250_000;
 
@@ -113,6 +113,7 @@ public final class PatternFunctions {
         }
         List<MatchResult> matches = new ArrayList<>();
         Matcher matcher = BoundedPattern.matcherFor(pattern, text);
+        // Stop once a match has reached the end of the text, where only an empty match could follow.
         while (matches.size() < max && (matches.isEmpty() || matcher.end() < text.length()) && matcher.find()) {
             if (!matches.isEmpty() && matcher.start() == matcher.end()) {
                 throw new UncomputableException(

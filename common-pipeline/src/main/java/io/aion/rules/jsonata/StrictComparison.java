@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A strict replacement for JSONata's comparison operators. JSONata returns false if an operand is undefined or the
  * types differ, so an alarm would silently never be raised. This class throws {@link UncomputableException} in both
- * cases.
+ * cases, except where the expression expects a missing value.
  *
  * @param operator one of the {@link #OPERATORS}
  * @param allowsUndefined whether an operand may be undefined, as inside {@code $exists(...)}

@@ -79,7 +79,7 @@ public final class SyntaxTree {
                 .collect(Collectors.joining("."));
     }
 
-    /** Returns a path of names and indexes, such as {@code rows[0].most}, or an empty string for any other node. */
+    /** Returns a path of names and indexes, such as {@code rows[0].max}, or an empty string for any other node. */
     public static String fieldPath(Symbol node) {
         List<String> names = new ArrayList<>();
         for (Symbol step : children(node, "steps")) {
@@ -96,7 +96,7 @@ public final class SyntaxTree {
         return String.join(".", names);
     }
 
-    /** Returns the operator of a binary node, or an empty string. */
+    /** Returns the operator of a binary node, or an empty string for a node without a right operand. */
     public static String operator(Symbol node) {
         return readField(node, "rhs") == null ? "" : value(node);
     }

@@ -33,9 +33,7 @@ public final class TextFunctions {
 
     private TextFunctions() {}
 
-    /**
-     * Implements {@code $string}. As in the reference implementation, a large number gets an exponent only from 1e21.
-     */
+    /** Implements {@code $string}. As in the reference implementation, numbers below 1e21 get no positive exponent. */
     public static @Nullable String string(@Nullable Object value, @Nullable Boolean pretty) {
         String text = Functions.string(value, pretty);
         return value instanceof Double number && text.contains("e+") && Math.abs(number) < 1e21
@@ -118,7 +116,7 @@ public final class TextFunctions {
 
     /** Translates a picture's custom symbols to the standard ones, and tests it against {@link #SUPPORTED_PICTURE}. */
     private static boolean isSupported(String picture, Map<String, String> symbols) {
-        // If other separators are configured, '.' and ',' are ordinary text, for which a space stands in.
+        // If other separators are configured, '.' and ',' are ordinary text. A space replaces them for the check.
         Map<String, String> standardSymbols = new HashMap<>(Map.of(".", " ", ",", " "));
         standardSymbols.put(symbols.getOrDefault("grouping-separator", ","), ",");
         standardSymbols.put(symbols.getOrDefault("decimal-separator", "."), ".");

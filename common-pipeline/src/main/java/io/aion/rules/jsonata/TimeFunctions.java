@@ -29,6 +29,7 @@ public final class TimeFunctions {
      */
     private static final Pattern WEEK_MARKER = Pattern.compile("\\[\\[|\\[\\s*([Xxw])([^]]*)]");
 
+    /** Matches a picture's marker for the fraction of a second, such as {@code [f001]}. */
     private static final Pattern FRACTION_MARKER = Pattern.compile("\\[f[^]]*]");
     private static final Pattern FRACTION_DIGITS = Pattern.compile("(?<=[.,:])[0-9]+");
     private static final Pattern WITH_OFFSET = Pattern.compile("(?i)T.*[-+Z]");
@@ -170,6 +171,7 @@ public final class TimeFunctions {
                     .map(MatchResult::group)
                     .toList()) {
                 if (Functions.dateTimeToMillis(text, marker.replaceFirst(digits)) instanceof Long withoutFraction) {
+                    // Pad or cut the fraction to three digits: .5 is 500 ms.
                     return withoutFraction + Long.parseLong((digits + "00").substring(0, 3));
                 }
             }

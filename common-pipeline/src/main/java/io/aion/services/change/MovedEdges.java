@@ -29,8 +29,8 @@ import java.util.stream.Collectors;
  * @param sources the microservices at which the affected flows start ({@code a}). AION holds back their new kanban
  * @param intermediates the microservices that must finish their backlog ({@code b})
  * @param senders the microservices whose kanban take a different path afterwards. The change waits while one of their
- *     receivers has a full queue. Such a sender resends the rejected kanban to all its receivers, and these recognize
- *     the duplicate only if it arrives on the same path
+ *     receivers has a full queue. The reason: a sender resends a rejected kanban to all its receivers, and a receiver
+ *     recognizes the duplicate only if it arrives on the same path
  * @param bypassed the microservices whose backlog would take too long to drain, each with the reason. AION does not
  *     hold back the sources for these microservices
  */
@@ -104,8 +104,8 @@ public record MovedEdges(Set<String> sources, Set<String> intermediates, Set<Str
         if (bypassed.containsValue(BacklogReason.SPILLED)) {
             return Optional.of(new MovedEdges(Set.of(), Set.of(), senders, bypassed));
         }
-        // Hold nothing back if a source is removed, because its held kanban would have no route. The same applies if a
-        // source sends in memory.
+        // Hold nothing back if a source is removed, because its held kanban would have no route. Also hold nothing back
+        // if a source sends to an in-memory queue.
         if (!keptNames.containsAll(sources) || sources.stream().anyMatch(name -> sendsInMemory(before, name))) {
             sources.clear();
         }

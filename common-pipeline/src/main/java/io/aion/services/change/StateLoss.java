@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * That state is its alarms, its open time windows, or the fields that it remembers with {@code keep}. A rule has
  * separate state for each value of the field that its setting {@code by} names.
  *
- * <p>Only the two files are compared, so this class also warns if the state is empty.
+ * <p>This class compares only the two files, so it warns even if the rule has not stored anything yet.
  */
 public final class StateLoss {
 
@@ -41,8 +41,8 @@ public final class StateLoss {
     }
 
     /**
-     * Returns a warning if a rule is removed, changes its kind or its {@code by}, clears its alarms, keeps fewer
-     * fields, or loses instances.
+     * Returns a warning if a rule is removed, changes its kind, changes the {@code by} of its kept fields, clears its
+     * alarms, drops a kept field, or loses instances.
      *
      * @param newRule the rule in the new file, or null if it is removed. The warning then points to line 1
      */

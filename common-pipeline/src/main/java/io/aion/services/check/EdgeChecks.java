@@ -18,9 +18,9 @@ import java.util.Set;
  * Validates the targets in {@code nextService}.
  *
  * <p>That setting lists a microservice's targets for each connection key (the label by which an output is routed). Each
- * target is an <em>edge</em>. Its <em>pattern</em> selects the receiving instance: {@code n} ({@code SAME}) is the one
- * with the sender's number, and {@code "0"} is instance 1. An edge's {@code device} names another device to send to,
- * while a microservice's {@code targetNode} names the node on which it runs.
+ * target is an <em>edge</em>. Its <em>pattern</em> selects the receiving instance: {@code n} ({@code SAME}) is the
+ * instance with the sender's number, and {@code "0"} is instance 1. An edge's {@code device} names another device to
+ * send to, while a microservice's {@code targetNode} names the node on which it runs.
  */
 public final class EdgeChecks implements ServicesCheck {
 
@@ -90,6 +90,7 @@ public final class EdgeChecks implements ServicesCheck {
         String name = edge.next.name();
         Optional<Microservice> declaredTarget = draft.file().microservice(name);
         if (declaredTarget.isEmpty()) {
+            // A microservice that is in the file but invalid has already been reported.
             Set<String> names = draft.namesIn("microservices");
             if (!names.contains(name)) {
                 faults.error(
@@ -120,7 +121,8 @@ public final class EdgeChecks implements ServicesCheck {
 
     /**
      * Reports an edge between two nodes. An empty {@code targetNode} and this device's name count as the same node,
-     * because files for aion-core (AION's predecessor) often mix both.
+     * because files for aion-core (AION's predecessor) often mix both. If only one {@code targetNode} is empty, the
+     * nodes may still be the same, so that is only a warning.
      */
     private static void checkNodes(Edge edge, Microservice target, Faults faults) {
         String senderNode = edge.sender.targetNode();

@@ -46,7 +46,8 @@ public final class EnvChecks implements ServicesCheck {
     }
 
     /**
-     * Rejects a masked value, so that the output of {@code aionctl get} can't be applied in place of the real secrets.
+     * Rejects a masked value. The output of {@code aionctl get} contains masks, and applying it would overwrite the
+     * real secrets.
      */
     private static void rejectMasked(FilePosition position, Faults faults) {
         faults.error(

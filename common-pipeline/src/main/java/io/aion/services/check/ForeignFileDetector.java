@@ -38,7 +38,7 @@ public final class ForeignFileDetector {
 
     private static final Pattern INDENTED_KEY = Pattern.compile("(?m)^( ++)microservices:");
 
-    /** Matches a misspelling of {@code microservices}, which the check for unknown keys reports. */
+    /** Matches a misspelling of {@code microservices}. Such a key is left to the check for unknown keys. */
     private static final Pattern MISSPELLED_KEY =
             Pattern.compile("(?mi)^[^#\\r\\n]{0,200}micro.?serv|^services:|^mi\\w{9,13}:");
 

@@ -28,8 +28,8 @@ public final class LoopCheck implements ServicesCheck {
         Set<String> trapped = findTrapped(draft);
         Set<String> visited = new HashSet<>();
         for (String start : trapped) {
-            // All targets of a trapped microservice are trapped too, so following first targets must end in a loop.
-            // Report each loop once.
+            // All targets of a trapped microservice are trapped too, so always following the first target must end in a
+            // loop. The set 'visited' ensures that each loop is reported once.
             LinkedHashSet<String> path = new LinkedHashSet<>();
             String current = start;
             while (!visited.contains(current) && path.add(current)) {
@@ -118,6 +118,7 @@ public final class LoopCheck implements ServicesCheck {
                 : service.nextService().values().iterator().next().getFirst().name();
     }
 
+    /** Returns the part of the path that forms the loop, which starts at {@code first}. */
     private static List<String> loopFrom(Set<String> path, String first) {
         List<String> names = List.copyOf(path);
         return names.subList(names.indexOf(first), names.size());

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  */
 public final class OptionChecks implements ServicesCheck {
 
-    /** An interval below this is shorter than the startup of a process. */
+    /** A process takes longer to start than an interval below this value. */
     private static final long SHORT_INTERVAL_MILLIS = 100;
 
     /** The lowest allowed {@code maxRate}. */
@@ -26,7 +26,7 @@ public final class OptionChecks implements ServicesCheck {
      * option. A path with spaces does not match.
      */
     private static final Pattern WHOLE_COMMAND_LINE = Pattern.compile("[^/\\s]+\\s+\\S.*|.*\\s-.*", Pattern.DOTALL);
-    /** The number of instances above which AION warns, since each needs a process and a quorum queue. */
+    /** The number of instances above which AION warns, since each instance needs a process and a quorum queue. */
     private static final int INSTANCE_WARNING_THRESHOLD = 1_000;
 
     @Override

@@ -37,7 +37,7 @@ public final class PartialReadingChecks implements ServicesCheck {
     @Override
     public void check(ServicesDraft draft, Faults faults) {
         if (faults.errorCount() > 0) {
-            return; // an expression may be invalid
+            return; // An expression may be invalid, and analyzing it would throw.
         }
         for (Microservice connector : draft.file().microservices().values()) {
             connector.readyMade()

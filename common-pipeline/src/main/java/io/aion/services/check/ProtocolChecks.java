@@ -98,7 +98,7 @@ final class ProtocolChecks {
                         "correct it; a sign that means itself needs a backslash before it"));
         Set<String> groupNames =
                 NAMED_GROUP.matcher(text).results().map(group -> group.group(1)).collect(Collectors.toSet());
-        // A name with '$' may contain a variable, whose value is known only at startup.
+        // A name with '$' may contain a variable, whose value is known only at startup, so it is not checked.
         FieldValues.list(settings, "numbers").stream()
                 .filter(name -> !groupNames.contains(name) && !name.contains("$"))
                 .forEach(name -> faults.errorIfNew(

@@ -54,8 +54,8 @@ public final class QueueChecks implements ServicesCheck {
                     vhostsByReadQueue.put(queue, vhost(queues));
                 }));
         queuesByService.forEach((service, queues) -> {
-            // Check the queues that the microservice reads, and then those that it writes. The key is the variable's
-            // name.
+            // Check the queues that the microservice reads, and then those that it writes. 'key' is the name of the
+            // environment variable.
             queues.from()
                     .forEach((key, names) -> names.forEach(queue -> checkName(draft, service, key, queue, faults)));
             checkUrl(draft, service, queues, faults);
@@ -152,8 +152,8 @@ public final class QueueChecks implements ServicesCheck {
     }
 
     /**
-     * Warns about a URL that can't be parsed. The sign of such a URL is a missing virtual host. A URL with a secret
-     * reference is skipped, because the secret is known only at startup.
+     * Warns about a URL that can't be parsed. For such a URL, {@link NamedQueues#virtualHost()} is empty. A URL with a
+     * secret reference is skipped, because the secret is known only at startup.
      */
     private static void checkUrl(ServicesDraft draft, Microservice service, NamedQueues queues, Faults faults) {
         if (!queues.url().isEmpty()
@@ -181,6 +181,7 @@ public final class QueueChecks implements ServicesCheck {
         }
     }
 
+    /** Returns an ID that tells apart queues of the same name in different virtual hosts. */
     private static String queueId(NamedQueues queues, String queue) {
         return vhost(queues) + '\n' + queue;
     }

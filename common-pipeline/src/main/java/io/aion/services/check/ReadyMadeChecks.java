@@ -27,7 +27,7 @@ public final class ReadyMadeChecks implements ServicesCheck {
     private static final String READY_MADE_KEY = "readyMade";
     /**
      * The maximum size of the settings, which the program receives in one environment variable. Linux limits a variable
-     * to 128 KiB, and expanded secrets need room too.
+     * to 128 KiB, and the settings grow when their secrets are expanded.
      */
     private static final int MAX_SETTINGS_BYTES = 96 * 1024;
 
@@ -97,7 +97,7 @@ public final class ReadyMadeChecks implements ServicesCheck {
     /** Checks the ready-made against its senders, the microservice's other keys and the size limit. */
     private static void checkOtherKeys(ServicesDraft draft, Microservice service, ReadyMade readyMade, Faults faults) {
         boolean writesColumns = readyMade.has(Trait.WRITES_ROWS) && readyMade.settings().containsKey("columns");
-        // Without a placeholder in its name, all readings go to the same Sparkplug device.
+        // Unless the setting 'device' has a placeholder, all readings go to the same Sparkplug device.
         boolean usesSingleDevice = readyMade.name().equals("sparkplug")
                 && !readyMade.scalarValues().getOrDefault("device", "").contains("{");
         // Warn if readings of several machines arrive, and no setting records which machine each came from.

@@ -86,7 +86,7 @@ public final class RuleChecks implements ServicesCheck {
         });
     }
 
-    /** Returns the position in the file of a fault within a rule's setting. */
+    /** Returns the position in the file of a problem within a rule's setting. */
     private static FilePosition position(
             ServicesDraft draft, Microservice service, InvalidSettingsException.Problem fault) {
         ReadyMade builtIn = service.readyMade().orElseThrow();

@@ -24,9 +24,12 @@ import java.util.stream.Stream;
  */
 final class ShowChecks {
 
-    /** The maximum number of curves (time-series charts) on all pages. The history of each takes 114 KB of memory. */
+    /**
+     * The maximum number of curves (time-series charts) on all pages. The history of each curve takes 114 KB of memory.
+     */
     private static final int MAX_CURVES = 100;
 
+    /** The kinds of widget. An entry selects its kind by having exactly one of these keys. */
     private static final List<String> KINDS =
             List.of("value", "curve", "alarms", "input", "button", "lookup", "picture", "tiles", "rows", "tags");
     /** The additional keys that each kind of entry allows. */
@@ -86,7 +89,7 @@ final class ShowChecks {
     }
 
     private void checkEntry(Fields entry) {
-        // Beside 'picture', 'button' is an option and not a second kind.
+        // In an entry with 'picture', the key 'button' is an option and not a second kind.
         List<String> kinds = KINDS.stream()
                 .filter(kind -> FieldValues.has(entry, kind))
                 .filter(kind -> !(kind.equals("button") && FieldValues.has(entry, "picture")))
@@ -111,7 +114,7 @@ final class ShowChecks {
                     "as in: button: Good, send: {judge: {good: true}}");
         }
         FieldValues.groups(entry, "show").forEach(this::checkEntry);
-        // An entry with valid values yields no item only if it is a button without a usable 'send'.
+        // If all values are valid, the item is missing only for a button without a usable 'send'.
         Optional<ShowItem> item = ShowKeys.buildItem(entry, draft.namesIn("microservices"));
         if (item.isPresent()) {
             checkItem(item.get(), entry.at());

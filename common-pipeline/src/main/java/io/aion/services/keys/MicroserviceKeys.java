@@ -32,7 +32,7 @@ public final class MicroserviceKeys {
     /** The maximum length of a command, an environment or a list of targets. */
     static final int MAX_ENTRIES = 500;
 
-    /** The number of GPUs in today's largest machines. */
+    /** The maximum value of {@code gpu}, which is the number of GPUs in the largest machines. */
     private static final int MAX_GPUS = 16;
 
     private static final long YEAR_MILLIS = 365L * 24 * 60 * 60 * 1000;
@@ -121,7 +121,7 @@ public final class MicroserviceKeys {
      */
     private static final int MAX_PERSONAL_DATA_ENTRIES = 50;
 
-    /** This group is strict (the last argument): every unknown key is an error. */
+    /** The keys of {@code personalData}. The group is strict (the last argument): every unknown key is an error. */
     public static final Group PERSONAL_DATA = new Group(
             "personal data",
             List.of(
@@ -207,7 +207,8 @@ public final class MicroserviceKeys {
                             "maxReplicas"),
                     Key.of(
                             "interval",
-                            // The last argument is the unit, 1 ms, so the user may also write a duration such as 5s.
+                            // The last argument is the unit, 1 ms. A key with a unit also accepts a duration such as
+                            // 5s.
                             new WholeNumber(0, YEAR_MILLIS, "it is in milliseconds, and at most a year", 1),
                             "none",
                             "time between two starts, in milliseconds",

@@ -65,8 +65,8 @@ public final class ModelBuilder {
                 Map.of());
     }
 
+    /** Builds the section {@code trouble}, which says where AION sends its health alerts. */
     private static TroubleTargets trouble(Fields root) {
-        // The section 'trouble' says where AION sends its health alerts.
         return group(root, "trouble")
                 .map(keys -> new TroubleTargets(text(keys, "to", ""), text(keys, "heartbeat", "")))
                 .orElse(TroubleTargets.NONE);

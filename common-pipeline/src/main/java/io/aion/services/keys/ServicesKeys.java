@@ -20,7 +20,10 @@ import java.util.List;
  */
 public final class ServicesKeys {
 
-    /** Limits how many queues and pods one file can make RabbitMQ and Kubernetes create. No device runs this many. */
+    /**
+     * Limits how many queues and pods one file can make RabbitMQ and Kubernetes create. The limit is far above what one
+     * device can run.
+     */
     static final int MAX_MICROSERVICES = 2_000;
 
     private static final int MAX_DEVICES = 1_000;

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 public record SettingsSchema(Map<?, ?> keywords) {
 
     /**
-     * Matches a text with a secret or variable. Such a text is expanded only at startup, so the schema accepts it and
-     * the program validates the result.
+     * Matches a text with a secret or variable. Such a text is expanded only at startup, so it is accepted here, and
+     * the program validates the expanded text.
      */
     private static final String TEXT_WITH_VARIABLE = "[^\\u0000]*\\$(?:\\{secret:|\\()[^\\u0000]*";
 
@@ -92,7 +92,7 @@ public record SettingsSchema(Map<?, ?> keywords) {
             return mapShape(title, textShape());
         }
         if (texts("type").equals(List.of("string", "number", "boolean", "null"))) {
-            // The argument allows null.
+            // The argument 'true' makes the scalar nullable.
             return new Shape.Scalar(true);
         }
         return switch (text("type", "")) {

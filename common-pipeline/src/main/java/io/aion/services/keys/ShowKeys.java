@@ -141,6 +141,7 @@ public final class ShowKeys {
                     "none",
                     "what each tile or row has: any show items but `lookup`, `picture`, `tiles` and `rows`"));
 
+    /** The keys of an entry directly in a page's {@code show}. This group is strict too. */
     public static final Group ITEM = new Group(
             "a show item",
             Stream.concat(REPEATED_ITEM.keys().stream(), TOP_LEVEL_ONLY_KEYS.stream())

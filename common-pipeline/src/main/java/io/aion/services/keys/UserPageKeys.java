@@ -32,7 +32,9 @@ public final class UserPageKeys {
     /** The maximum number of microservices or topics in one list. */
     private static final int MAX_NAMES = 50;
 
-    /** A page must use a subfolder, because the folder of services.yml may contain passwords. */
+    /**
+     * The format of a page's folder. It must be a subfolder, because the folder of services.yml may contain passwords.
+     */
     private static final TextRule FOLDER = TextRule.of(
             "[^./\\u0000][^/\\u0000]*(/[^./\\u0000][^/\\u0000]*)*/?",
             512,

@@ -91,8 +91,8 @@ public final class ServicesParser {
         try {
             file = reader.apply(faults);
             // A master (a managing device) generates the file for each of its workers. Trailing comments in such a file
-            // pin the version of each program folder. They are ignored in any other file, because the master runs its
-            // own folders as they are.
+            // pin the version of each program folder. In any other file the pins are ignored, because the master always
+            // runs the current content of its own folders.
             if (DevicePart.masterOf(content).isPresent()) {
                 file = file.map(part -> part.withPrograms(ProgramPins.read(content)));
             }

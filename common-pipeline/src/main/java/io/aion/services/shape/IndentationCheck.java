@@ -41,7 +41,7 @@ public final class IndentationCheck {
      * A mapping or list of the file.
      *
      * @param label the name of this mapping or list in messages
-     * @param isLast false if a sibling follows it, or follows the list that contains it
+     * @param isLast false if a sibling follows this node, or follows the list that contains this node
      */
     private record Level(Shape shape, String label, Node node, boolean isLast) {
 
@@ -80,7 +80,7 @@ public final class IndentationCheck {
         }
     }
 
-    /** Checks the entries of one mapping, and removes the misplaced ones from the list. */
+    /** Checks the entries of one mapping, and removes the misplaced ones from {@code entries}. */
     private void walk(List<NodeTuple> entries, Level current, List<Level> ancestors) {
         // The mappings that are still open at the end of the previous entry. An under-indented entry may belong to one
         // of them.

@@ -99,6 +99,7 @@ public final class IndentationRepair {
             if (ENTRY_LINE.matcher(lines[line]).lookingAt()) {
                 if (indentOf(line) < enclosingIndent) {
                     suspects.addAll(List.of(Math.min(nextEntryLine, lines.length - 1), line));
+                    // The line with the error does not count as enclosing, because its own indentation may be wrong.
                     enclosingIndent = line == errorLine ? enclosingIndent : indentOf(line);
                 }
                 nextEntryLine = line;

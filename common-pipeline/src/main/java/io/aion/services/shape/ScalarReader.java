@@ -22,8 +22,8 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * Parses and validates scalar values. Each method reports an invalid value and returns empty. Its {@code label} is the
- * value's key, for messages. Messages never show a value that may be a secret.
+ * Parses and validates scalar values. If a value is invalid, the method reports it and returns empty. The parameter
+ * {@code label} is the value's key, which messages show. Messages never show a value that may be a secret.
  */
 public final class ScalarReader {
 

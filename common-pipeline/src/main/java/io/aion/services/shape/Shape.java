@@ -127,7 +127,7 @@ public sealed interface Shape {
         }
 
         /**
-         * Returns a copy that accepts further keys. The name of {@code pattern} is a regular expression that those keys
+         * Returns a copy that accepts further keys. The name of the given key is a regular expression that those keys
          * must match.
          */
         public Group withPatternKey(Key pattern) {

@@ -30,7 +30,8 @@ import org.yaml.snakeyaml.nodes.Tag;
 public final class ShapeMatcher {
 
     /**
-     * Keys of Compose and Kubernetes. Their values can look like a microservice, but they are never taken for its name.
+     * Keys of Compose and Kubernetes. The value of such a key can look like a microservice, but the key is never taken
+     * for a microservice's name.
      */
     private static final Set<String> FOREIGN_KEYS = Set.of(
             "annotations",
@@ -117,8 +118,8 @@ public final class ShapeMatcher {
     }
 
     /**
-     * Returns whether the entry could be a name in the map that has no value and is indented too little. YAML then
-     * reads the following entries of the map as the value of that name.
+     * Returns whether the entry could be an under-indented name of the map, with no value of its own. YAML then reads
+     * the following entries of the map as the value of that name.
      */
     public boolean hasAbsorbedSiblings(NodeTuple entry, Shape mapping) {
         return mapping instanceof MapOf

@@ -34,11 +34,12 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
- * Converts YAML nodes to {@link ParsedItem}s, validating each against its {@link Shape} (its expected type). Invalid values
- * are reported to {@link Faults} and omitted, so that one pass finds all errors.
+ * Converts YAML nodes to {@link ParsedItem}s, validating each against its {@link Shape} (its expected type). Invalid
+ * values are reported to {@link Faults} and omitted, so that one pass finds all errors.
  *
  * <p>There are two shapes for mappings. A {@code MapOf} has names that the user chooses, and a {@code Group} has
- * predefined keys. In a strict group, every unknown key is an error. Both record the keys of their invalid entries.
+ * predefined keys. In a strict group, every unknown key is an error. For both shapes, the result records the keys of
+ * the invalid entries.
  */
 public final class ShapeReader {
 
@@ -164,7 +165,10 @@ public final class ShapeReader {
         return Optional.of(new Fields(fields, invalidKeys, positionOf(node)));
     }
 
-    /** Returns why a name is invalid. Even where any word is allowed, a leading or trailing space is a mistake. */
+    /**
+     * Returns why a name is invalid, or an empty string if it is valid. Even where any word is allowed, a leading or
+     * trailing space is a mistake.
+     */
     private static String nameProblem(MapOf map, String name) {
         String problem = map.nameRule().problem(name);
         return problem.isEmpty() && Lookalikes.findOuterBlank(name).isPresent() ? "begins or ends with a blank" : problem;
@@ -236,7 +240,7 @@ public final class ShapeReader {
         return node instanceof ScalarNode scalar ? hint(scalar.getValue(), fallback) : fallback;
     }
 
-    /** Returns a hint for an invalid key or value, preferring one about non-YAML syntax in it. */
+    /** Returns a hint about non-YAML syntax in an invalid key or value, or {@code fallback} if it has none. */
     static String hint(String text, String fallback) {
         return ForeignSyntax.find(text).map(ForeignSyntax::hint).orElse(fallback);
     }

@@ -33,8 +33,8 @@ final class DeviceLinks {
     private final Node root;
     private final Placement placement;
     /**
-     * Maps each device to its peers, the devices that it exchanges kanban with. {@code links.get(a).get(b)} holds the
-     * microservices on device {@code a} that receive kanban from device {@code b}.
+     * Maps each device to its peers, which are the devices that it exchanges kanban with. {@code links.get(a).get(b)}
+     * holds the microservices on device {@code a} that receive kanban from device {@code b}.
      */
     private final Map<String, Map<String, Set<String>>> links = new HashMap<>();
 
@@ -70,8 +70,8 @@ final class DeviceLinks {
     }
 
     /**
-     * Returns the devices to which a target leads. An explicit {@code device} wins. Otherwise the kanban stays on the
-     * sender's device if the target runs there, and else goes to every device that runs the target.
+     * Returns the devices to which a target leads. An explicit {@code device} wins. Without it, the kanban stays on the
+     * sender's device if the target runs there. If not, it goes to every device that runs the target.
      */
     private List<String> receivingDevices(Node next, String from, Faults faults) {
         String name = YamlNodes.textAt(next, "name");

@@ -58,7 +58,10 @@ public final class DeviceValues {
                         Optional.of(LITERAL_KEYS.contains(key) ? value : YamlNodes.mapScalars(value, this::substitute)));
     }
 
-    /** Returns the positions of unresolved references. Other faults at these positions are only consequences. */
+    /**
+     * Returns the positions of unresolved references. Any other fault at such a position is only a consequence of the
+     * missing value.
+     */
     Set<FilePosition> unresolved() {
         return unresolvedPositions;
     }
@@ -97,7 +100,7 @@ public final class DeviceValues {
             return scalar;
         }
         if (REFERENCE.matcher(text).replaceAll("").contains(REFERENCE_PREFIX)) {
-            return unresolved(scalar, "'" + REFERENCE_PREFIX + "...' has no valid name", "as in: ${value:plc}");
+            return reportUnresolved(scalar, "'" + REFERENCE_PREFIX + "...' has no valid name", "as in: ${value:plc}");
         }
         Matcher reference = REFERENCE.matcher(text);
         if (reference.matches()) {
@@ -113,7 +116,7 @@ public final class DeviceValues {
     private Optional<ScalarNode> lookUp(String name, ScalarNode reference) {
         if (!(YamlNodes.find(root, "devices", device, "values", name).orElse(null) instanceof ScalarNode value)) {
             String deviceKey = device.isEmpty() ? "its deviceName" : device;
-            unresolved(
+            reportUnresolved(
                     reference,
                     (device.isEmpty() ? "the master" : "'" + device + "'") + " has no value '" + name + "'",
                     "add to 'devices': " + deviceKey + ": {values: {" + name + ": ...}}");
@@ -121,14 +124,14 @@ public final class DeviceValues {
         }
         remainingChars -= value.getValue().length();
         if (remainingChars < 0) {
-            unresolved(reference, "the values of '" + device + "' make its part too large", "use shorter ones");
+            reportUnresolved(reference, "the values of '" + device + "' make its part too large", "use shorter ones");
             return Optional.empty();
         }
         return Optional.of(value);
     }
 
     /** Reports a reference that can't be resolved, records its position, and returns the scalar unchanged. */
-    private ScalarNode unresolved(ScalarNode scalar, String message, String hint) {
+    private ScalarNode reportUnresolved(ScalarNode scalar, String message, String hint) {
         unresolvedPositions.add(NodeInfo.positionOf(scalar));
         faults.error(NodeInfo.positionOf(scalar), message, hint);
         return scalar;

@@ -15,7 +15,8 @@ import org.yaml.snakeyaml.nodes.Node;
 
 /**
  * A {@code services.yml} that is parsed without access to its device. Only that device, the master, knows which workers
- * it manages. So this class makes up a worker for every {@code targetNode}, and assumes that each has all secrets.
+ * it manages. This class therefore creates a dummy worker for every {@code targetNode}, and assumes that each worker
+ * has all secrets.
  *
  * @param splitFile the file divided among the master and those workers
  * @param targetNodes each {@code targetNode} other than the file's own device
@@ -23,7 +24,7 @@ import org.yaml.snakeyaml.nodes.Node;
  */
 public record OfflineFile(SplitFile splitFile, SortedSet<String> targetNodes, SortedSet<String> secretNames) {
 
-    /** A dummy key, since no connection is made. */
+    /** The public key of the dummy workers. It is never used to connect. */
     private static final String PUBLIC_KEY = "MCowBQYDK2VwAyEA" + "A".repeat(43) + "=";
 
     /**

@@ -95,7 +95,7 @@ public final class Placement {
         return devicesByService.getOrDefault(service, List.of());
     }
 
-    /** Returns whether the file has a microservice for the worker. */
+    /** Returns whether the file places a microservice on the worker. */
     boolean uses(String worker) {
         return usedDevices.contains(worker);
     }

@@ -70,7 +70,7 @@ public final class ServicesSplitter {
     /**
      * The microservices of one device before validation.
      *
-     * @param unresolvedPositions the positions of unresolved values
+     * @param unresolvedPositions the positions of the placeholders that could not be filled in
      */
     private record Draft(Node services, Faults faults, Set<FilePosition> unresolvedPositions) {}
 
@@ -146,7 +146,7 @@ public final class ServicesSplitter {
         try {
             return YamlReader.read(content);
         } catch (InvalidYamlException e) {
-            return Optional.empty(); // the parser reports it
+            return Optional.empty(); // The caller then runs the normal parser, which reports this error.
         }
     }
 

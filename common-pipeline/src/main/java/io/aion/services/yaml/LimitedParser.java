@@ -16,7 +16,10 @@ public final class LimitedParser implements Parser {
 
     /** The maximum nesting depth. Valid files have about 8 levels. */
     static final int MAX_DEPTH = 30;
-    /** Allows a few aliases in each of a few hundred microservices. {@link AliasCheck} limits their expansion. */
+    /**
+     * The maximum number of aliases, enough for a few in each of a few hundred microservices. {@link AliasCheck} limits
+     * their expansion.
+     */
     static final int MAX_ALIASES = 1_000;
 
     private final Parser parser;

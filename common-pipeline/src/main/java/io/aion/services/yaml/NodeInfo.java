@@ -27,7 +27,7 @@ public final class NodeInfo {
         return LimitedParser.positionOf(node.getStartMark());
     }
 
-    /** Returns whether a node is null or an empty value. */
+    /** Returns whether a node is a YAML null, which includes a key without a value. */
     public static boolean isNull(Node node) {
         return node instanceof ScalarNode scalar && scalar.getTag().equals(Tag.NULL);
     }

@@ -9,8 +9,8 @@ import org.yaml.snakeyaml.nodes.Node;
  *
  * @param root the root node
  * @param lines the lines of the source text
- * @param unusedAnchors the scalars with an anchor ({@code &name}) that no alias uses; the author may have meant it as part of
- *     the value
+ * @param unusedAnchors the scalars with an anchor ({@code &name}) that no alias uses; the user may have meant the
+ *     anchor as part of the value
  */
 public record YamlDocument(Node root, String[] lines, Set<Node> unusedAnchors) {
 
