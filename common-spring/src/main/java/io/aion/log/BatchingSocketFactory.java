@@ -23,7 +23,7 @@ import javax.net.SocketFactory;
 final class BatchingSocketFactory extends SocketFactory {
 
     /**
-     * If fewer bytes are available after a delay, there is little traffic. A second delay follows,
+     * If fewer bytes than this are available after a delay, there is little traffic. A second delay follows,
      * {@link #LOW_TRAFFIC_DELAY_FACTOR} times as long.
      */
     private static final int LOW_TRAFFIC_BYTES = 8 << 10;

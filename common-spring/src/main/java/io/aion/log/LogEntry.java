@@ -54,7 +54,7 @@ public final class LogEntry {
         this.deliveryTag = deliveryTag;
         this.properties = properties;
         // Batches of machine readings are published to a common exchange, with the routing key <service>.<number>. Give
-        // them the exchange and routing key of any other batch from that sender. FinishedKey parses
+        // them the exchange and routing key of any other batch from that sender. OutputRoutingKey parses
         // <connectionKey>.<number>, so here its connectionKey() is the sender's name.
         OutputRoutingKey sender =
                 exchange.equals(Names.BATCH_EXCHANGE) ? OutputRoutingKey.parse(routingKey).orElse(null) : null;
@@ -107,7 +107,7 @@ public final class LogEntry {
         return properties == null ? TrailHeaders.toProperties(trail(), KanbanCodec.JSON_CONTENT_TYPE) : properties;
     }
 
-    /** Returns the trail. Its ID is that of {@link #id}, so it has one even if the sender set none. */
+    /** Returns the trail. It takes its ID from {@link #id}, so it has an ID even if the sender set none. */
     public Trail trail() {
         Trail cached = trail;
         if (cached == null) {

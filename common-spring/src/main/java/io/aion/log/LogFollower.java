@@ -46,8 +46,8 @@ public final class LogFollower implements AutoCloseable {
         this.backoff =
                 new Backoff(reader.settings().initialBackoff(), reader.settings().maxBackoff(), 2);
         this.clock = clock;
-        // Use a platform thread: long computations on a virtual thread would keep its carrier from rules and HTTP
-        // requests.
+        // Use a platform thread. On a virtual thread, a long computation would block a carrier thread that rules and
+        // HTTP requests need.
         this.thread = Thread.ofPlatform().daemon().name(reader.name()).unstarted(this::run);
     }
 
@@ -109,7 +109,10 @@ public final class LogFollower implements AutoCloseable {
         }
     }
 
-    /** Reads with a consumer of its own until it can join a {@link SharedLog}. Returns null if it is closed first. */
+    /**
+     * Reads with a consumer of its own until it can join a {@link SharedLog}. Returns null if the follower is closed
+     * first.
+     */
     private @Nullable TailListener readWithOwnConsumer() throws LogUnavailableException, IOException, InterruptedException {
         LogStart start = handler.startPoint();
         try (LogSubscription subscription = reader.open(start)) {
@@ -153,7 +156,8 @@ public final class LogFollower implements AutoCloseable {
             handler.onIdle();
             return;
         }
-        // Unpack only a few messages at a time. A batch is never split, because a position cannot point inside it.
+        // Unpack only a few messages at a time. A message with several kanban is never split, because a position cannot
+        // point inside a message.
         List<LogEntry> entries = new ArrayList<>();
         for (LogEntry message : messages) {
             if (entries.size() >= reader.settings().batchKanban()) {

@@ -9,7 +9,8 @@ import org.springframework.util.Assert;
  * @param stream the stream's name
  * @param prefetch the consumer's prefetch count. Without TLS, reading also pauses while 1 MiB is unprocessed
  * @param readDelay how long socket reads are delayed, so that messages arrive in batches
- * @param batchKanban the maximum number of entries that a handler gets in one call (a batch)
+ * @param batchKanban the number of entries at which a batch (one call of the handler) is full. A message with several
+ *     kanban is never split, so a batch may be larger
  * @param batchBytes the total body size at which a batch is full
  * @param linger how long a batch waits for more entries after its first
  * @param firstEntryTimeout how long to wait for the entry at a stored position before the stream counts as recreated

@@ -63,8 +63,8 @@ final class LogTail implements LogHandler {
             bytesSinceJoin += entry.body().length;
         }
         entriesSinceJoin += entries.size();
-        // Keeping entries burdens the garbage collector. So keep only the newest if no follower has tried to join for a
-        // while.
+        // Keeping entries burdens the garbage collector. If no follower has tried to join for a while, keep only the
+        // newest entry.
         int maxKept = entriesSinceJoin > MAX_BACKLOG_ENTRIES || bytesSinceJoin > MAX_BACKLOG_BYTES ? 1 : MAX_RECENT_ENTRIES;
         while (recent.entries.size() > 1 && recent.exceeds(maxKept, MAX_RECENT_BYTES)) {
             recent.remove();
@@ -84,7 +84,9 @@ final class LogTail implements LogHandler {
         onFailure();
     }
 
-    /** Returns a listener for the entries after the position, or null if it is not among the recent entries. */
+    /**
+     * Returns a listener for the entries after the position, or null if the position is not among the recent entries.
+     */
     synchronized @Nullable TailListener join(LogPosition last, LogReaderSettings settings) {
         entriesSinceJoin = 0;
         bytesSinceJoin = 0;

@@ -23,8 +23,8 @@ public final class PurgeNotice {
     private PurgeNotice() {}
 
     /**
-     * Publishes the notice directly to the log. RabbitMQ's {@code CC} header delivers it there, whatever the routing
-     * key.
+     * Publishes the notice directly to the log. The header {@code CC} names the log stream, so RabbitMQ delivers the
+     * notice there, whatever the routing key.
      */
     public static void publish(Channel channel, String service, Clock clock) throws IOException {
         AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
