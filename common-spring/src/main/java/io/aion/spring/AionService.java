@@ -17,9 +17,10 @@ import java.util.regex.Pattern;
  * @param image the name of its image and of its Kubernetes Deployment
  * @param http the port of its HTTP API
  * @param actuator the Actuator port
- * @param further its other ports by name, configurable as {@code aion.<service>.<name>.port}
+ * @param further its additional ports by name, configurable as {@code aion.<service>.<name>.port}
  * @param memory the memory limit of its pod, such as {@code 320Mi}
- * @param configuration the configuration class that the module all-in-one imports to run the service in its process
+ * @param configuration the configuration class through which the module all-in-one runs this service together with the
+ *     others
  */
 public record AionService(
         String name,

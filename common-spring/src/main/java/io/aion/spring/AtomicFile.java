@@ -99,8 +99,8 @@ public final class AtomicFile {
     /** Replaces the content, and returns once it is on disk. */
     public void write(byte[] content) throws IOException {
         Files.createDirectories(folder());
-        // Concurrent writers need unique names. A single writer reuses one name, and so removes the temporary file that
-        // a crash has left.
+        // A shared file may have concurrent writers, so each write needs its own temporary name. Otherwise one name is
+        // reused, so that the next write removes a temporary file that a crash has left.
         Path temp = file.resolveSibling("." + file.getFileName() + (isShared ? UUID.randomUUID() : "") + ".new");
         Files.deleteIfExists(temp);
         try {

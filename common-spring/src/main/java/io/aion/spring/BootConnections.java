@@ -114,6 +114,10 @@ public final class BootConnections {
         return withOption(withOption(url, "replicaSet", "replica-set-name"), "tls", "ssl.enabled");
     }
 
+    /**
+     * Appends the MongoDB property {@code key} to the URL as the query parameter {@code option}, if the property is
+     * set.
+     */
     private String withOption(String url, String option, String key) {
         String value = encodedProperty(MONGODB_PREFIX + "." + key, "");
         return value.isEmpty() ? url : url + (url.contains("?") ? "&" : "?") + option + "=" + value;
@@ -123,6 +127,7 @@ public final class BootConnections {
         return propertyOrDefault(prefix + ".host", "localhost") + ":" + propertyOrDefault(prefix + ".port", Integer.toString(defaultPort));
     }
 
+    /** Returns {@code user:password@}, or an empty string if neither is set. */
     private String userInfoPrefix(String prefix) {
         String userInfo = encodedProperty(prefix + ".username", "") + ":" + encodedProperty(prefix + ".password", "");
         return userInfo.equals(":") ? "" : userInfo + "@";
@@ -137,7 +142,7 @@ public final class BootConnections {
     }
 
     /**
-     * Returns a property, or the fallback if it is blank, because Compose turns an unset variable into an empty one.
+     * Returns a property, or the fallback if the property is blank. Compose turns an unset variable into an empty one.
      */
     private String propertyOrDefault(String name, String fallback) {
         String value = binder.bind(name, String.class).orElseGet(() -> "");

@@ -84,8 +84,8 @@ public record DeviceTrouble(
     }
 
     /**
-     * Returns whether this alert reports that the given AION service does not respond. Only alerts about this device
-     * count, and not those about a worker.
+     * Returns whether this alert reports that the given service does not respond on this device. Returns false for an
+     * alert about a worker.
      */
     public boolean reportsUnresponsive(String service) {
         return kind() == PipelineTrouble.UNKNOWN && worker.isEmpty() && subject.equals(service);

@@ -16,11 +16,11 @@ import org.springframework.context.ConfigurableApplicationContext;
  */
 public final class EventSubscribers {
 
-    /** The maximum number of subscribers, which covers the open browser tabs of one device's users. */
+    /** The maximum number of subscribers. This is enough for all browser tabs that are usually open on one device. */
     public static final int MAX_SUBSCRIBERS = 32;
 
     private static final Logger LOG = LoggerFactory.getLogger(EventSubscribers.class);
-    /** The minimum interval between updates. Users could not read faster ones. */
+    /** The minimum interval between updates. Users can't read faster than that. */
     private static final long UPDATE_INTERVAL_MILLIS = 1_000;
     /** The keep-alive interval. A browser or proxy may drop a connection that is silent for longer. */
     private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(10);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * alerts from them. The component names are JSON fields.
  *
  * @param board the live status from status-kanban
- * @param parked the dead and unrouted kanban by microservice; may be empty although {@code board} counts some
+ * @param parked the dead and unrouted kanban by microservice; may be empty even if {@code board} counts such kanban
  * @param silent the services that do not respond, each with its error. Their previous facts are kept
  */
 public record HealthFacts(
@@ -61,7 +61,7 @@ public record HealthFacts(
      * The space left for waiting kanban: on RabbitMQ's disk, in its queues, and in spills. A spill is a disk buffer for
      * the kanban of a stalled receiver.
      *
-     * @param full the stalled receivers whose buffer is full. Each maps to the alarm rules that get no data as a result
+     * @param full maps each stalled receiver whose buffer is full to the alarm rules that get no data as a result
      * @param lowDisk a warning that RabbitMQ is about to block publishers; otherwise empty
      * @param overflows the queues named in {@code env} that are full or were full in the last hour
      */
@@ -74,7 +74,7 @@ public record HealthFacts(
         /** Nothing to report. */
         public static final Room NO_PROBLEMS = new Room(List.of(), Map.of(), "", List.of());
 
-        /** An older service broker reports no overflows. */
+        /** Defaults the overflows, which an older service broker omits. */
         public Room {
             overflows = Objects.requireNonNullElse(overflows, List.of());
         }
@@ -97,8 +97,8 @@ public record HealthFacts(
             @Nullable Instant ended) {}
 
     /**
-     * The state of an instance. The cause, the reason and the cure (the suggested fix) are those of {@code aionctl
-     * explain}.
+     * The state of an instance. The cause, the reason and the cure (the suggested fix) match the output of
+     * {@code aionctl explain}.
      *
      * @param number the instance number, from 1
      * @param forMs how long it has been running, starting or obstructed, in milliseconds

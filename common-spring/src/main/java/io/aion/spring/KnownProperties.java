@@ -91,7 +91,10 @@ final class KnownProperties implements BeanFactoryPostProcessor, EnvironmentAwar
         return variable.replaceAll("(_\\d+)+$", "");
     }
 
-    /** Returns the property prefixes of services, recognized by a dash in the segment after {@code aion.}. */
+    /**
+     * Returns the property prefixes of services, such as {@code aion.status-kanban}. Only a service has a dash in the
+     * second segment.
+     */
     private static Stream<String> servicePrefixes(Set<String> knownNames) {
         return knownNames.stream()
                 .map(property -> property.split("\\."))
@@ -104,7 +107,10 @@ final class KnownProperties implements BeanFactoryPostProcessor, EnvironmentAwar
         return property.replace('.', '_').replace('-', '_').toUpperCase(Locale.ROOT);
     }
 
-    /** Excludes environment variables, system properties, and Spring Boot's combined view of all sources. */
+    /**
+     * Returns whether to check a property source. Skips environment variables, system properties, and Spring Boot's
+     * combined view of all sources.
+     */
     private static boolean isChecked(String source) {
         return !source.equals(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME)
                 && !source.equals(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME)

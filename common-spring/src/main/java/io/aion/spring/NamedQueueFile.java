@@ -34,9 +34,10 @@ public final class NamedQueueFile {
      *
      * @param first whether it is the queue's first reader in services.yml. If several instances share the queue, its
      *     messages are attributed to that reader
-     * @param program a hash of its command and image tag, if AION has seen this program read both its input queue and
-     *     the named queue; otherwise 0. AION normally forwards kanban from an unread input queue to the named queue.
-     *     With the hash, AION does not do so while such a program merely restarts
+     * @param program a hash of its command and image tag, or 0 unless AION has seen the program read both its input
+     *     queue and the named queue. When nobody reads an input queue, AION normally forwards its kanban to the named
+     *     queue. The hash lets AION recognize a program that reads both queues and is only restarting, and skip the
+     *     forwarding
      * @param readsKanban whether it reads its input queue itself
      */
     public record QueueReader(

@@ -17,6 +17,7 @@ public record OpenPath(String prefix) {
     private static final Pattern AMBIGUOUS_SEGMENT = Pattern.compile("(?i)(\\.|%2e){1,2}|.*(;|\\\\|%2f|%5c).*");
 
     public OpenPath {
+        // The shortest allowed value is like "/a/". A bare "/" would open every path.
         if (!prefix.startsWith("/") || prefix.length() < 3) {
             throw new IllegalArgumentException("an open path begins with '/', and is not all: '" + prefix + "'");
         }

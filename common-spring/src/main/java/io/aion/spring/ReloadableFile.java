@@ -162,6 +162,7 @@ public final class ReloadableFile<T> {
             lastReadError = e.toString();
             lastContent = null;
             log.error("{} can't be read, what the last valid one said stays in effect: {}", file, e.toString());
+            // The error has no position in the file, so report it at line 1, column 1.
             faults = List.of(new Fault(
                     Severity.ERROR,
                     String.valueOf(file.getFileName()),

@@ -46,6 +46,7 @@ public final class RevisionHistory {
                 .toList()) {
             try {
                 byte[] content = Files.readAllBytes(ownPartFile(folder, name));
+                // After the first match, every later revision is returned, whatever its text.
                 if (!lastReadName.isEmpty()
                         || startPattern.matcher(new String(content, StandardCharsets.UTF_8))
                                 .find()) {

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 public final class SecretFiles {
 
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{secret:([A-Za-z0-9._-]{1,100})}");
-    /** The maximum size of a secret in bytes. */
     private static final int MAX_BYTES = 64 * 1024;
 
     private final Path folder;

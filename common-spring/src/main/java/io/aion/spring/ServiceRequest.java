@@ -102,7 +102,7 @@ public final class ServiceRequest {
     public ServiceResponse send() throws IOException {
         HttpURLConnection connection = open();
         // Enforce the timeout with a timer, because a socket has one timeout for all reads and none for writes. The
-        // future completes with true if the request ends first, and with false if the timer does.
+        // future completes with true if the request ends in time, and with false if the timer fires first.
         CompletableFuture<Boolean> endedInTime =
                 new CompletableFuture<Boolean>().completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS);
         var _ = endedInTime.thenAccept(isInTime -> {

@@ -69,7 +69,7 @@ public final class SpillFile {
      * @param to when the last of them was sent
      */
     public record Dropped(long kanban, Instant from, Instant to) {
-        /** Returns the sum of both losses. */
+        /** Returns the combined count and time range. */
         public Dropped plus(Dropped other) {
             return new Dropped(
                     kanban + other.kanban,

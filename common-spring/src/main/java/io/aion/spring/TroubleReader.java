@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** Fetches the device's health alerts, for a service that displays them. */
 public final class TroubleReader {
 
-    /** Exceeds the 5 s for which a health check waits for a service. */
+    /** Longer than the 5 s that a health check waits for each service. */
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
     private final Supplier<Optional<URI>> baseUrl;
@@ -22,16 +22,16 @@ public final class TroubleReader {
     /**
      * Creates a reader.
      *
-     * @param baseUrl provides the base URL of {@code /api/health}; the URL is empty during startup, when no alerts are
-     *     fetched
+     * @param baseUrl provides the base URL of {@code /api/health}; it is empty during startup, and no alerts are
+     *     fetched until then
      */
     public TroubleReader(Supplier<Optional<URI>> baseUrl) {
         this.baseUrl = baseUrl;
     }
 
     /**
-     * Returns the alerts, the most severe first. If send-anything, the service that computes them, does not respond,
-     * returns an alert for that, followed by the previous alerts.
+     * Returns the alerts, the most severe first. The service send-anything computes them. If that service does not
+     * respond, returns an alert about it, followed by the previous alerts.
      */
     public List<DeviceTrouble> read() {
         if (baseUrl.get().orElse(null) instanceof URI uri) {

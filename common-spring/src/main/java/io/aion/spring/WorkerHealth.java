@@ -46,8 +46,8 @@ public record WorkerHealth(
     }
 
     /**
-     * Returns the alerts without those of this worker's own workers. An older release reports only its most severe
-     * alert.
+     * Returns this worker's own alerts, without those of any workers that it manages in turn. An older release reports
+     * only its most severe alert.
      */
     public List<DeviceTrouble> ownTroubles() {
         if (troubles.isEmpty() && !trouble.isEmpty()) {

@@ -48,6 +48,10 @@ public final class AuditLog {
      */
     static final int MAX_PER_DAY = 5_000;
 
+    /**
+     * Today's entry counts by kind. A kind is the action, whether the user is anonymous, and whether the call was
+     * refused.
+     */
     private final Map<List<Object>, Integer> dailyCounts = new HashMap<>();
     private Instant currentDay = Instant.EPOCH;
     private final Path folder;

@@ -39,7 +39,7 @@ public record Person(String key, String hash, int length, List<String> fields) {
         return hash(mac(key), text);
     }
 
-    /** Returns a fingerprint of a key. */
+    /** Returns a short hash that identifies a key without revealing it. */
     public static String fingerprint(String key) {
         return hash(mac(key), "").substring(0, 8);
     }

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param until the cutoff: a person's data matches if it is dated before this time
  * @param kanban the IDs of kanban to erase in any case, together with the kanban derived from them
  * @param dryRun whether to only count
- * @param ahead a time in the future, or {@code null}. A person's data also matches if it is dated after this time. Such
- *     a date shows that the data was written before the clock was set back
+ * @param ahead a time in the future, or {@code null}. A person's data also matches if it is dated after this time,
+ *     because such a date shows that the data was written before the clock was set back
  */
 public record Wanted(
         @Nullable Person person,
@@ -40,7 +40,7 @@ public record Wanted(
     /** The path for erasing log lines. */
     public static final String LOG_LINES_PATH = "/api/erasures/lines";
 
-    /** The maximum number of IDs per request. Such a request has 40 kB, and takes a few seconds. */
+    /** The maximum number of IDs per request. A request with that many IDs is 40 kB long, and takes a few seconds. */
     public static final int MAX_IDS = 1_000;
 
     /** The tolerance for other clocks that run ahead. */
