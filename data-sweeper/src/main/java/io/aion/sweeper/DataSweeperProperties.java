@@ -11,8 +11,8 @@ import org.springframework.util.Assert;
  *
  * @param full disk usage, in percent of bytes or inodes, above which the sweeper frees space. The default is 80,
  *     because Kubernetes starts to delete images at 85
- * @param enough disk usage, in percent, at which the sweeper stops freeing space. The default of 70 postpones the next
- *     sweep without deleting more than necessary
+ * @param enough disk usage, in percent, at which the sweeper stops freeing space. The default of 70 leaves some time
+ *     until the next sweep, without deleting more than necessary
  * @param every interval between checks of the disks and of data-sweeper.yml. The default of 10 s is enough, because
  *     rules give their times in minutes. Free bytes are checked ten times as often, because a small disk can fill
  *     within a minute

@@ -55,7 +55,7 @@ public final class ErasureController {
      * @param asked when the erasure was requested
      * @param what description of the data to erase
      * @param gone the amount erased so far
-     * @param waits reasons why data remains. A completed erasure can have such reasons too
+     * @param waits reasons why data remains. For a completed erasure, they describe the data that AION cannot erase
      * @param tried time of the last attempt
      * @param done when AION had erased all that it can; null while AION is still retrying
      */
@@ -87,7 +87,7 @@ public final class ErasureController {
      *
      * @param person ID of the person, as it appears in the metadata
      * @param from start of the range, as a time or a duration before now; empty for no limit. The range applies only to
-     *     a service: the data of a person is always erased completely
+     *     a microservice: the data of a person is always erased completely
      * @param to end of the range, in the same format; empty for now
      * @param dryRun whether to only count the data
      */
@@ -119,6 +119,7 @@ public final class ErasureController {
             AuditFilter.skip(call);
         } else if (result.state() == Future.State.SUCCESS) {
             View erasure = View.of(result.resultNow());
+            // The audit entry says "begun" for an erasure that is still open.
             AuditFilter.describe(call, erasure.what(), erasure.done() == null ? "begun" : AuditEntry.DONE);
         } else {
             AuditFilter.describe(call, "", result.isDone() ? "failed" : "begun");

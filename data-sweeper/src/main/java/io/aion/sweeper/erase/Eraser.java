@@ -106,6 +106,7 @@ public final class Eraser implements AutoCloseable {
 
     /** Starts the periodic checks and retries. */
     public void start() {
+        // Tick four times per shortest delay, so that due work starts at most a quarter of that delay late.
         long tickMillis = minDelayMillis() / 4;
         executor.scheduleWithFixedDelay(this::tick, tickMillis, tickMillis, TimeUnit.MILLISECONDS);
     }
@@ -221,7 +222,7 @@ public final class Eraser implements AutoCloseable {
                     attempt.retryReasons().messages(),
                     attempt.unerasable());
         }
-        // Adds a reason to retry while RabbitMQ's log stream still has messages from before the request.
+        // If RabbitMQ's log stream still has messages from before the request, add a reason to retry.
         logStream.checkForOldMessages(erasure.asked(), attempt.retryReasons());
         Erasure updated = erasure.withAttempt(
                 clock.instant().truncatedTo(ChronoUnit.MILLIS),
@@ -273,7 +274,7 @@ public final class Eraser implements AutoCloseable {
         }
         String id = notice.get().erasure();
         try {
-            // Only mark the kanban in the log, without removing them (false). The next attempt erases them.
+            // Mark the kanban in the log, but do not remove them yet. The next attempt erases them.
             for (List<Ref> batch : Wanted.batches(notice.get().kanban())) {
                 client.post(
                         PersonalDataService.KANBAN_REPLICATOR,

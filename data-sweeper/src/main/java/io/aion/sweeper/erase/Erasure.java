@@ -65,13 +65,13 @@ public record Erasure(
      * Derives the hash key for one erasure. The key is sent to other services, and on Kubernetes it crosses a network
      * that others may read. Each erasure therefore has its own key, which is useless for other erasures.
      *
-     * @param deviceKey the device's secret key. It is itself sent only for erasures that earlier releases created
+     * @param deviceKey the device's secret key. Only erasures that earlier releases created send this key itself
      */
     static String hashKey(String erasureId, String deviceKey) {
         return Person.derivedKey(deviceKey, erasureId);
     }
 
-    /** Returns the key for a stored hash. Earlier releases hashed with the device's key directly. */
+    /** Returns the key that was used for a stored hash. Earlier releases hashed with the device's key directly. */
     private static String hashKey(HashedId hashedId, String erasureId, String deviceKey) {
         return hashedId.usesKey(deviceKey) ? deviceKey : hashKey(erasureId, deviceKey);
     }

@@ -89,7 +89,7 @@ final class ErasureAttempt {
         // Erase in the other services first, because dead and unrouted ("parked") kanban protect their files from
         // deletion.
         remote.erase(criteria);
-        journals.erase(criteria, fileRun::unerasable);
+        journals.erase(criteria, fileRun::addUnerasable);
         retryReasons.attempt(this::eraseFromLog);
         if (!criteria.dryRun()) {
             retryReasons.attempt(this::checkNoticeDelivery);
@@ -224,7 +224,7 @@ final class ErasureAttempt {
                 .filter(path -> !fileRun.erasePath(path))
                 .count();
         // Report files outside the data folder, where AION deletes nothing.
-        fileRun.unerasable(dataPaths.noteIfOutsideData(item.dataPath(), item.fileList()));
+        fileRun.addUnerasable(dataPaths.noteIfOutsideData(item.dataPath(), item.fileList()));
         return blockedCount == 0;
     }
 }

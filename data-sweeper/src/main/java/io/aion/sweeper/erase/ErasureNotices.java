@@ -112,6 +112,7 @@ public final class ErasureNotices implements AutoCloseable {
                             Trail.first(KanbanId.newFlowId(clock), Names.ERASURES_QUEUE, 1, 0))
                     .get(CONFIRM_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
+            // KanbanRefused is ignored, because it means that the device no longer has a queue.
             if (!(e.getCause() instanceof KanbanRefused)) {
                 // Discard the sender, because its unconfirmed message would block all later ones.
                 sender = null;

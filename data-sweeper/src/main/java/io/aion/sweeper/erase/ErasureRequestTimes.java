@@ -32,8 +32,8 @@ final class ErasureRequestTimes {
     }
 
     /**
-     * Returns the request time, corrected if the clock has been set back since. For example, if the clock was a day
-     * ahead at the request, the stored time would also cover the data of the following day.
+     * Returns the request time, corrected if the clock has been set back since the request. For example, if the clock
+     * was a day ahead at the request, the uncorrected time would also select the data of the following day.
      */
     Instant requestTime(Erasure erasure) {
         Instant monotonicTime = monotonicTimes.get(erasure.id());

@@ -87,6 +87,7 @@ final class ErasureStore {
         } else {
             updated.addFirst(erasure);
         }
+        // Drop the oldest completed erasures beyond the limit.
         for (int i = updated.size() - 1; i >= 0 && updated.size() > MAX_ENTRIES; i--) {
             if (updated.get(i).done() != null) {
                 updated.remove(i);

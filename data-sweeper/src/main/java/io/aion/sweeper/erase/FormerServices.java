@@ -74,10 +74,12 @@ final class FormerServices {
     Map<String, PersonalData> update(ServicesFile services, Instant now) {
         List<StoredSettings> stored = read();
         List<StoredSettings> removed = removedServices(stored, services)
-                // Record the removal time, unless the device's clock is not set yet. A later call records it then.
+                // Record the removal time, unless the device's clock is not set yet. In that case, a later call records
+                // it.
                 .map(settings -> settings.gone() != null || now.isBefore(TrustedClock.EARLIEST_PLAUSIBLE)
                         ? settings
                         : new StoredSettings(settings.service(), settings.keepSeconds(), settings.folders(), settings.metadata(), now))
+                // Keep the most recently removed. Those without a removal time count as the newest.
                 .sorted(Comparator.comparing(StoredSettings::gone, Comparator.nullsFirst(Comparator.reverseOrder())))
                 .limit(MAX_ENTRIES)
                 .toList();
@@ -119,8 +121,8 @@ final class FormerServices {
     }
 
     /**
-     * Selects the removed microservices. A microservice that is still listed without {@code personalData} does not
-     * count, because the user dropped that setting deliberately.
+     * Selects the microservices that were removed from services.yml. A microservice that is still listed, but no longer
+     * has {@code personalData}, is not selected: the user dropped that setting deliberately.
      */
     private static Stream<StoredSettings> removedServices(List<StoredSettings> stored, ServicesFile services) {
         return stored.stream()

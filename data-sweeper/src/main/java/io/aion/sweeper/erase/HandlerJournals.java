@@ -74,7 +74,8 @@ record HandlerJournals(Path dataFolder) {
         if (!criteria.dryRun()) {
             Files.deleteIfExists(folder.resolve("journal.damaged"));
         }
-        // For a person, search for the ID. For a time range, all data counts as matching, whatever its time.
+        // For a person, search for the ID. For a time range, treat all data of the microservice as matching, whatever
+        // its time.
         Predicate<String> matcher =
                 criteria.person() instanceof Person person ? person.new Search()::isFoundIn : _ -> criteria.span() != null;
         try (FileChannel file = FileChannel.open(folder.resolve("journal"), READ, WRITE, LinkOption.NOFOLLOW_LINKS)) {
@@ -99,9 +100,9 @@ record HandlerJournals(Path dataFolder) {
     }
 
     /**
-     * Returns filler that replaces the content of a JSON string. Any mix of old and new bytes is valid JSON, because a
-     * write may be interrupted, and a client drops all records after a corrupt one. The filler is {@code f}, which is
-     * valid both after a backslash and as a hexadecimal digit. Each character keeps its length in UTF-8.
+     * Returns filler that replaces the content of a JSON string. A write may be interrupted, and a client drops all
+     * records after a corrupt one. Any mix of old and new bytes must therefore be valid JSON. The filler is {@code f},
+     * which is valid both after a backslash and as a hexadecimal digit. Each character keeps its length in UTF-8.
      */
     static byte[] redact(byte[] text) {
         byte[] result = text.clone();
@@ -174,7 +175,7 @@ record HandlerJournals(Path dataFolder) {
             } else if (path.equals("/sent")) {
                 sent.addAll(requireNonNullElse(unsentById.remove(text), List.of()));
             } else if (path.endsWith("/body") && text.contains("\"")) {
-                // A body is JSON text, so a quote in it shows that it has not been overwritten yet.
+                // A body is JSON text, and so contains quotes. A body without any has already been overwritten.
                 recordBodies.add(
                         new OutputBody(begin, (int) (in.currentLocation().getByteOffset() - 1 - begin), matcher.test(text)));
             }

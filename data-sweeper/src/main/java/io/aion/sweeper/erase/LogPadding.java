@@ -38,8 +38,8 @@ final class LogPadding {
     }
 
     /**
-     * Pads the stream if a day has passed and personal data may be in it. That is the case while an erasure is open, or
-     * if services.yml sets a retention period.
+     * Pads the stream if a day has passed and personal data may be in it. The stream may hold such data while an
+     * erasure is open, or if services.yml sets a retention period.
      *
      * <p>Does nothing while the kanban-replicator is unavailable. That service copies the stream to the database, and
      * RabbitMQ must not drop kanban that are not copied yet.

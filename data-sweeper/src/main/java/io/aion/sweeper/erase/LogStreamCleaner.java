@@ -99,6 +99,7 @@ public final class LogStreamCleaner {
             channel.confirmSelect();
             AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
                     .contentType(Progress.CONTENT_TYPE)
+                    // Delivery mode 2 means persistent.
                     .deliveryMode(2)
                     // The CC header routes the message to the log. Its routing key marks it as a progress report, which
                     // readers do not store.

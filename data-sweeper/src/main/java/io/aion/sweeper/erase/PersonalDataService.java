@@ -25,7 +25,7 @@ public enum PersonalDataService {
         return serviceName;
     }
 
-    /** Resolves the address of a service. The result is empty until the web server has started. */
+    /** Resolves the address of a service. In all-in-one mode, the result is empty until the web server has started. */
     public interface Addresses {
         Optional<URI> of(PersonalDataService target);
     }

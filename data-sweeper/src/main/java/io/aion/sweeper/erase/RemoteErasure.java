@@ -62,7 +62,7 @@ final class RemoteErasure {
             allFilesDeleted &= !DataPaths.isBelowInstance(path) || fileRun.erasePath(path);
         }
         // Report files outside the data folder, where AION deletes nothing.
-        fileRun.unerasable(dataPaths.noteIfOutsideData("", preview.files()));
+        fileRun.addUnerasable(dataPaths.noteIfOutsideData("", preview.files()));
         if (criteria.dryRun()) {
             return preview.gone();
         }

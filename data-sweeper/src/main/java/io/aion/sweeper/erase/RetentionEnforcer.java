@@ -72,7 +72,7 @@ final class RetentionEnforcer {
             return now.isOlder(entry.writtenAt(), retention.toMillis());
         });
         // The range ends at the trusted time minus the retention period, so that a wrong forward jump of the clock does
-        // not empty the log. Its start excludes data that only looks old because the clock was not set.
+        // not empty the log. The start of the range excludes data that only looks old because the clock was not set.
         Span expired =
                 new Span(service, now.earliestDeletable(retention.toMillis()), Instant.ofEpochMilli(now.trustedNow() - retention.toMillis()));
         // Erase the expired kanban from the log, and count them. A failure is recorded as a reason to retry.
@@ -84,7 +84,7 @@ final class RetentionEnforcer {
         RemoteErasure remote = new RemoteErasure(client, dataPaths, run);
         Wanted criteria = new Wanted(null, expired, expired.to(), List.of(), false);
         remote.erase(criteria);
-        new HandlerJournals(fileEraser.dataFolder()).erase(criteria, run::unerasable);
+        new HandlerJournals(fileEraser.dataFolder()).erase(criteria, run::addUnerasable);
         // A removed microservice's settings are needed as long as it has files, or an erasure must be retried.
         if (!hasFiles[0] && run.retryReasons().count() == 0) {
             formerServices.forgetIfExpired(service, trustedNow());

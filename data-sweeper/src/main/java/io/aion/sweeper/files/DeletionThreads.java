@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class DeletionThreads implements AutoCloseable {
 
     /**
-     * The number of threads. The calling thread is one of them, and has the index 0. Eight threads deleted twice as
-     * fast as two, but would delay RabbitMQ, which uses the same disk.
+     * The number of threads, including the calling thread, which has the index 0. Eight threads would delete twice as
+     * fast, but would delay RabbitMQ, which uses the same disk.
      */
     static final int THREAD_COUNT = 2;
     /** The number of entries that a thread claims at once when it reads attributes. */

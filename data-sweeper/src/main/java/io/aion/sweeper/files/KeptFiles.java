@@ -85,8 +85,8 @@ public final class KeptFiles {
     }
 
     /**
-     * Returns whether a folder or one of its ancestors is protected. For a top-level folder such as {@code Data}, first
-     * reloads the list, so that every directory walk starts with the current list.
+     * Returns whether a folder or one of its ancestors is protected. If the folder is at the top level, such as
+     * {@code Data}, this method first reloads the list. Every directory walk therefore starts with the current list.
      */
     public boolean protectsFolder(String path) {
         String folder = UnicodeNames.composed(path);

@@ -39,7 +39,7 @@ public record LinkedFolders(Map<String, Path> targets, Map<String, String> skipR
             }
         }
         // Classify the instance folders before their subfolders. If a subfolder links into another instance's folder,
-        // only that subfolder is then skipped, and the other instance is still swept.
+        // this order skips only the subfolder, and still sweeps the other instance.
         result.classify(home, candidates);
         for (String instance : instances) {
             if (!result.skipReasons.containsKey(instance)) {
@@ -97,8 +97,8 @@ public record LinkedFolders(Map<String, Path> targets, Map<String, String> skipR
         boolean isLink = Files.isSymbolicLink(home.resolve(name));
         String messagePrefix = isLink ? "it is a link to " + target + ", which overlaps with " : "its mount overlaps with ";
         String advice = isLink ? "; link it to a folder of its own" : "; mount a folder of its own";
-        // Compare only links with AION's own folders and with their instance's folder. A mount always overlaps with
-        // these, because it lies inside them.
+        // A mount lies inside AION's home and inside its instance's folder, so it always overlaps with both. Check
+        // those two overlaps only for a link.
         if (isLink
                 && Stream.of("", RuleScope.DATA, RuleSet.RUN_DIR, "config", "secrets")
                         .flatMap(aionFolder -> realPath(home.resolve(aionFolder)).stream())

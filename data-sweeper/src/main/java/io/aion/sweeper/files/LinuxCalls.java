@@ -44,7 +44,7 @@ final class LinuxCalls {
     private static final int EROFS = 30;
     private static final int EUCLEAN = 117;
 
-    /** A buffer size that exceeds {@code struct statvfs}. */
+    /** A buffer size that is large enough for {@code struct statvfs}. */
     private static final int STATVFS_BYTES = 256;
     /** The offset of {@code f_files} in {@code struct statvfs}; {@code f_ffree} follows. */
     private static final int F_FILES_OFFSET = 40;

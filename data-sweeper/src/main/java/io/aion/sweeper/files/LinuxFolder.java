@@ -104,6 +104,7 @@ final class LinuxFolder implements OpenFolder {
         buffers.modifiedMillis[index] = modified;
         buffers.createdMillis[index] = (stat.getInt(STX_MASK) & STATX_BTIME) == 0 ? modified : readTimestamp(stat, STX_BTIME);
         long length = stat.getLong(STX_SIZE);
+        // A sparse file occupies less than its length, so use the allocated size if it is known and smaller.
         buffers.sizes[index] = (stat.getInt(STX_MASK) & STATX_BLOCKS) == 0
                 ? length
                 : Math.min(length, stat.getLong(STX_BLOCKS) * BLOCK_BYTES);
@@ -171,7 +172,7 @@ final class LinuxFolder implements OpenFolder {
     public void copyTo(int index, TreeWalker.Entry entry) throws IOException {
         throwIfStatFailed(index);
         TreeWalker.Kind kind = switch (buffers.modes[index] & S_IFMT) {
-            // The two literals are S_IFREG and S_IFLNK.
+            // 0x8000 is S_IFREG, and 0xa000 is S_IFLNK.
             case S_IFDIR -> TreeWalker.Kind.FOLDER;
             case 0x8000 -> TreeWalker.Kind.FILE;
             case 0xa000 -> TreeWalker.Kind.LINK;

@@ -59,8 +59,8 @@ final class NativeBufferPool {
 
         /**
          * Returns the same memory without its tie to the arena. Java counts the running native calls that use a shared
-         * arena, and the threads would contend for that counter. This is safe because no call follows
-         * {@link NativeBufferPool#close}.
+         * arena, and the threads would contend for that counter. Detaching is safe, because no native call is made
+         * after {@link NativeBufferPool#close}.
          */
         private static MemorySegment detachFromArena(MemorySegment memory) {
             return MemorySegment.ofAddress(memory.address()).reinterpret(memory.byteSize());

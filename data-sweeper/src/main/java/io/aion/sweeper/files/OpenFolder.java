@@ -35,8 +35,8 @@ interface OpenFolder extends Closeable {
     void stat(int thread, int index);
 
     /**
-     * Copies the cached attributes to {@code entry}. Throws {@link java.nio.file.NoSuchFileException} if the file no
-     * longer existed.
+     * Copies the cached attributes to {@code entry}. Throws {@link java.nio.file.NoSuchFileException} if {@link #stat}
+     * did not find the file.
      */
     void copyTo(int index, TreeWalker.Entry entry) throws IOException;
 

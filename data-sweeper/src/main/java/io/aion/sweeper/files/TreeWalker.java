@@ -29,7 +29,7 @@ public final class TreeWalker<F> {
      * the visitor sees them.
      */
     private static final int STAT_BATCH_SIZE = 256;
-    /** Replaces both batch sizes while the walk is throttled. */
+    /** The size of both kinds of batch while the walk is throttled. */
     private static final int THROTTLED_BATCH_SIZE = 8;
 
     private static final String ACCESS_DENIED = "AION may not look into it";
@@ -159,7 +159,7 @@ public final class TreeWalker<F> {
             return writtenAt;
         }
 
-        /** Returns the modification time, which a restore preserves. */
+        /** Returns the modification time. Unlike the creation time, it is preserved when a backup is restored. */
         public long modifiedAt() {
             return modifiedAt;
         }

@@ -21,7 +21,7 @@ final class CutoffFinder {
 
     private final int[] filesPerBin = new int[BIN_COUNT];
     private final long[] bytesPerBin = new long[BIN_COUNT];
-    /** The histogram starts at {@link #rangeStart}, and each bin is 2<sup>{@link #binWidthBits}</sup> milliseconds wide. */
+    /** Each bin is 2<sup>binWidthBits</sup> milliseconds wide. The first bin starts at {@link #rangeStart}. */
     private int binWidthBits = TIME_BITS - BIN_BITS;
 
     private long rangeStart;

@@ -17,8 +17,8 @@ public final class DiskTrend {
     /** The minimum number of samples for an estimate. */
     private static final int MIN_SAMPLES = 16;
     /**
-     * A disk counts as staying full after this many consecutive samples above the limit. Fewer would not do, because a
-     * large sweep takes a few minutes to free space.
+     * A disk counts as staying full after this many consecutive samples above the limit. A lower number would raise
+     * false alerts, because a large sweep takes a few minutes to free space.
      */
     private static final int STAYS_FULL_SAMPLES = 6;
     /** Estimates beyond a year are not meaningful. */

@@ -9,8 +9,8 @@ import java.time.Instant;
 public final class FullDiskPause {
 
     /**
-     * The rise in disk usage, in percentage points, that ends the pause. If any rise did, a disk on which nothing may
-     * be deleted would be swept constantly.
+     * The rise in disk usage, in percentage points, that ends the pause. Without this margin, a disk on which nothing
+     * may be deleted would be swept constantly.
      */
     private static final double MAX_RISE_PERCENT = 1;
 

@@ -46,7 +46,8 @@ final class OriginalKeys {
     private static final long DEFAULT_INTERVAL_MILLIS = 600_000;
     private static final LocalTime MIDNIGHT = LocalTime.MIDNIGHT;
 
-    // The formats of the values. A text has a regular expression, a maximum length, a description and an example.
+    // The formats of the values. The arguments of a TextRule are a regular expression, a maximum length, a description
+    // and an example.
     private static final Text NAME = new Text(TextRule.of("[^\\u0000]+", 255, "a name", "image"));
     private static final Text SUFFIX = new Text(TextRule.of("[^/*?\\u0000]+", 255, "the end of a file's name", "jpg")
             .withReason(text -> text.matches(".*[*?].*") ? "has a '*' or '?', but is only the end of a name" : ""));
@@ -178,14 +179,14 @@ final class OriginalKeys {
         String ruleName = "line " + exception.at().line() + ": " + EXCLUSIONS_KEY + (service.isEmpty() ? "" : " " + service);
         NamePattern pattern = NamePattern.ofSuffixes("", fileSuffixes);
         if (service.isEmpty()) {
-            return Stream.of(SweepRule.protects(ruleName, new RuleScope.Folder(RuleScope.DATA), pattern));
+            return Stream.of(SweepRule.protecting(ruleName, new RuleScope.Folder(RuleScope.DATA), pattern));
         }
         // aion-core matches the value of 'microservice' anywhere in a file's path. The first rule covers a match within
         // the folder's path, and the second a match that ends in the file name.
         int fileNameStart = service.lastIndexOf('/') + 1;
         return Stream.of(
-                SweepRule.protects(ruleName, new RuleScope.PathContains(service), pattern),
-                SweepRule.protects(
+                SweepRule.protecting(ruleName, new RuleScope.PathContains(service), pattern),
+                SweepRule.protecting(
                         ruleName,
                         new RuleScope.PathContains(service.substring(0, fileNameStart)),
                         NamePattern.ofSuffixes(service.substring(fileNameStart), fileSuffixes)));

@@ -50,8 +50,8 @@ public final class RuleSet {
      *
      * @param fileRules indexes of the rules that may match its files, in order
      * @param subfolderRules indexes of the rules that may match files in its subfolders
-     * @param isNeededByAion whether the folder is AION's own, so that its files are needed unless one of these rules matches
-     *     them
+     * @param isNeededByAion whether the folder is AION's own. If so, AION needs every file in it that none of these
+     *     rules matches
      */
     public record FolderRules(List<Integer> fileRules, List<Integer> subfolderRules, boolean isNeededByAion) {
         private static final FolderRules NEEDED_BY_AION = new FolderRules(List.of(), List.of(), true);
@@ -107,7 +107,7 @@ public final class RuleSet {
         SweepSchedule once = new SweepSchedule.FixedDelay(Duration.ZERO);
         List<SweepRule> rules =
                 new ArrayList<>(userRules.stream().filter(SweepRule::protects).toList());
-        rules.add(SweepRule.protects("exceptions", scope, excluded));
+        rules.add(SweepRule.protecting("exceptions", scope, excluded));
         rules.add(new SweepRule(folder, scope, NamePattern.ALL, keepNothing, minAge, false, once, false));
         return new RuleSet(rules, payloadMinAge, minAge);
     }
@@ -117,8 +117,8 @@ public final class RuleSet {
         return List.copyOf(rules);
     }
 
-    /** Returns the number of user rules, which come first. */
-    public int userRules() {
+    /** Returns the number of user rules. They come before the built-in rules. */
+    public int userRuleCount() {
         return firstBuiltIn;
     }
 
@@ -149,8 +149,8 @@ public final class RuleSet {
             return new FolderRules(parts.length == 3 ? List.of(firstBuiltIn) : List.of(), List.of(), false);
         }
         String composed = UnicodeNames.composed(folder);
-        List<Integer> fileRules = new ArrayList<>(userRules(rule -> rule.scope().covers(composed)));
-        List<Integer> subfolderRules = new ArrayList<>(userRules(rule -> rule.scope().mayCoverSubfolders(composed)));
+        List<Integer> fileRules = new ArrayList<>(userRulesMatching(rule -> rule.scope().covers(composed)));
+        List<Integer> subfolderRules = new ArrayList<>(userRulesMatching(rule -> rule.scope().mayCoverSubfolders(composed)));
         if (isKanbanFolder(folder)) {
             fileRules.add(firstBuiltIn + 2);
             subfolderRules.add(firstBuiltIn + 2);
@@ -196,7 +196,7 @@ public final class RuleSet {
                 : List.of();
     }
 
-    private List<Integer> userRules(Predicate<SweepRule> filter) {
+    private List<Integer> userRulesMatching(Predicate<SweepRule> filter) {
         return IntStream.range(0, firstBuiltIn)
                 .filter(rule -> filter.test(rules.get(rule)))
                 .boxed()

@@ -224,8 +224,8 @@ public final class RulesFile {
                 .orElseGet(() -> new RuleScope.Folder(folder.replaceFirst("/$", "")));
         NamePattern pattern = text(fields, "pattern").map(NamePattern::of).orElse(NamePattern.ALL);
         String scopeLabel = service.map(name -> "service " + name).orElse(folder);
-        // AION does not record the uses of a file during a grace period after its write. Add that period to the limit,
-        // so that no file is deleted too early.
+        // AION does not record uses of a file during a grace period after the file is written. Add that period to the
+        // limit, so that no file is deleted too early.
         long unusedForMillis = parseLimit(fields, "unusedFor", text -> parseMillis(text) + SweepRule.USE_GRACE_MILLIS);
         return new SweepRule(
                 "line " + fields.at().line() + ": " + scopeLabel + (pattern.matchesAll() ? "" : " " + pattern.text()),

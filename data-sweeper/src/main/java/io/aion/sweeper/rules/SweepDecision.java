@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A cutoff is a time that separates the oldest files from the rest. The first passes find the cutoffs for each
  * rule's count and size limits. If the disk is full, further passes find one more cutoff across all rules. Deleting the
- * files before that cutoff frees the missing space. A cutoff may take several passes, because its {@link CutoffFinder} keeps
- * only a histogram of the times, which each pass refines.
+ * files before that cutoff frees the missing space. A cutoff may take several passes, because its {@link CutoffFinder}
+ * keeps only a histogram of the times, which each pass refines.
  *
- * <p>A file's age counts from its write or from its last use, depending on the rule. Callers pass that time in epoch
- * milliseconds.
+ * <p>A file's age counts from its write or from its last use, depending on the rule. Callers pass that time as
+ * {@code ageStart}, in epoch milliseconds.
  */
 public final class SweepDecision {
 
@@ -30,7 +30,7 @@ public final class SweepDecision {
     private final SweepTime now;
     private @Nullable CutoffFinder diskCutoffFinder;
     private AgeCutoff diskCutoff = AgeCutoff.at(0);
-    /** Counts the files that the rules' limits delete regardless of disk usage. */
+    /** The number of files that the rules' limits delete regardless of disk usage. */
     private long freedFiles;
 
     private long freedBytes;
@@ -94,7 +94,7 @@ public final class SweepDecision {
         ruleStates.forEach(RuleState::resetCutoffs);
     }
 
-    /** Returns whether its rule and age alone show that a file is kept. Otherwise, call {@link #decide}. */
+    /** Returns whether a file's rule and age are enough to show that the file is kept. If not, call {@link #decide}. */
     public boolean isCertainlyKept(int ruleIndex, long ageStart) {
         return ruleStates.get(ruleIndex).isCertainlyKept(ageStart);
     }
@@ -150,7 +150,10 @@ public final class SweepDecision {
         private final long minAgeMillis;
         /** Finds the files that are older than the newest {@code keepLast}. Null if that is not needed. */
         private final @Nullable CutoffFinder keepLastFinder;
-        /** Finds the oldest files, which exceed {@code maxFiles} or {@code maxBytes}. Null if that is not needed. */
+        /**
+         * Finds the oldest files that must go to meet {@code maxFiles} and {@code maxBytes}. Null if that is not
+         * needed.
+         */
         private final @Nullable CutoffFinder limitFinder;
 
         private @Nullable AgeCutoff keepLastCutoff;

@@ -35,7 +35,7 @@ public record SweepRule(
     public static final long USE_GRACE_MILLIS = Duration.ofMinutes(10).toMillis();
 
     /** Returns a rule that protects its files from all later rules. */
-    public static SweepRule protects(String name, RuleScope scope, NamePattern pattern) {
+    public static SweepRule protecting(String name, RuleScope scope, NamePattern pattern) {
         return new SweepRule(
                 name,
                 scope,

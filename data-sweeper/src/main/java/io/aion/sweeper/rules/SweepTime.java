@@ -31,9 +31,9 @@ public record SweepTime(long wallNow, long trustedNow, long jumpedAt, long unset
     }
 
     /**
-     * Returns the earliest timestamp that an age limit may delete. Data dated before {@link TrustedClock#EARLIEST_PLAUSIBLE} may only look
-     * old because the clock was not set. Such data is excluded until the reference time {@link #unsetClockNow} has exceeded the
-     * age limit.
+     * Returns the earliest timestamp that an age limit may delete. Data dated before
+     * {@link TrustedClock#EARLIEST_PLAUSIBLE} may look old only because the clock was not set. Such data is excluded
+     * until a file dated 1970 would be older than the limit, measured against {@link #unsetClockNow}.
      */
     public Instant earliestDeletable(long ageMillis) {
         return isOlder(0, ageMillis) ? Instant.EPOCH : TrustedClock.EARLIEST_PLAUSIBLE;

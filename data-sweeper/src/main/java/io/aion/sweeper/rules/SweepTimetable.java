@@ -45,8 +45,8 @@ public final class SweepTimetable {
     public Set<Integer> dueRules(List<SweepRule> rules, Instant wallNow, Instant monotonicNow) {
         Duration newOffset = Duration.between(monotonicNow, wallNow);
         boolean hasJumped = newOffset.minus(clockOffset).abs().compareTo(JUMP_THRESHOLD) > 0;
-        // Daily rules are due if their time has passed since the last check. At the first check, or after a change of
-        // the clock, that period is empty.
+        // A daily rule is due if its time of day lies between the last check and now. At the first check, or after a
+        // change of the clock, that period is empty.
         Instant since = hasJumped || lastCheck.isAfter(wallNow) ? wallNow : lastCheck;
         lastCheck = wallNow;
         clockOffset = newOffset;

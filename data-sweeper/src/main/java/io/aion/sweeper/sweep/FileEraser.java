@@ -127,7 +127,7 @@ public final class FileEraser {
          */
         public void eraseFolders(String service, List<String> folders, Predicate<TreeWalker.Entry> filter) {
             if (folders.isEmpty()) {
-                unerasable("all files of " + service
+                addUnerasable("all files of " + service
                         + " stay: 'folders' of its personalData has no entry in services.yml");
             }
             RuleScope.Service serviceScope = new RuleScope.Service(service);
@@ -161,7 +161,7 @@ public final class FileEraser {
         }
 
         /** Adds a note about data that AION never deletes. Ignores an empty note. */
-        public void unerasable(String note) {
+        public void addUnerasable(String note) {
             if (!note.isEmpty()) {
                 unerasableNotes.add(note);
             }
@@ -242,7 +242,7 @@ public final class FileEraser {
                 return false;
             }
             if (!entry.isRegular()) {
-                run.unerasable(linkWarning(path, entry));
+                run.addUnerasable(linkWarning(path, entry));
                 return false;
             }
             if (!isInTarget(path) || !filter.test(entry)) {
@@ -274,9 +274,9 @@ public final class FileEraser {
                 Path realPath = home.resolve(isAboveTarget ? targetPath : path).toRealPath();
                 String root = run.links.enclosingRoot(path);
                 Path realRoot = run.links.startPath(home, root).toRealPath();
-                // No warning is needed if the link's target is erased under its real path. Either this walk covers that
-                // path, or the walk comes from erasePath, whose caller also passes the real path of each file. Only
-                // erasePath uses the filter that matches all files.
+                // No warning is needed if the link's target is erased under its real path. That happens in two cases:
+                // this walk covers the real path, or the walk comes from erasePath, whose caller also passes each
+                // file's real path. The filter MATCH_ALL identifies a walk from erasePath.
                 boolean isErasedByCaller = filter == MATCH_ALL && (isAboveTarget || path.equals(targetPath));
                 if (realPath.startsWith(realRoot) && (isErasedByCaller || isInTarget(root + "/" + realRoot.relativize(realPath)))) {
                     return "";
@@ -312,7 +312,7 @@ public final class FileEraser {
 
         @Override
         public void onUnreadable(String folder, String reason) {
-            // Omit the folder's name, which may identify a person. Do not report lost+found: the empty reason is
+            // Omit the folder's name, which may identify a person. For lost+found, add an empty reason, which is
             // ignored.
             run.retryReasons.add(
                     folder.endsWith(LinkTargetScan.LOST_AND_FOUND) ? "" : "a folder can't be looked into: " + reason);

@@ -76,8 +76,8 @@ final class SweepClock {
         this.unsetClockTime = new TrustedClock(unsetClockFile.lastModified(), pendingJump, steadyClock.now());
         // Sample the clock now, because a time server may set it before the first sweep.
         now();
-        // The clock is not set. Discard the reference times that the client libraries have stored next to their payload
-        // files.
+        // If the clock is not set, discard the reference times that the client libraries have stored next to their
+        // payload files.
         if (clock.instant().isBefore(TrustedClock.EARLIEST_PLAUSIBLE)) {
             String[] instances = dataFolder.toFile().list();
             for (String instance : instances == null ? new String[0] : instances) {

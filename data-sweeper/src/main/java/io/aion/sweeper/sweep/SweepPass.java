@@ -145,6 +145,7 @@ final class SweepPass implements TreeWalker.Visitor<SweepPass.FolderContext> {
             }
             return false;
         }
+        // A user's protection comes first, then a current use, and then the rules.
         FileVerdict verdict =
                 isKept ? FileVerdict.KEPT : useReason.isEmpty() ? verdict(folder, rule, builtIn, entry) : FileVerdict.USED;
         // If the file is deleted only because the disk is full, and its own rule does not allow that, the built-in rule
@@ -176,7 +177,7 @@ final class SweepPass implements TreeWalker.Visitor<SweepPass.FolderContext> {
      */
     private boolean appliesIn(int rule, FolderContext folder) {
         return !folder.isBehindLink()
-                || rule >= ruleSet.userRules()
+                || rule >= ruleSet.userRuleCount()
                 || rules.get(rule).protects()
                 || rules.get(rule).scope().isSpecific();
     }
@@ -199,7 +200,7 @@ final class SweepPass implements TreeWalker.Visitor<SweepPass.FolderContext> {
         // Built-in rules follow the user's rules, so only the folder's last rule can be a built-in one.
         return rule == SweepTally.NO_RULE
                         || rules.get(rule).protects()
-                        || folder.folderRules().fileRules().getLast() < ruleSet.userRules()
+                        || folder.folderRules().fileRules().getLast() < ruleSet.userRuleCount()
                 ? rule
                 : folder.folderRules().fileRules().getLast();
     }
@@ -218,8 +219,8 @@ final class SweepPass implements TreeWalker.Visitor<SweepPass.FolderContext> {
             return FileVerdict.BEHIND_LINK;
         }
         FileVerdict verdict = decision.decide(rule, builtIn, ageStart(folder, rule, entry), entry.bytes());
-        // WITHIN means that the file is within its rule's limits. If it is too old by its write time, only a recent use
-        // has saved it.
+        // WITHIN means that the file is within its rule's limits. If the write time alone would make the file too old,
+        // report that a recent use keeps it.
         return verdict == FileVerdict.WITHIN && decision.isExpired(rule, entry.writtenAt())
                 ? FileVerdict.RECENT
                 : verdict;
@@ -227,8 +228,9 @@ final class SweepPass implements TreeWalker.Visitor<SweepPass.FolderContext> {
 
     /**
      * Returns the time from which a file's age is counted. This is normally the write time. A rule with
-     * {@code unusedFor} counts from the last recorded use, if that is later. The limit of such a rule includes a grace
-     * period for unrecorded uses. A recorded use needs no grace period, so the period is subtracted here.
+     * {@code unusedFor} counts from the last recorded use, if that is later. The age limit of such a rule includes a
+     * grace period for unrecorded uses. A recorded use needs no grace period, so this method subtracts the period from
+     * the time of the use.
      */
     private long ageStart(FolderContext folder, int rule, TreeWalker.Entry entry) {
         return rules.get(rule).limits().countsFromLastUse()

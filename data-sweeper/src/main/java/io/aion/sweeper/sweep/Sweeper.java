@@ -143,7 +143,7 @@ public final class Sweeper implements AutoCloseable {
             RuleSet ruleSet = RuleSet.forEmptyingFolder(
                     folder, recursive, excluded, rulesSource.rules(), settings.payloadMinAge(), settings.minAge());
             List<Volume> volumes = scanVolumes().stream().map(Volume::withoutSpaceToFree).toList();
-            return runSweep(Swept.Cause.asked, ruleSet, rule -> rule < ruleSet.userRules(), volumes, sweepClock.now());
+            return runSweep(Swept.Cause.asked, ruleSet, rule -> rule < ruleSet.userRuleCount(), volumes, sweepClock.now());
         });
     }
 
@@ -230,7 +230,7 @@ public final class Sweeper implements AutoCloseable {
     }
 
     private void sweepDueRules(RuleSet ruleSet, List<Volume> volumes, SweepTime now) {
-        Set<Integer> dueRules = timetable.dueRules(ruleSet.rules().subList(0, ruleSet.userRules()), clock.instant(), steadyClock.now());
+        Set<Integer> dueRules = timetable.dueRules(ruleSet.rules().subList(0, ruleSet.userRuleCount()), clock.instant(), steadyClock.now());
         if (!dueRules.isEmpty()) {
             List<Volume> withoutSpaceToFree = volumes.stream().map(Volume::withoutSpaceToFree).toList();
             runSweep(Swept.Cause.rule, ruleSet, dueRules::contains, withoutSpaceToFree, now);
@@ -240,12 +240,11 @@ public final class Sweeper implements AutoCloseable {
     private Swept runSweep(Swept.Cause cause, RuleSet ruleSet, IntPredicate isDue, List<Volume> volumes, SweepTime now) {
         Instant monotonicStart = steadyClock.now();
         Instant startedAt = clock.instant();
-        // The last argument of newRun is the disk usage above which the sweep runs at full speed. A sweep of a full
-        // disk passes 0, so it is never throttled.
+        // A sweep of a full disk passes 0 as fullSpeedPercent, so it is never throttled.
         SweepTally tally = newRun(ruleSet, isDue, now, readDatabasePaths(ruleSet, isDue), cause == Swept.Cause.full ? 0 : settings.fullPercent())
                 .run(SweepPass.Purpose.DELETE, volumes);
         timetable.markRun(
-                IntStream.range(0, ruleSet.userRules())
+                IntStream.range(0, ruleSet.userRuleCount())
                         .filter(isDue)
                         .mapToObj(ruleSet.rules()::get)
                         .toList(),
@@ -283,7 +282,7 @@ public final class Sweeper implements AutoCloseable {
      * newly listed files are protected.
      */
     private DatabasePaths readDatabasePaths(RuleSet ruleSet, IntPredicate isDue) {
-        boolean isUserRuleDue = IntStream.range(0, ruleSet.userRules()).anyMatch(isDue);
+        boolean isUserRuleDue = IntStream.range(0, ruleSet.userRuleCount()).anyMatch(isDue);
         return rulesSource.database().filter(database -> isUserRuleDue).map(tableReader::read).orElse(DatabasePaths.EMPTY);
     }
 
@@ -296,7 +295,7 @@ public final class Sweeper implements AutoCloseable {
         SweepTally tally = newRun(ruleSet, rule -> true, now, databasePaths, settings.fullPercent()).run(SweepPass.Purpose.PLAN, volumes);
         return new SweepPlan(
                 volumes.stream().map(Volume::toView).toList(),
-                tally.planLines(ruleSet.rules().stream().map(SweepRule::name).toList(), ruleSet.userRules()),
+                tally.planLines(ruleSet.rules().stream().map(SweepRule::name).toList(), ruleSet.userRuleCount()),
                 rulesSource.faults().stream().map(Fault::toString).toList(),
                 tally.failureMessages(),
                 Stream.of(now.hasJumped() ? SweepClock.JUMP_NOTE : "", filesInUse.note(), databasePaths.note())

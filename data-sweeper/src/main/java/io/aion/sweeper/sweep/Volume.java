@@ -62,8 +62,8 @@ record Volume(List<String> folders, DiskUsage usage, SpaceToFree spaceToFree, Li
     }
 
     /**
-     * Returns the percentage of used bytes on the fullest disk. Ignores linked folders, so that a sweep can afford to
-     * call this for each batch of files.
+     * Returns the percentage of used bytes on the fullest disk. Ignores linked folders, so that the check is cheap
+     * enough to run for each batch of files.
      */
     static double quickUsedPercent(Path home) {
         return ROOTS.stream()

@@ -106,7 +106,8 @@ public final class DatabasePaths {
 
     /**
      * Returns a substring's bit in {@link #prefilter}, computed from its length and its first and last characters. The
-     * values of one column tend to agree in these, so they set only a few bits.
+     * values of one column tend to have the same length and the same first and last characters, so they set only a few
+     * bits.
      */
     private static int quickHash(String text, int begin, int end) {
         int mixed = ((end - begin) * 8191 + text.charAt(begin)) * 8191 + text.charAt(end - 1);
@@ -135,8 +136,8 @@ public final class DatabasePaths {
         }
 
         /**
-         * Adds a value, or returns false if the limit is reached. Ignores an empty value, although in aion-core it
-         * protects every file.
+         * Adds a value, or returns false if the limit is reached. Ignores an empty value, although in aion-core an
+         * empty value protects every file.
          */
         boolean add(String value) {
             String normalized = UnicodeNames.composed(normalize(value));

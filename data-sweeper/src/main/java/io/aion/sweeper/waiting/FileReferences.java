@@ -53,8 +53,8 @@ public record FileReferences(List<Path> dataFolders, Map<String, Path> linkTarge
                     .filter(path -> Path.of(path).getNameCount() > INSTANCE_DEPTH)
                     .forEach(paths::add);
         }
-        // Payloads (binary attachments) may be stored as files in the folder of the instance that wrote them. The first
-        // call tests whether the kanban has payloads. The second lists all of them.
+        // Payloads (binary attachments) may be stored as files in the folder of the instance that wrote them.
+        // handedOn() returns null if the kanban has no payloads. With an empty list, unused() returns all of them.
         if (Payloads.handedOn(kanban) != null) {
             for (PayloadReference payload : Payloads.unused(kanban, List.of())) {
                 paths.add(RuleScope.DATA + "/" + payload.of() + "/payload/" + payload.key());

@@ -107,7 +107,7 @@ public final class LastUses {
             // all files as used until the grace period ends.
             allUsedUntil = now + SweepRule.USE_GRACE_MILLIS;
         } else {
-            // After a forward change, move the uses since boot, whose time is computed by the old clock. After a
+            // After a forward change, move the uses since boot; the boot time is computed by the old clock. After a
             // backward change, move the uses that now lie in the future.
             moveUses(changeMillis > 0 ? now - changeMillis - uptimeMillis : now, now);
         }

@@ -122,9 +122,9 @@ public final class QueueTracker {
     }
 
     /**
-     * Changes the counts so that a queue counts as not empty while it has a spill (a disk buffer), or while its batches
-     * are being unpacked. In both cases, its kanban move between several queues. RabbitMQ counts these queues at
-     * different moments, so a kanban could be missing from all counts.
+     * Adjusts the counts, so that a queue counts as not empty while it has a spill (a disk buffer), or while its
+     * batches are being unpacked. In both cases, its kanban move between several queues. RabbitMQ counts these queues
+     * at different moments, so a kanban could be missing from all counts.
      */
     public static void adjustForSpills(Map<String, QueueCount> counts) {
         for (String name : List.copyOf(counts.keySet())) {
@@ -207,8 +207,8 @@ public final class QueueTracker {
     }
 
     /**
-     * Returns the latest time at which the service broker may have moved kanban out of an obsolete queue. Such a kanban
-     * can still be queued although every queue was seen empty, each at a different moment.
+     * Returns the latest time at which the service broker may have moved kanban out of an obsolete queue. Each queue is
+     * seen empty at a different moment, so a moved kanban can still be queued even after all queues were seen empty.
      */
     long movedAt() {
         return Math.max(movedAt, targets.changedAt());

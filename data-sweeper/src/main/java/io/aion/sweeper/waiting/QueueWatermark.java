@@ -13,8 +13,8 @@ final class QueueWatermark {
 
     private final SafetyMargins margins;
     /**
-     * A new value stays pending for {@link SafetyMargins#releaseDelayMillis}, because a message that has left may still be redelivered, or
-     * be on its way to the dead-letter queue.
+     * The current watermark. A new value first stays pending for {@link SafetyMargins#releaseDelayMillis}, because a
+     * message that has left may still be redelivered, or be on its way to the dead-letter queue.
      */
     private long watermark = Long.MIN_VALUE;
 
@@ -45,7 +45,7 @@ final class QueueWatermark {
         } else if (!count.isFifo()) {
             referenceTime = Long.MIN_VALUE;
         } else if (referenceTime == Long.MIN_VALUE) {
-            // Take a reference sample, unless its depth is 0. That depth is unconfirmed here, and would advance the
+            // Take a reference sample, unless the depth is 0. A depth of 0 is unconfirmed here, and would advance the
             // watermark although no message has left.
             referenceTime = count.depth() > 0 ? now : Long.MIN_VALUE;
             referenceDepth = count.depth();

@@ -36,7 +36,8 @@ public final class WaitingKanbanIndex {
     /** The value in {@link #queueByPath} that replaces the queue number for a parked kanban. */
     private static final short PARKED_QUEUE_ID = Short.MAX_VALUE;
     /**
-     * An entry's state: its kanban is queued, was handled according to the log, or may be parked (dead or unrouted).
+     * The states of an entry. Its kanban is queued, was handled according to the log, or may be parked (dead or
+     * unrouted).
      */
     private static final byte QUEUED = 0;
 
@@ -242,6 +243,7 @@ public final class WaitingKanbanIndex {
 
     /** Returns the location of a kanban that refers to the path. */
     public KanbanLocation locate(long pathHash) {
+        // As in add(), a real hash of 0 is stored as 1.
         int queueId = size == 0 ? WaitingPaths.ABSENT : queueByPath.get(pathHash == ANY_PATH ? 1 : pathHash);
         return switch (queueId) {
             case WaitingPaths.ABSENT -> NOWHERE;

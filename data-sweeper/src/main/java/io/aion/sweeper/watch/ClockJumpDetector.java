@@ -53,7 +53,8 @@ final class ClockJumpDetector {
             }
             return 0;
         }
-        // A suspension also moves the wall clock against the monotonic one, but is not a change of the clock.
+        // While the system is suspended, the wall clock also advances relative to the monotonic clock. That is not a
+        // jump, so subtract the suspended time.
         long newlySuspended = uptimeClock.getAsLong() - monotonicClock.getAsLong() - suspendedMillis;
         wallClockOffset += offsetChange;
         suspendedMillis += newlySuspended;

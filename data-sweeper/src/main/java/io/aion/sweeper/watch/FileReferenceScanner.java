@@ -38,6 +38,7 @@ final class FileReferenceScanner {
                 case 'L' -> matchesAt(json, i - "\"file".length(), "\"fileList") && !matchesAt(json, i, "List\":[]");
                 case 'P' -> matchesAt(json, i - "\"data".length(), "\"dataPath") && dataPathMayReferToFiles(json, i);
                 case 'y' -> matchesAt(json, i - "\"aion-pa".length(), "\"aion-payloads");
+                // A Unicode escape could spell a key in another way. The default case is a zero byte, as in UTF-16.
                 case '\\' -> matchesAt(json, i + 1, "u00");
                 default -> true;
             };

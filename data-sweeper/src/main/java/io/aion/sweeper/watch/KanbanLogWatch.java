@@ -52,9 +52,12 @@ final class KanbanLogWatch implements LogHandler, AutoCloseable {
     private final LogReader reader;
     private final LogFollower follower;
     private volatile long caughtUpAt = Long.MIN_VALUE;
-    /** When the last entry was read. The initial value is halved, so that subtracting it does not overflow. */
+    /**
+     * When the last entry was read. The initial value is half of Long.MIN_VALUE, so that subtracting it does not
+     * overflow.
+     */
     private volatile long lastEntryAt = Long.MIN_VALUE / 2;
-    /** The last known end offset of the log, and when it was queried. */
+    /** The last known end offset of the log, and when it was queried. The offset is Long.MAX_VALUE while unknown. */
     private volatile LogEnd logEnd = new LogEnd(Long.MAX_VALUE, 0);
 
     private int idlePolls;

@@ -166,7 +166,7 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
         try {
             state.write(checkpoint);
         } catch (IOException e) {
-            // Deletes only the incomplete temporary file.
+            // Delete the incomplete temporary file. The previous checkpoint stays.
             checkpoint.discard();
             log.debug("what is known of waiting kanban was not written down", e);
         }

@@ -37,7 +37,7 @@ final class QueuedKanbanState {
     private final LastUses lastUses = new LastUses();
     private final ClockJumpDetector jumpDetector;
     private @Nullable LogPosition position;
-    /** The last time at which kanban were missed, in epoch milliseconds. */
+    /** When kanban were last missed, in epoch milliseconds. All unseen kanban were sent before this time. */
     private long unseenBefore;
     /** The progress in the last checkpoint. Null forces the next checkpoint to be written. */
     private KanbanCheckpoint.@Nullable ReadProgress savedProgress;
