@@ -25,8 +25,8 @@ final class Bson {
     }
 
     /**
-     * Checks the length prefix and terminator, and throws H2's file corruption exception if they are wrong. H2 has no
-     * checksum for values.
+     * Checks the length prefix and terminator, because H2 has no checksum for values. Throws H2's file corruption
+     * exception if either is wrong.
      */
     static void checkFrame(byte[] bson) {
         if (bson.length <= Integer.BYTES

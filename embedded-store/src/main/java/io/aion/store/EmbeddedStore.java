@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EmbeddedStore implements AutoCloseable {
 
-    /** A command blocks its worker thread, so several are needed to keep a long scan from delaying writes. */
+    /** A command blocks its worker thread. With several threads, a long scan does not delay writes. */
     private static final int WORKER_THREADS = 8;
 
     private final StoreFile file;
@@ -64,6 +64,7 @@ public final class EmbeddedStore implements AutoCloseable {
         MongoServer server;
         try {
             if (shouldVerify) {
+                // Verify under the write lock. No commit is needed (false).
                 file.write(false, () -> {
                     verifyAll(file);
                     return null;

@@ -82,6 +82,7 @@ public final class EmbeddedStoreMain {
         }
     }
 
+    /** Logs the address, and atomically writes the port to the ready file if one is configured. */
     private static void announceReady(StoreOptions options, int port) throws Exception {
         log.info("accepting connections on {}:{}, data in {}", options.bindAddress(), port, options.dataFolder());
         if (options.readyFile() != null) {

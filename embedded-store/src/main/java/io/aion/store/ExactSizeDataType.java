@@ -6,8 +6,8 @@ import org.h2.mvstore.type.BasicDataType;
 import org.h2.mvstore.type.DataType;
 
 /**
- * Wraps an H2 data type so that it reports exact sizes. Unless both keys and values do, H2 estimates a page's size, and
- * may put many large documents on one page.
+ * Wraps an H2 data type so that it reports exact sizes. Unless both the key type and the value type do so, H2 estimates
+ * a page's size, and may put many large documents on one page.
  */
 final class ExactSizeDataType<T> extends BasicDataType<T> {
 

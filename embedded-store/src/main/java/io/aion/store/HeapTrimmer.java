@@ -15,6 +15,7 @@ final class HeapTrimmer {
      */
     private static final long MAX_GROWTH_BYTES = 16 << 20;
 
+    /** The lowest heap use seen since the last triggered collection. */
     private long baselineBytes = usedBytes();
 
     private HeapTrimmer() {}

@@ -13,7 +13,8 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query plan: the index and the key ranges to scan.
+ * A query plan: the index and the key ranges to scan. A scan yields positions, which are the keys under which a
+ * collection stores its documents.
  *
  * @param isOrdered whether the index yields the documents in the requested order
  * @param isReversed whether to scan the ranges in reverse
@@ -80,6 +81,7 @@ record IndexScan(StoreIndex index, List<Range> ranges, boolean isOrdered, boolea
                     .toList();
             fixedFieldCount++;
         }
+        // The name is empty if all fields are fixed. No bounds are found then.
         String nextField = fixedFieldCount < fields.size() ? fields.get(fixedFieldCount) : "";
         Object lowerBound = conditions.lowerBound(nextField);
         Object upperBound = conditions.upperBound(nextField);

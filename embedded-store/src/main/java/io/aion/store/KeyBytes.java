@@ -72,7 +72,9 @@ final class KeyBytes {
         return this;
     }
 
-    /** Appends a document's position, which keeps equal keys apart in a non-unique index. */
+    /**
+     * Appends a document's position (its key in the collection), which keeps equal keys apart in a non-unique index.
+     */
     KeyBytes addPosition(long position) {
         addLong(position);
         return this;
@@ -138,8 +140,8 @@ final class KeyBytes {
     }
 
     /**
-     * Writes the bytes, with 00 escaped as 00 FF, and then the terminator 00 00. A prefix thus sorts before longer
-     * values.
+     * Writes the bytes, with 00 escaped as 00 FF, and then the terminator 00 00. A value thus sorts before any longer
+     * value that starts with it.
      */
     private void addEscaped(byte[] bytes) {
         for (byte b : bytes) {

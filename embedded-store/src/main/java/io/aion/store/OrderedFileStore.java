@@ -38,6 +38,7 @@ class OrderedFileStore extends SingleFileStore {
      */
     private static final int MAX_SMALL_CHUNKS = 500;
 
+    /** A chunk with fewer blocks than this counts as small. */
     private static final int SMALL_CHUNK_BLOCKS = 64;
 
     private long bytesWritten;

@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
 /** Handles every MongoDB command for the databases in one data file. */
 final class StoreBackend extends AbstractMongoBackend {
 
+    /** The commands that run under the write lock, in lower case. An aggregation can write with {@code $out}. */
     private static final Set<String> WRITE_COMMANDS = Set.of(
             "insert",
             "update",

@@ -19,9 +19,11 @@ import org.h2.mvstore.MVMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A collection, stored as a map from an increasing position to a BSON document. New documents are appended, so random
- * IDs scatter only the small index entries. Writes are serialized (see {@link StoreFile}). Reads take no lock, and skip
- * documents that were deleted concurrently.
+ * A collection, stored as a map from position to BSON document. A position is a number that increases with each insert.
+ * New documents are thus appended, and random IDs scatter only the small index entries.
+ *
+ * <p>Writes run one at a time (see {@link StoreFile}). Reads take no lock, and skip documents that were deleted
+ * concurrently.
  */
 final class StoreCollection extends AbstractMongoCollection<Long> {
 
@@ -41,7 +43,9 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
     private final StoreFile file;
     private final MVMap<Long, byte[]> documents;
     private final MVMap<String, Long> metadata;
+    /** The metadata key under which the total size of the documents is stored, in bytes. */
     private final String sizeKey;
+    /** The indexes that are completely built, and that queries may therefore use. */
     private volatile List<StoreIndex> readyIndexes = List.of();
     private long nextPosition;
 

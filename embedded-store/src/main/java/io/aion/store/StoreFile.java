@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The H2 MVStore file that holds all maps. Writes are serialized, and reads take no lock. A commit stores all maps at
- * one version, and happens only between writes. After a crash, the file therefore holds a prefix of the writes, with
+ * The H2 MVStore file that holds all maps. Writes run one at a time, and reads take no lock. A commit stores all maps
+ * at one version, and happens only between writes. After a crash, the file therefore holds a prefix of the writes, with
  * every index consistent with its documents.
  */
 final class StoreFile implements AutoCloseable {
@@ -184,6 +184,7 @@ final class StoreFile implements AutoCloseable {
     }
 
     private void addAppendOnlyRequests(int delta) {
+        // Commit at once (true), so that the file holds all earlier writes.
         write(true, () -> {
             appendOnlyRequests += delta;
             store.setReuseSpace(appendOnlyRequests == 0);

@@ -24,6 +24,7 @@ final class StoreIndex extends Index<Long> {
     private final MVMap<String, Long> metadata;
     private final String mapName;
     private final boolean unique;
+    /** See {@link #isMultikey}. Stored as the metadata key {@code several/<mapName>}. */
     private volatile boolean multikey;
 
     StoreIndex(StoreFile file, String mapName, String name, List<IndexKey> keys, boolean unique, boolean sparse) {

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param readyFile file to which the port is written once the store is listening; {@code null} for none
  * @param cacheMegabytes size of the page cache, 1 to 1024. 16 MB hold the active pages and the upper index levels for a
  *     million kanban
- * @param commitInterval the commit interval. A crash loses at most this period of writes without {@code j: true}. The
- *     default is 500 ms, because each commit rewrites a path of pages in every changed map
+ * @param commitInterval the time between periodic commits. A crash loses at most this period of writes without
+ *     {@code j: true}. The default is 500 ms, because each commit rewrites a path of pages in every changed map
  */
 public record StoreOptions(
         String bindAddress,
