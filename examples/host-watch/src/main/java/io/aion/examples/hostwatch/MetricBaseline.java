@@ -33,8 +33,8 @@ final class MetricBaseline {
     }
 
     /**
-     * Returns how many standard deviations the value lies above the mean, and then adds the value to the baseline.
-     * Returns 0 during the warm-up.
+     * Returns how many standard deviations the value lies above the mean (negative if below), and then adds the value
+     * to the baseline. Returns 0 during the warm-up.
      */
     double scoreAndLearn(double value) {
         double deviations = valueCount < WARM_UP_COUNT ? 0 : (value - mean) / Math.max(minDeviation, Math.sqrt(variance));

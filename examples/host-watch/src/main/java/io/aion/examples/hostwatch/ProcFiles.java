@@ -20,7 +20,8 @@ final class ProcFiles {
             if (line.startsWith("cpu")) {
                 String[] fields = line.split("\\s+");
                 double total = 0;
-                // The last two fields (guest, guest_nice) are already counted in user and nice.
+                // Field 0 is the CPU's name. Fields 9 and 10 (guest, guest_nice) are skipped, because user and nice
+                // already include them.
                 for (int i = 1; i < Math.min(fields.length, 9); i++) {
                     total += Double.parseDouble(fields[i]);
                 }
@@ -55,6 +56,7 @@ final class ProcFiles {
         Map<String, Double> bytes = new LinkedHashMap<>();
         for (String line : diskstats) {
             String[] fields = line.strip().split("\\s+");
+            // Field 2 is the device name. Fields 5 and 9 are the sectors read and written.
             if (fields.length >= 10 && !isLoopOrRamDisk(fields[2])) {
                 bytes.put("disk." + fields[2] + ".read", Double.parseDouble(fields[5]) * SECTOR_BYTES);
                 bytes.put("disk." + fields[2] + ".written", Double.parseDouble(fields[9]) * SECTOR_BYTES);
@@ -72,6 +74,7 @@ final class ProcFiles {
                 String name = line.substring(0, colon).strip();
                 List<String> fields = new ArrayList<>(
                         List.of(line.substring(colon + 1).strip().split("\\s+")));
+                // Fields 0 and 8 are the bytes received and sent.
                 bytes.put("net." + name + ".in", Double.parseDouble(fields.get(0)));
                 bytes.put("net." + name + ".out", Double.parseDouble(fields.get(8)));
             }

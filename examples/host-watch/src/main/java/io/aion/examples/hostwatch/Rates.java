@@ -11,7 +11,7 @@ final class Rates {
 
     /**
      * Returns the busy fraction (0 to 1) of each CPU, the bytes per second of disks and networks, and the memory gauge
-     * unchanged. Omits a counter that is new or has decreased.
+     * unchanged. Omits the CPUs' total ticks, and any counter that is new or has decreased.
      */
     static Map<String, Double> between(Map<String, Double> before, Map<String, Double> after, double seconds) {
         Map<String, Double> rates = new LinkedHashMap<>();
