@@ -67,6 +67,7 @@ public record Applied(
                 before.masterFile().orElse(ServicesFile.empty()), after.masterFile().orElse(ServicesFile.empty())));
         List<WorkerChanges> workers = new ArrayList<>();
         after.workerParts().forEach((name, part) -> {
+            // A new worker has no old part, so compare with an empty one.
             DevicePart oldPart =
                     before.workerParts().getOrDefault(name, new DevicePart("", ServicesFile.empty(), List.of()));
             boolean hasMicroservices = !oldPart.file().microservices().isEmpty()

@@ -58,7 +58,7 @@ public final class DeliveringSource implements ServicesSource {
         byte[] text = ServicesText.toUtf8(bytes, maxBytes);
         // Parse the text only to find the files that it refers to. An error that affects only one worker must not make
         // the text invalid, or no file would be delivered. The parser downgrades such an error to a warning if the text
-        // is already in effect, so pass the text as the file in effect too.
+        // is already in effect, so pretend that it is.
         ParsedFile assumedInEffect = new ParsedFile(text, SplitFile.invalid(List.of()));
         List<String> referencedPaths = servicesDir.filesToUploadFor(ServicesText.parse(text, name(), maxBytes, fleet, assumedInEffect));
         Map<String, byte[]> contents = source.bundledFiles();

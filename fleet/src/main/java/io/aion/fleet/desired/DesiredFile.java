@@ -33,8 +33,8 @@ import org.slf4j.LoggerFactory;
  * manages). A file that reroutes messages is <em>pending</em> until the queues of the old route have drained.
  *
  * <p>The <em>source</em> holds the text that the user edits, and a <em>revision</em> is a stored copy of a valid text.
- * {@code SplitFile.own()} is this device's part, and is empty if the text is invalid. A <em>roll-out</em> sends changed
- * parts to the workers in steps. If the roll-out is rolled back, the earlier text takes effect again.
+ * {@code SplitFile.masterFile()} is this device's part, and is empty if the text is invalid. A <em>roll-out</em> sends
+ * changed parts to the workers in steps. If the roll-out is rolled back, the earlier text takes effect again.
  */
 public final class DesiredFile implements DesiredState, PendingFile, AutoCloseable {
 
@@ -120,8 +120,8 @@ public final class DesiredFile implements DesiredState, PendingFile, AutoCloseab
     @Override
     public Optional<MovedEdges> pendingEdges() {
         if (runningFile.pendingEdges().isPresent()) {
-            // On a standby service broker, check whether the active one has put the file into effect by now. The file
-            // may keep waiting (true), and there is nothing to store.
+            // On a standby service broker, check whether the active one has put the file into effect by now. If not,
+            // the file stays pending (true). There is nothing to store.
             activate(true, () -> {});
         }
         return runningFile.pendingEdges();
@@ -397,7 +397,7 @@ public final class DesiredFile implements DesiredState, PendingFile, AutoCloseab
     }
 
     private void accept(SplitFile parsed, byte[] content) {
-        // `following` carries over the previous file's renames of microservices.
+        // Carry over the previous file's renames of microservices.
         split = parsed.withRenamesFrom(split.masterFile().orElse(ServicesFile.empty()));
         validText = content;
         activate(true, this::storeRevision);

@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param folder the folder that holds the revisions. Unless another source is used, it also holds {@code services.yml}
  *     or {@code project.yml}
  * @param maxBytes the maximum file size in bytes
- * @param maxRevisions the number of files to keep in the subfolder {@code maxRevisions}
+ * @param maxRevisions the number of revisions to keep in the subfolder {@code revisions}
  * @param pollInterval the polling interval, for file systems without change notifications
  */
 public record DesiredSettings(Path folder, long maxBytes, int maxRevisions, Duration pollInterval) {

@@ -28,6 +28,7 @@ final class FolderSource implements ServicesSource {
     private final Path folder;
     private final long sizeLimitBytes;
     private final Duration pollInterval;
+    /** The last content that stayed unchanged for {@link #DEBOUNCE_DELAY}, or null if there is none yet. */
     private byte @Nullable [] stableContent;
     private @Nullable FolderWatch watch;
 
@@ -66,7 +67,7 @@ final class FolderSource implements ServicesSource {
     @Override
     public SourceContent readContent(long maxBytes) throws IOException {
         Path file = findFile();
-        // The argument of Missing is the advice that the user gets.
+        // Missing takes the advice to show to the user.
         return Files.exists(file)
                 ? new SourceContent.Text(read(file, maxBytes))
                 : new SourceContent.Missing("aionctl apply -f FILE");
@@ -105,8 +106,8 @@ final class FolderSource implements ServicesSource {
     }
 
     /**
-     * Reports a change only once the content is stable. A partly written file can be valid YAML that lacks
-     * microservices. Each further write triggers another call.
+     * Calls {@code onChange} unless the content is still changing, because a partly written file can be valid YAML that
+     * lacks microservices. Each further write triggers this method again.
      */
     private void notifyIfStable(Runnable onChange) {
         try {

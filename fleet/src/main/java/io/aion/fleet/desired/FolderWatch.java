@@ -95,6 +95,7 @@ final class FolderWatch implements AutoCloseable {
         }
     }
 
+    /** Registers the folder for change notifications. Returns null if that fails. */
     private @Nullable WatchKey register(WatchService service) {
         try {
             return folder.register(

@@ -175,7 +175,7 @@ final class Revisions {
         AtomicFile.shared(folder.resolve(id)).write(content);
         AtomicFile.shared(folder.resolve(id + AUTHOR_SUFFIX))
                 .write((currentAuthor.via() + "\n" + currentAuthor.name()).getBytes(StandardCharsets.UTF_8));
-        // Keep the newest maxRevisions revisions. Always keep the revision in effect and the pending ones.
+        // Delete all but the newest maxRevisions revisions. Never delete the revision in effect or a pending one.
         List<Revision> stored = list();
         for (Revision old : stored.subList(
                 Math.min(Math.max(maxRevisions, currentAndPending().size()), stored.size()), stored.size())) {
@@ -190,6 +190,7 @@ final class Revisions {
         return "-" + ContentHash.of(content).substring(0, 12) + ".yml";
     }
 
+    /** Writes a revision's part file if it has changed, or deletes the file if there is no part. */
     private void storePart(String id, Optional<String> part) throws IOException {
         Path file = folder.resolve(id + ServicesView.OWN_PART_SUFFIX);
         if (part.isEmpty()) {

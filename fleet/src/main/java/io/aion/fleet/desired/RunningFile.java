@@ -39,8 +39,8 @@ final class RunningFile {
      * Returns the edges that must drain before {@code next} takes effect.
      *
      * <p>Inserting a microservice into an edge, or removing one from it, normally needs no wait. The exception is a
-     * sender in {@link #rejectedSenders}. Such a sender resends each rejected kanban, and its other receivers recognize
-     * the duplicate only on the old route. Once such an edge is pending, it stays in the result.
+     * sender in {@link #rejectedSenders}. Such a sender resends each rejected kanban. Its other receivers recognize the
+     * duplicate only if it takes the old route. Once such an edge is pending, it stays in the result.
      */
     Optional<MovedEdges> edgesToDrain(ServicesFile next) {
         return file.flatMap(running -> MovedEdges.of(running, next, backlogs)

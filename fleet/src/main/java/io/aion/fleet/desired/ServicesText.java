@@ -73,7 +73,7 @@ public final class ServicesText {
                             .noneMatch(error -> error.line() == fault.line() && error.column() == fault.column()));
             return SplitFile.invalid(Stream.concat(lostWorkerErrors.stream(), otherFaults).toList());
         }
-        // own() is this device's part, and is empty if the whole file is invalid.
+        // masterFile() is this device's part, and is empty if the whole file is invalid.
         if (split.masterFile().isEmpty() || !Applied.containsError(split.faults())) {
             return split;
         }

@@ -18,6 +18,7 @@ record BlockDevice(Path folder) {
     /** The sector size in the sysfs file {@code stat}, which is the same for every disk. */
     private static final int SECTOR_BYTES = 512;
 
+    /** The zero-based index of the sectors written among the fields of {@code stat}. */
     private static final int SECTORS_WRITTEN_FIELD = 6;
 
     /**

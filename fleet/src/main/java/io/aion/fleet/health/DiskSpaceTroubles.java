@@ -63,7 +63,7 @@ final class DiskSpaceTroubles {
                         .toString());
     }
 
-    /** Combines the spills of one receiver, which has a spill for each of its queues. */
+    /** Combines the spills of one receiver into alerts. A receiver has one spill for each of its queues. */
     private static List<DeviceTrouble> ofSpills(String receiver, List<Spilled> spills) {
         long kanbanCount = spills.stream().mapToLong(Spilled::kanban).sum();
         Optional<Double> hoursLeft =

@@ -33,6 +33,7 @@ final class HealthTally {
     private long deadLetterCount = -1;
 
     private long totalDeadLettered;
+    /** The time of the last new dead letter. The initial value is old enough to raise no alert. */
     private long lastDeadLetterAt = -Troubles.ALERT_RETENTION_MS;
     private DeviceTrouble deadLetterAlert = PipelineTrouble.GIVES_UP.createAlert("", "");
     private DeviceTrouble worstAlert = HEALTHY;
@@ -64,7 +65,8 @@ final class HealthTally {
 
     /** Updates the counters, and builds the health report from the facts and their alerts. */
     WorkerHealth buildReport(HealthFacts facts, List<DeviceTrouble> troubles, long now) {
-        // The counts are complete if RabbitMQ reports its queue lengths and these three services respond.
+        // The counts are complete if RabbitMQ reports its queue lengths (uncountedMs is null), and none of these three
+        // services is unreachable ("silent").
         boolean isComplete = facts.board().uncountedMs() == null
                 && Stream.of("service-broker", "status-kanban", "avis-backend").noneMatch(facts.silent()::containsKey);
         updateCounters(facts);

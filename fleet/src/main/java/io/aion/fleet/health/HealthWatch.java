@@ -48,6 +48,7 @@ public final class HealthWatch {
     private final long startNanos = System.nanoTime();
     private final AtomicBoolean isChecking = new AtomicBoolean();
     private volatile @Nullable WorkerHealth latestHealth;
+    /** The start of the last background check. The initial value makes the first check due at once. */
     private long checkedAtMs = -CHECK_INTERVAL.toMillis();
     private HealthFacts facts = HealthFacts.NONE;
     /** The total number of dead letters when their details were last read. */
@@ -91,8 +92,8 @@ public final class HealthWatch {
     /**
      * Returns a result that is at most 2 s old, and runs a check if necessary.
      *
-     * @param includeDeadLetters whether to group dead letters by microservice. While the dead letters are being read, other
-     *     readers briefly can't see them
+     * @param includeDeadLetters whether to group dead letters by microservice. That requires reading the dead letters,
+     *     which briefly hides them from other readers
      */
     public synchronized WorkerHealth current(boolean includeDeadLetters) {
         WorkerHealth health = latestHealth;

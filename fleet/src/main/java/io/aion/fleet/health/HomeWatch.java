@@ -28,6 +28,7 @@ public final class HomeWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(HomeWatch.class);
     private static final long SAMPLE_INTERVAL_MS = Duration.ofMinutes(1).toMillis();
+    /** How long the notice of a one-time event is shown. */
     private static final long EVENT_RETENTION_MS = Duration.ofHours(1).toMillis();
 
     private final Path folder;

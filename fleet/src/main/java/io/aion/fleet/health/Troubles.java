@@ -31,6 +31,7 @@ final class Troubles {
     /** How long a failed instance must run to count as recovered, so that its alert does not flap with each restart. */
     private static final long RECOVERY_TIME_MS = 10_000;
 
+    /** How long an instance may be obstructed (unable to start) before it counts as down. */
     private static final long OBSTRUCTED_TIMEOUT_MS = 30_000;
     /** The startup timeout is long, because pulling a large image takes minutes. */
     private static final long STARTUP_TIMEOUT_MS = 300_000;
@@ -70,7 +71,7 @@ final class Troubles {
         collector.checkLiveStatus(facts.board(), facts.parked());
         collector.checkOtherServices(facts);
         collector.alerts.addAll(homeAlerts);
-        // `silent` lists the services that did not respond. `uncountedMs` is null while RabbitMQ reports queue lengths.
+        // silent() lists the services that did not respond. uncountedMs() is null while RabbitMQ reports queue lengths.
         boolean isLiveStatusUnknown =
                 facts.silent().containsKey("status-kanban") || facts.board().uncountedMs() != null;
         Map<List<String>, String> startTimes = new HashMap<>();
@@ -120,6 +121,7 @@ final class Troubles {
      * Classifies an instance. {@link PipelineTrouble} lists the most severe kind first, so the smallest is the worst.
      */
     private static PipelineTrouble kindOf(Instance instance) {
+        // failures() counts consecutive failures, and forMs() is how long the instance has been in its condition.
         boolean keepsFailing = instance.failures() >= FAILURES_UNTIL_DOWN;
         PipelineTrouble defaultKind = instance.failures() > 1 ? PipelineTrouble.CRASHING : PipelineTrouble.NONE;
         return switch (instance.condition()) {
@@ -208,6 +210,7 @@ final class Troubles {
         if (facts.log() instanceof HealthFacts.Log(long seconds, String message) && !message.isEmpty()) {
             alerts.add(PipelineTrouble.LOG_BEHIND.createAlert("", message).withFigures(Map.of("seconds", (double) seconds)));
         }
+        // staysAtPercent() is the disk usage that remains after a sweep; null unless it is too high.
         if (facts.disk().staysAtPercent() instanceof Double percent) {
             String reason = "the rules of the data-sweeper delete too few files";
             alerts.add(PipelineTrouble.DISK.createAlert("", reason).withFigures(Map.of("percent", percent)));

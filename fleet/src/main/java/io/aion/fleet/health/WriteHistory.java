@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Keeps a day of samples of a disk's write counter, about a minute apart. Times are monotonic milliseconds. */
 final class WriteHistory {
 
-    /** At this rate, a card rated for 30 TB lasts 8 years. */
+    /** The daily limit: 10 GB. At this rate, a flash card rated for 30 TB lasts 8 years. */
     static final long MAX_BYTES_PER_DAY = 10_000_000_000L;
 
     private static final long DAY_MS = Duration.ofDays(1).toMillis();

@@ -19,7 +19,7 @@ public final class EventPlanner {
     /** How long an alert must last, so that a normal startup creates no Events. */
     private static final long DEBOUNCE_MS = 20_000;
 
-    /** The interval for repeating an open alert. By default, Kubernetes deletes an Event after an hour. */
+    /** The interval for repeating an open alert: 50 minutes. By default, Kubernetes deletes an Event after an hour. */
     private static final long REPEAT_INTERVAL_MS = 3_000_000;
 
     /**
@@ -29,7 +29,13 @@ public final class EventPlanner {
      */
     public record DueEvent(boolean isWarning, String reason, String message) {}
 
-    /** An open alert. Its next Event is due at {@code dueAt}. */
+    /**
+     * An open alert.
+     *
+     * @param reason the alert's reason when its last Event was created; empty before the first Event
+     * @param dueAt when its next Event is due; {@link Long#MAX_VALUE} for never
+     * @param needsClearedEvent whether to create an Event when the alert ends
+     */
     private record TrackedAlert(String title, String reason, long dueAt, boolean needsClearedEvent) {}
 
     private final Map<String, TrackedAlert> trackedAlerts = new HashMap<>();

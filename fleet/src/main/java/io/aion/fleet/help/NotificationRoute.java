@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
  */
 record NotificationRoute(Set<String> services) {
 
+    /** Matches an instance name such as {@code press-001} or {@code press-001.2}. Group 1 is the microservice. */
     private static final Pattern INSTANCE_NAME = Pattern.compile("^(.+)-\\d{3}(?:\\.\\d+)?$");
 
     /**

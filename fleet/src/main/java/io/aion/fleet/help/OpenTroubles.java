@@ -108,6 +108,7 @@ final class OpenTroubles {
      */
     List<TroubleNotification> update(List<DeviceTrouble> currentAlerts, long now, Instant wallClockTime) {
         currentAlerts.forEach(trouble -> track(trouble, now, wallClockTime));
+        // Forget the alerts that disappeared during their raise delay.
         openAlerts.values().removeIf(entry -> entry.phase == AlertPhase.SEEN && entry.lastSeenAt < now);
         List<TroubleNotification> due = new ArrayList<>();
         for (TrackedTrouble entry : List.copyOf(openAlerts.values())) {
@@ -119,6 +120,7 @@ final class OpenTroubles {
                     && !isSecondary(entry.trouble)) {
                 entry.phase = AlertPhase.DUE;
             }
+            // A one-time alert ends without a notification.
             if (entry.isCleared(now) && !entry.trouble.at().isEmpty()) {
                 openAlerts.remove(keyOf(entry.trouble));
             } else if (entry.phase == AlertPhase.DUE || entry.isCleared(now)) {
@@ -169,6 +171,8 @@ final class OpenTroubles {
             return false;
         }
         String group = Debounce.of(entry.trouble).group();
+        // An instance's restart may fix its own stalled microservice. The restart of one of AION's components may fix
+        // any stalled microservice or server.
         return NotificationRoute.serviceOf(restart.subject())
                 .map(service -> group.equals("slow") && service.equals(entry.trouble.subject()))
                 .orElse(group.equals("slow") || group.equals(SERVER_GROUP));

@@ -40,7 +40,7 @@ final class MissingPins {
         Map<String, ProgramSnapshots.FolderReference> folders = ProgramSnapshots.requiredFolders(split);
         Map<String, String> oldPins = ProgramPins.read(inEffect.text());
         Map<String, String> pins = ProgramPins.read(text);
-        // The pin UPLOADED records the version of all files that `aionctl apply` has uploaded.
+        // The pin UPLOADED_FILES records the version of all files that `aionctl apply` has uploaded.
         boolean hasNewUpload = pins.get(ProgramFolders.UPLOADED_FILES) instanceof String id
                 && !id.equals(oldPins.get(ProgramFolders.UPLOADED_FILES));
         // Same text and same uploaded files: keep the old pins, and pin only the folders that are newly in use.

@@ -85,7 +85,7 @@ public final class NonApiChangeAuditor {
     }
 
     /**
-     * Remembers a value in the file {@code audit/NAME}. If the value has changed, calls {@code onChange} with the
+     * Remembers a value in the file {@code audit/<fileName>}. If the value has changed, calls {@code onChange} with the
      * previous value, which is empty the first time.
      */
     private void rememberAndNotify(String fileName, String value, Consumer<String> onChange) {

@@ -42,7 +42,8 @@ public final class OriginalWorkers {
     /**
      * A connected worker.
      *
-     * @param lastSentText the text of the part that it received last
+     * @param lastSentText the text of the part that was last sent to it; empty before the first
+     * @param startedServices whether the worker has started each microservice, by name
      */
     private record WorkerSession(String address, Connection connection, String lastSentText, Map<String, Boolean> startedServices) {}
 
@@ -209,7 +210,9 @@ public final class OriginalWorkers {
                 && part.file().microservices().isEmpty();
     }
 
-    /** Suppresses repeats, because a refused worker restarts and reconnects continually. */
+    /**
+     * Logs a warning unless it equals the previous one, because a refused worker restarts and reconnects continually.
+     */
     private void warnOnce(String message) {
         if (!message.equals(lastWarning)) {
             lastWarning = message;

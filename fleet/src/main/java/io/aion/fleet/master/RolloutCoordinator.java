@@ -198,7 +198,7 @@ final class RolloutCoordinator {
         // The identity check avoids comparing all parts on every report.
         @SuppressWarnings("ReferenceEquality")
         boolean isUnchanged = inEffect.split() == plannedFile && state == plannedState;
-        // own() is empty while the master has no valid file.
+        // masterFile() is empty while the master has no valid file.
         if (isUnchanged || inEffect.split().masterFile().isEmpty()) {
             return true;
         }

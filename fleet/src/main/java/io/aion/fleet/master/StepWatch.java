@@ -82,8 +82,8 @@ final class StepWatch {
         regressionSinceNanos = verdict.hasRegression() ? regressionSinceNanos : evaluatedAtNanos;
         verdict = activity.compare(state, rollout, changes);
         // Long after the change, rates and handling times differ for unrelated reasons, so only failures count. That
-        // applies in two cases: all steps have passed or were skipped (accepted), or the step has had no kanban for too
-        // long.
+        // applies if all steps have passed or were skipped (the roll-out was accepted), or if the step has had no
+        // kanban for too long.
         if (rollout.wasAccepted() || hasTimedOut()) {
             verdict = verdict.onlyFailures(changes.values().stream()
                     .flatMap(entry -> entry.servicesToTest().stream())

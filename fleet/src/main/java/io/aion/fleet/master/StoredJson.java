@@ -24,6 +24,7 @@ final class StoredJson<T> {
     private final Path file;
     private final Class<T> type;
     private volatile @Nullable T value;
+    /** The bytes that were last read from or written to the file. */
     private byte[] lastContent = {};
     private boolean isDirty;
     private boolean isFailureLogged;

@@ -75,11 +75,11 @@ final class WorkerActivity {
         // An empty version during an upgrade means that the worker is restarting into the new AION. Count the worker as
         // changed. Otherwise the roll-out would move on and give further workers an untested version.
         boolean isUpgrading = change.change().changesAionVersion() && history.version().isEmpty();
-        // Second argument (can the worker help to test now?): it reports and is not upgrading. If it runs the new
-        // version, it must also send metrics. If not, it must not be held.
+        // The second argument is whether the worker can help to test now. It must be reporting and not upgrading. It
+        // must also send metrics if it runs the new version, or else not be held.
         //
-        // Fifth argument (would it accept the change?): it reports, is not held, lets this master manage it ("obeys"),
-        // and has not refused this version.
+        // The fifth argument is whether the worker would accept the change. It must be reporting, not be held, let this
+        // master manage it ("obeys"), and not have refused this version.
         return new AffectedWorker(
                 name,
                 report != null && !isUpgrading && !(runsNewVersion ? history.lacksMetrics(currentSlot()) : isHeld),

@@ -83,6 +83,7 @@ final class WorkerList {
         replaceJoined(originalWorkers, whereRunsOriginal(false));
     }
 
+    /** Merges the two lists and stores the result if it is new. If both lists have a name, {@code changed} wins. */
     private void replaceJoined(Collection<Worker> changed, List<Worker> others) throws IOException {
         Map<String, Worker> byName = new TreeMap<>();
         Stream.concat(others.stream(), changed.stream()).forEach(worker -> byName.put(worker.name(), worker));

@@ -241,6 +241,7 @@ public final class Workers {
      * no record of it. Otherwise returns null.
      */
     private @Nullable String unknownPartVersion(String worker, WorkerState state, FileStatus runningFile) {
+        // If the worker does not report whether its file was edited, use what this master has detected.
         boolean isEdited = Objects.requireNonNullElse(runningFile.edited(), state.manuallyEditedAt != null);
         boolean isKnown = runningFile.version().isEmpty()
                 || runningFile.version().equals(state.version)
@@ -345,6 +346,7 @@ public final class Workers {
         return worker.equals(holds.ledger().first()) ? "it gets each change first" : "";
     }
 
+    /** Logs a worker's state and reason if they have changed. */
     private static void logChange(String worker, WorkerState state, Decision decision) {
         String line = decision.toStatus(worker, 0, "").state() + (decision.reason().isEmpty() ? "" : ": " + decision.reason());
         if (!line.equals(state.lastLoggedStatus)) {

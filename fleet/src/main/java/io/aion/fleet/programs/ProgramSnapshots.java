@@ -109,7 +109,8 @@ public final class ProgramSnapshots {
                 if (reference.equals(FolderReference.AION_ARCHIVES) && mode != PinMode.LEAVE) {
                     archives.verify(folder);
                 }
-                // NONE means that the folder is not distributed. A snapshot below replaces this pin.
+                // NONE means that the folder is not distributed. If the folder still exists, its snapshot replaces this
+                // pin.
                 if (pinnedBefore.contains(name)) {
                     pins.put(name, ProgramPins.NONE);
                 }

@@ -48,12 +48,13 @@ public final class ActivityHistory {
 
     private final Map<String, Long> firstKanbanSlots = new HashMap<>();
     private String version = "";
+    /** The slot in which the worker first reported its current part. */
     private long changeSlot;
     private @Nullable WorkerHealth lastHealth;
     private long lastHealthSlot;
 
     /**
-     * Records a report. A repeated report has no effect.
+     * Records a report. A repeated report adds no activity.
      *
      * @param partVersion the version of the part that the worker runs
      */

@@ -68,6 +68,7 @@ public record Rollout(
             if (workerCount >= 10) {
                 steps.add(new Step("tenth", workerCount / 10, List.of(), ""));
             }
+            // Subtract the first step's single worker and the tenth, which is 0 for fewer than ten workers.
             remaining -= 1 + workerCount / 10;
         }
         String note = workerCount > 1 && mustChangeTogether ? "all at once, because edges between devices change" : "";

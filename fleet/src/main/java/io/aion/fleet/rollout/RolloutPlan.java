@@ -99,6 +99,7 @@ public final class RolloutPlan {
         while (!next.atLastStep()) {
             next = next.atNextStep().withStep(List.of(), Step.PROMOTED_NOTE);
         }
+        // The last step takes all remaining workers, so the count of 0 is ignored.
         next = addWorkers(next, workers, 0).withState(State.PROMOTED);
         return isTested ? next.ended(State.PROMOTED, verdict, "", now) : next;
     }
@@ -253,7 +254,7 @@ public final class RolloutPlan {
         workers.stream()
                 .filter(worker -> reachedWorkers.contains(worker.name()))
                 .forEach(worker -> coveredServiceSets.add(worker.microservices()));
-        // The smallest worker is the best, and false sorts before true.
+        // The worker that sorts first is the best. False sorts before true.
         Comparator<AffectedWorker> preference = Comparator.comparing((AffectedWorker worker) -> !worker.wouldAccept())
                 .thenComparing(worker -> !worker.isPreferredFirst())
                 .thenComparing(AffectedWorker::hasAlert)

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param steps the steps in order
  * @param evidence the compared metrics, regressions first
  * @param givenUp the number of dead-lettered kanban since the change, by device
- * @param away the affected workers that are not connected
+ * @param away the affected workers that are not held, but are disconnected, upgrading or missing their metrics
  * @param held the workers that keep their current share of services.yml regardless of the roll-out
  * @param untried whether the step has exceeded its maximum duration without kanban. Such a step keeps waiting
  * @param trial the status of the dry run for a step without kanban; empty if there is none

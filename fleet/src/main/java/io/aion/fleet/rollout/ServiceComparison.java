@@ -26,7 +26,9 @@ import org.jspecify.annotations.Nullable;
 final class ServiceComparison {
 
     private static final int MAX_STANDARD_DEVIATIONS = 5;
+    /** The throughput can count as a regression only below this share of the expected value. */
     private static final double MIN_RATE_RATIO = 0.7;
+    /** The handling time can count as a regression only above this multiple of the expected value. */
     private static final double MAX_TIME_RATIO = 2;
 
     /** The slowdown that is always tolerated, because scheduling jitter alone can double a shorter handling time. */
@@ -114,7 +116,8 @@ final class ServiceComparison {
         GroupActivity control = controlSinceChange();
         Activity current = canary.current();
         double usualDownShare = expectedRate(canary, control, Activity::downSeconds, Activity::seconds);
-        // Beyond the usual values, tolerate being down for 25 % of the time, and 0.1 restarts a minute.
+        // Beyond the usual values, tolerate being down for 25 % of the time, and 0.1 restarts a minute. Long.MIN_VALUE
+        // selects all retained slots.
         boolean isDownTooLong = isMeasuredLongEnough(canary, Long.MIN_VALUE) && current.downSeconds() > current.seconds() * (0.25 + usualDownShare);
         double expected =
                 minutes(current) * (0.1 + expectedRate(canary, control, Activity::restarts, ServiceComparison::minutes));
@@ -161,6 +164,7 @@ final class ServiceComparison {
         double currentMillis = orZero(millisPerKanban.apply(canary.current()));
         double baselineMillis = orZero(millisPerKanban.apply(canary.baseline()));
         double controlBaselineMillis = orZero(millisPerKanban.apply(control.baseline()));
+        // The drift is the factor by which the control group has slowed down, and at least 1.
         double drift = controlBaselineMillis == 0 ? 1 : Math.max(1, orZero(millisPerKanban.apply(control.current())) / controlBaselineMillis);
         boolean isRegression = isMeasuredLongEnough(canary, firstStableSlot(canary))
                 && Math.min(canary.current().handled(), canary.baseline().handled()) >= MIN_KANBAN_FOR_TIMING

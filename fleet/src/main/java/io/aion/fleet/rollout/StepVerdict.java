@@ -25,15 +25,14 @@ public record StepVerdict(List<Evidence> evidence, boolean enough, Map<String, L
      * Compares the changed workers with their own metrics from before the change, and with a control group.
      *
      * @param changedWorkers the workers that run the change
-     * @param controlGroup the control group
      */
     public static StepVerdict of(List<ComparedWorker> changedWorkers, List<ComparedWorker> controlGroup) {
         Set<String> services = new TreeSet<>();
         Map<String, Long> deadLetterCounts = new TreeMap<>();
         for (ComparedWorker worker : changedWorkers) {
             services.addAll(worker.history().services());
-            // The services include the pseudo-service DEVICE, the total of the whole device. Take the largest count,
-            // because that total can lag behind the count of one microservice.
+            // The services include the pseudo-service WHOLE_DEVICE, the total of the whole device. Take the largest
+            // count, because that total can lag behind the count of one microservice.
             worker.history().services().stream()
                     .map(service -> worker.history().total(service).givenUp())
                     .filter(count -> count > 0)

@@ -15,7 +15,7 @@ import java.util.Objects;
 public record LinkCall(
         String method, String path, Map<String, String> headers, byte[] body, boolean operator, int limit) {
 
-    /** The maximum body size. Both sides hold a body in memory, and it delays the worker's reports. */
+    /** The maximum body size. Both sides hold a body in memory, and sending it delays the worker's reports. */
     public static final int MAX_BODY_BYTES = 4 << 20;
 
     public LinkCall {

@@ -108,6 +108,7 @@ public final class MasterLink implements AutoCloseable {
                 broker, programs, path -> call(LinkCall.get(path), DeviceApi.TIMEOUT), servicesFile, wakeSignal::release);
         this.servicesFile = servicesFile;
         this.settings = settings;
+        // The delay doubles after each attempt.
         backoff = new Backoff(INITIAL_BACKOFF, settings.maxBackoff(), 2);
     }
 

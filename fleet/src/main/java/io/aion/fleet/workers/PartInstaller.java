@@ -99,8 +99,8 @@ final class PartInstaller implements AutoCloseable {
     }
 
     /**
-     * Cancels the fetch for an older part, then applies the newest part or starts fetching its programs. Call it from
-     * only one thread.
+     * Applies the offered part, or starts fetching its programs. First cancels any fetch for an older part. Call it
+     * from only one thread.
      */
     void install(String masterName) throws InterruptedException {
         if (!(pendingOffer.getAndSet(null) instanceof OfferedPart(Assignment part, boolean isFetched))

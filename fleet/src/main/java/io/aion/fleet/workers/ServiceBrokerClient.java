@@ -22,8 +22,8 @@ import tools.jackson.databind.json.JsonMapper;
 public final class ServiceBrokerClient {
 
     /**
-     * Shorter than the idle timeout of the connections between devices, so that a slow call does not drop such a
-     * connection.
+     * The request timeout. It is shorter than the idle timeout of the connections between devices, so that a slow call
+     * does not drop such a connection.
      */
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 

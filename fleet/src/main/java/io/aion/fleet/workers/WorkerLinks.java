@@ -58,6 +58,7 @@ public final class WorkerLinks implements AutoCloseable {
         private final LinkCalls calls;
         private final BlockingQueue<LinkMessage> outbox = new LinkedBlockingQueue<>();
         private volatile WorkerReport report;
+        /** The version last queued; empty if the worker needed no part, and null before the first offer. */
         private @Nullable String offeredVersion;
         private long offeredAtNanos;
 
