@@ -11,9 +11,9 @@ import org.springframework.util.unit.DataSize;
  * to MongoDB.
  *
  * @param prefetch number of messages that RabbitMQ may send ahead. The default of 64 keeps the stream flowing
- * @param gather delay before each read, in which messages accumulate; up to five times as long under low load. The
- *     default of 5 ms batches the reads, and lets a kanban reach its receiver before it is logged. It still allows
- *     12,800 messages per second
+ * @param gather delay before each read, which lets messages accumulate. Under low load, the delay is up to five times
+ *     as long. The default of 5 ms batches the reads, and lets a kanban reach its receiver before it is logged. It
+ *     still allows 12,800 messages per second
  * @param batchKanban maximum number of kanban in a batch. The default is 500, because a larger batch is no faster
  * @param batchBytes maximum size of a batch. The default is 1 MB, because a decoded batch takes up to ten times its
  *     size
@@ -73,7 +73,7 @@ public record KanbanReplicatorProperties(
     }
 
     /**
-     * The retention of the log. Each clean-up deletes the kanban beyond any of the limits.
+     * The retention of the log. Each clean-up deletes the kanban that exceed any of the limits.
      *
      * @param maxAge age at which kanban are deleted. The default is 7 days, as in RabbitMQ's stream
      * @param maxKanban maximum number of kanban. The default of 20,000,000 holds 7 days of 10 readings a second that

@@ -182,7 +182,7 @@ public final class Replicator implements AutoCloseable {
             }
         }
         if (documents.isEmpty()) {
-            // The batch has only progress reports, which are not stored.
+            // The batch has only progress reports of microservices, which are not stored.
             long sentMicros = batch.getLast().sentMicros();
             watermark.recordBatch(sentMicros > 0 ? sentMicros : now, now);
             return false;

@@ -32,8 +32,8 @@ final class StoreWatermark {
         if (!isCaughtUp || newestMicros > watermark) {
             watermark = Math.min(newestMicros, nowMicros);
         }
-        // If the reader had caught up, or the kanban is under a second old, one more empty poll shows the end of the
-        // stream.
+        // If the reader had caught up, or the kanban is less than a second old, a single empty poll is enough to detect
+        // the end of the stream.
         emptyPolls = isCaughtUp || nowMicros - newestMicros < 1_000_000 ? EMPTY_POLLS_AT_END - 1 : 0;
         isCaughtUp = false;
     }

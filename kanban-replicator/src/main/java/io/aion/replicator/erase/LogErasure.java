@@ -47,7 +47,10 @@ public final class LogErasure {
      * as large.
      */
     private static final long MAX_BYTES = 8 << 20;
-    /** The number of kanban at which the search for descendants stops. The second phase finds the remaining ones. */
+    /**
+     * The total number of matches and descendants at which the search for descendants stops. The second phase finds the
+     * remaining descendants.
+     */
     private static final int MAX_DESCENDANTS = 5_000;
     /** The time limit of one search. The next call continues where the search stopped. */
     private static final long TIME_LIMIT_NANOS = Duration.ofSeconds(2).toNanos();
@@ -62,7 +65,7 @@ public final class LogErasure {
     private final Clock clock;
 
     /**
-     * Creates the erasure for a store.
+     * Creates an instance that erases from the given store.
      *
      * @param clock the clock by which kanban are dated
      */
@@ -160,6 +163,7 @@ public final class LogErasure {
         KanbanResult children = findChildren(ids, refs.stream().map(Ref::flow).collect(Collectors.toSet()));
         KanbanResult all = withDescendants(Stream.concat(storedAgain.kanban().stream(), children.kanban().stream())
                 .toList());
+        // If a limit cut this page short, tell the caller that more matches follow once these are erased.
         return new Answer(
                 toItems(all.kanban()),
                 SECOND_PHASE_PREFIX + refs.getLast().id(),
@@ -220,9 +224,9 @@ public final class LogErasure {
     }
 
     /**
-     * Records that the kanban belong to an erasure. If {@code chosen.remove()} is set, their files are already deleted,
-     * and the kanban are also removed from the log. Otherwise they are recorded as waiting for removal. The record is
-     * written before the removal, so that the search finds the kanban again after a crash.
+     * Records that the kanban belong to an erasure. If the request's {@code remove} flag is set, their files are
+     * already deleted, and the kanban are also removed from the log. Otherwise they are recorded as waiting for
+     * removal. The record is written before the removal, so that the search finds the kanban again after a crash.
      *
      * @return the number of kanban removed
      * @throws DataAccessException if the store is unreachable
@@ -243,6 +247,7 @@ public final class LogErasure {
     long removeSpan(Span span) {
         LogSelection expired = toSelection(span);
         long removedCount = 0;
+        // Remove full pages until a shorter page shows that nothing is left.
         for (long count = PAGE_SIZE; count == PAGE_SIZE; removedCount += count) {
             count = store.removeOldest(expired, PAGE_SIZE);
         }

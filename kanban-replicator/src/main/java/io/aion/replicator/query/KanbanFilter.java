@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 record KanbanFilter(String text, String key) {
 
-    /** The compiled form of the conditions. */
+    /** The conditions, with the text compiled to a pattern. */
     final class CompiledFilter {
         private final Pattern pattern =
                 Pattern.compile(text, Pattern.LITERAL | Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);

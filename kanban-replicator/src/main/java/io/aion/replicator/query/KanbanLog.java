@@ -46,6 +46,7 @@ public final class KanbanLog {
      */
     private static final long MAX_BYTES = 8 << 20;
 
+    /** How far before and after a trace's start {@link #parentRange} searches for first parents. */
     private static final long PARENT_SEARCH_MARGIN_MICROS = Duration.ofMinutes(1).toNanos() / 1_000;
 
     private final KanbanStore store;
@@ -171,8 +172,9 @@ public final class KanbanLog {
     }
 
     /**
-     * Returns the parents and children of the trace's kanban that are in other flows. The two sets collect the IDs that
-     * have been searched, so that later calls skip them.
+     * Returns the kanban that may connect the trace to other flows: parents that are not loaded yet, and children that
+     * have a kanban of the trace as a second or later parent. The two sets collect the IDs that have been searched, so
+     * that later calls skip them.
      */
     private List<StoredKanban> findNeighbours(
             TraceGraph graph, String flow, Set<String> searchedParentIds, Set<String> searchedIds) {

@@ -48,7 +48,7 @@ public final class KanbanLogController {
         return lagSupplier.get();
     }
 
-    /** Returns the kanban-replicator's facts for the health evaluation. */
+    /** Returns the log's lag and its cause, from which AION derives health alerts. */
     @GetMapping("/api/facts/kanban-replicator")
     HealthFacts.Log facts() {
         LogLag currentLag = lagSupplier.get();

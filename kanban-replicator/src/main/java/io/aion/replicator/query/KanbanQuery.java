@@ -47,7 +47,7 @@ record KanbanQuery(LogSelection selection, KanbanFilter filter, PageCursor curso
     /**
      * Parses the request parameters.
      *
-     * @throws ProblemException if one is unknown, repeated or invalid
+     * @throws ProblemException if a parameter is unknown, repeated or invalid
      */
     static KanbanQuery of(Map<String, List<String>> parameters, Instant now) {
         LogSelection selection = LogSelection.ALL;
@@ -101,7 +101,10 @@ record KanbanQuery(LogSelection selection, KanbanFilter filter, PageCursor curso
         return value;
     }
 
-    /** Applies the parameter {@code receipts}. A receipt is a log entry for a kanban whose handler sent no output. */
+    /**
+     * Applies the parameter {@code receipts}. A receipt is a log entry which records that a handler finished without an
+     * output.
+     */
     private static LogSelection applyReceiptsParameter(String value, LogSelection selection) {
         return switch (value) {
             case "true" -> selection;

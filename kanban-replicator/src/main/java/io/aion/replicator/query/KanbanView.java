@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param toService the microservice that the kanban was sent to directly, manually or from another device; otherwise
  *     empty
  * @param size the size of the body in bytes
- * @param foreign whether the body was not a kanban, and is shown in the metadata
+ * @param foreign whether the message body was not in kanban format. The metadata then holds that body
  * @param bad the reason why the body is missing; empty if it is present
  */
 record KanbanView(
@@ -73,7 +73,7 @@ record KanbanView(
     /**
      * One kanban with download links.
      *
-     * @param files its first files, with links that are valid for one to two days
+     * @param files its files, up to {@link FileLinks#MAX_LINKS}, with links that are valid for one to two days
      */
     record Detail(KanbanView kanban, List<FileLinks.KanbanFile> files) {}
 

@@ -25,9 +25,9 @@ public record Trace(String flow, List<Hop> hops, boolean complete) {
      *     otherwise empty
      * @param entered when the handler that produced the kanban started
      * @param left when that handler returned
-     * @param hopMs the time from the latest send or manual resend of a parent until the handler started; {@code null}
-     *     if unknown
-     * @param workMs the time spent in the handler
+     * @param hopMs the milliseconds from the latest send or manual resend of a parent until the handler started;
+     *     {@code null} if unknown
+     * @param workMs the milliseconds spent in the handler
      * @param files the number of the kanban's files, which {@code GET /api/kanban/{id}} links to
      */
     public record Hop(

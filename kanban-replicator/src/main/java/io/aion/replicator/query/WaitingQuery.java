@@ -59,8 +59,8 @@ record WaitingQuery(
     }
 
     /**
-     * Returns the part of the log to scan: the entries of the senders, of the service itself, and of manual actions.
-     * Without a local sender it is the whole log, since other devices may send under any name.
+     * Returns the part of the log to scan: the entries of the senders, of the service itself, and of manual actions. If
+     * no local route leads to the service, returns the whole log, because other devices may send under any name.
      */
     LogSelection selection() {
         if (incomingRoutes.isEmpty()) {

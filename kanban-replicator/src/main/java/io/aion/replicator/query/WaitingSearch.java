@@ -65,6 +65,10 @@ final class WaitingSearch {
      */
     record Queued(KanbanView kanban, @Nullable String since) {}
 
+    /**
+     * The state of the search at one moment: the listed kanban, the number that did not fit the list, and the number of
+     * arrivals.
+     */
     private record QueueSnapshot(List<StoredKanban> listed, int unlistedCount, int arrivalCount) {}
 
     /** The instance that handled a kanban, and the time at which it did so. */
@@ -216,6 +220,7 @@ final class WaitingSearch {
      */
     private @Nullable Double arrivalsPerMinute(long processingMicros) {
         long longestWaitMicros = arrivalTimes.isEmpty() ? 0 : query.countedAtMicros() - arrivalTimes.getLast();
+        // A wait of less than 5 s is too short to measure a rate.
         if (longestWaitMicros < 5 * SECOND_MICROS) {
             return null;
         }

@@ -18,15 +18,18 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 
 /**
- * Periodically runs a sweep, which deletes the kanban beyond the retention limits. Before that, it migrates the log of
- * an earlier AION version. It works in batches, so that writers and readers are not blocked.
+ * Periodically runs a sweep, which deletes the kanban beyond the retention limits. Before each sweep, it migrates any
+ * log entries that an earlier AION version wrote. It works in batches, so that writers and readers are not blocked.
  */
 public final class RetentionTask implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(RetentionTask.class);
 
     private static final int BATCH_SIZE = 1_000;
-    /** The maximum number of batches per sweep, which is twice a minute's input at 5,000 kanban/s. */
+    /**
+     * The maximum number of batches in each of a sweep's two passes. It covers twice a minute's input at 5,000
+     * kanban/s.
+     */
     private static final int MAX_BATCHES = 600;
 
     private final KanbanStore store;
@@ -104,8 +107,8 @@ public final class RetentionTask implements AutoCloseable {
     }
 
     /**
-     * Selects the expired kanban. During the first hours after startup, it excludes kanban with implausibly old dates.
-     * A device without a clock battery dates its kanban in 1970 until its time is set.
+     * Selects the expired kanban. During the first hours after startup, excludes kanban with implausibly old dates,
+     * because a device without a clock battery dates its kanban in 1970 until its time is set.
      */
     private LogSelection selectExpired(long cutoffMicros) {
         LogSelection expired = LogSelection.ALL.before(cutoffMicros);
@@ -129,8 +132,8 @@ public final class RetentionTask implements AutoCloseable {
 
     /**
      * Recovers the last trusted time from the log. The newest kanban may have been dated after a clock jump. This
-     * method therefore prefers a kanban that is older by at least {@link TrustedClock#JUMP_GRACE_PERIOD}, the period for which a jump is
-     * distrusted.
+     * method therefore prefers a kanban that is at least {@link TrustedClock#JUMP_GRACE_PERIOD} older than the newest
+     * one. A jump is distrusted for that long.
      */
     private Optional<Instant> lastTrustedTime() {
         Optional<Instant> newest = newestTime(LogSelection.ALL);
@@ -144,6 +147,7 @@ public final class RetentionTask implements AutoCloseable {
                 .findFirst();
     }
 
+    /** Removes the oldest selected kanban in batches, up to {@code limit}, and returns their number. */
     private long remove(LogSelection selection, long limit) {
         long count = 0;
         for (int batch = 0; batch < MAX_BATCHES && count < limit && closed.getCount() > 0; batch++) {

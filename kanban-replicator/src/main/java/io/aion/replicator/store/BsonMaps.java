@@ -43,6 +43,7 @@ final class BsonMaps {
                 case NULL -> null;
                 case DOCUMENT -> read(in, false);
                 case ARRAY -> read(in, false).values().stream().toList();
+                // The driver decodes any other type.
                 default -> skipValue(in, document.decode(RawKanban.CODEC).get(name));
             };
             fields.put(MetadataKeys.unescape(name), value);

@@ -34,7 +34,7 @@ import org.springframework.data.mongodb.core.mapping.Document;
  * @param ids a 32-bit hash of each kanban's ID
  * @param services the senders of the kanban. This list and the next three serve only the indexes, and are null in a
  *     header that was read from the database
- * @param flows the {@link #flowKey}s of the kanban
+ * @param flows the index keys of the kanban's flows; see {@link #flowKey}
  * @param links the IDs of the kanban's second and later parents, which may be in other flows; null if there are none
  * @param sections the {@link LogSection} keys, for finding a machine's readings or alarms; null if release 0.1.0 or
  *     earlier wrote the header
@@ -62,13 +62,13 @@ record Bucket(
      */
     static final int MAX_KANBAN = 500;
 
-    /** Bytes of BSON after which no further kanban is added. */
+    /** The uncompressed BSON size at which a bucket accepts no further kanban. */
     static final int MAX_BYTES = 1 << 20;
 
     /** The maximum time span of a bucket in microseconds. A search by time extends its range by this much. */
     static final long MAX_SPAN_MICROS = Duration.ofMinutes(1).toNanos() / 1_000;
 
-    /** The minimum average number of readings in a group of {@link #groupBySection}. Smaller buckets compress badly. */
+    /** The minimum average number of readings in a group of {@link #groupBySection}. Smaller groups compress badly. */
     private static final int MIN_GROUP_READINGS = 48;
 
     /** The estimated size of a header without its lists. */
@@ -225,8 +225,8 @@ record Bucket(
     }
 
     /**
-     * Returns whether the bucket may contain any of the {@link #sortedHashes}. For one ID, about one bucket in 8 million is a
-     * false positive.
+     * Returns whether the bucket may contain a kanban with one of these ID hashes. For one ID, about one bucket in 8
+     * million is a false positive.
      */
     boolean mayContainAny(int[] sortedHashes) {
         ByteBuffer idHashes = ByteBuffer.wrap(ids);

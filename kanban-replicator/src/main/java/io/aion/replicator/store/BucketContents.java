@@ -41,8 +41,8 @@ import org.springframework.data.mongodb.core.MongoOperations;
  * has the same ID as the bucket's header, {@link Bucket}.
  *
  * <p>There are three formats. MongoDB compresses data itself, so it gets the kanban as a plain array. Compatible stores
- * such as FerretDB get the concatenated BSON documents, compressed with zlib. Buckets from release 33a86859 may contain
- * {@link LegacyBatchFormat} instead.
+ * such as FerretDB get the concatenated BSON documents, compressed with zlib. Buckets that AION wrote at commit
+ * 33a86859 may contain {@link LegacyBatchFormat} instead.
  */
 final class BucketContents {
 
@@ -82,7 +82,7 @@ final class BucketContents {
         }
     }
 
-    /** Concatenates and compresses kanban. The retention limit counts this size, regardless of the store. */
+    /** Concatenates and compresses kanban. The retention limit counts the compressed size, regardless of the store. */
     static byte[] compress(List<RawKanban> content) {
 
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();
@@ -191,6 +191,7 @@ final class BucketContents {
     private static ByteBuffer inflate(byte[] compressed) throws DataFormatException {
         try (Inflater inflater = new Inflater()) {
             inflater.setInput(compressed);
+            // Start with room for eightfold compression. A full buffer means that more data may follow.
             byte[] data = new byte[Math.min(8 * compressed.length, Bucket.MAX_BYTES) + 1];
             int size = inflater.inflate(data);
             while (size == data.length) {

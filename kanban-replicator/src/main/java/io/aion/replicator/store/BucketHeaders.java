@@ -73,8 +73,8 @@ final class BucketHeaders {
     }
 
     /**
-     * Returns the buckets with late kanban that were measured before the given time and sent after it. An empty key
-     * stands for all sections.
+     * Returns the buckets with late kanban: machine readings that were measured before the given time but sent after
+     * it. An empty key stands for all sections.
      */
     Stream<Bucket> findSentLate(String sectionKey, long micros) {
         Criteria filter =
@@ -96,15 +96,15 @@ final class BucketHeaders {
     }
 
     /**
-     * Returns the buckets of the given flows with one query. Their number is limited, but only an endless flow reaches
-     * the limit.
+     * Returns the buckets of the given flows with one query. It returns at most {@link #MAX_PAGE_SIZE} buckets, but
+     * only an endless flow has that many.
      */
     List<Bucket> findByFlows(Collection<String> flows) {
         Criteria filter = oneOf(FLOWS, flowKeys(flows));
         return ShrinkingQuery.run(MAX_PAGE_SIZE, pageLimit -> read(filter, Sort.unsorted(), pageLimit));
     }
 
-    /** Visits the buckets with kanban that have one of the IDs as a parent other than their first. */
+    /** Visits the buckets with kanban that have one of the IDs as their second or later parent. */
     boolean visitLinkedTo(Collection<String> parentIds, Predicate<Bucket> visitor) {
         return visit(oneOf(LINKS, parentIds), LogSelection.ALL, false, visitor);
     }

@@ -46,7 +46,7 @@ final class BucketScan {
     private final LogScan scan;
     private int batchSize;
 
-    /** The next bucket of each list, with the rest of that list. */
+    /** The lists that are being merged, each keyed by its next bucket. */
     private final TreeMap<Candidate, Iterator<Candidate>> heads = new TreeMap<>(NEWEST_FIRST);
 
     BucketScan(LogSelection timeRange, LogScan scan) {
@@ -60,14 +60,15 @@ final class BucketScan {
      */
     void run(List<RawKanban> inMemory, BucketHeaders headers, BucketContents contents) {
         Set<String> inMemoryIds = inMemory.stream().map(RawKanban::id).collect(Collectors.toSet());
-        // A negative section number means that the kanban has no metadata. The measurement time is set only for late
-        // kanban.
+        // Skip kanban without metadata, whose section number is negative. Of the others, pass those that were sent
+        // before the end of the time range, and those that are late.
         passToScan(
                 inMemory,
                 kanban -> kanban.section().number() >= 0
                         && (kanban.at() < timeRange.to() || kanban.section().lateMeasuredMillis() != null));
         List<String> sections = scan.sectionKeys();
-        // A scan without sections reads all buckets. The key null selects the buckets of older releases.
+        // A scan without sections reads all buckets. Any other scan reads the buckets of its sections, plus those that
+        // older releases wrote without sections (key null).
         addBucketList(sections.isEmpty() ? headers.newestFirst(timeRange) : headers.findBySection(null, timeRange));
         sections.forEach(key -> addBucketList(headers.findBySection(key, timeRange)));
         // As LogScan specifies, late kanban are read only for the first section. The key "" means all sections.
@@ -111,7 +112,7 @@ final class BucketScan {
 
     /**
      * Fetches the next buckets, newest first. A deleted bucket maps to null. If the store returns buckets uncompressed,
-     * each may be 1 MB large, so a batch has at most 8 buckets.
+     * each may take 1 MB, so a batch has at most 8 buckets.
      */
     private Map<Candidate, @Nullable RawBsonDocument> nextBatch(BucketContents contents) {
         Map<Candidate, @Nullable RawBsonDocument> batch = new LinkedHashMap<>();

@@ -62,7 +62,7 @@ final class BucketSearch {
         }
     }
 
-    /** Adds the kanban with these ids, which belong to these flows. */
+    /** Adds the kanban with the given IDs. Searches only the buckets of the given flows. */
     void findByIds(Set<String> ids, Collection<String> flows, MatchCollector matches) {
         int[] hashes = Bucket.sortedHashes(ids);
         headers.visitByFlows(
@@ -70,7 +70,7 @@ final class BucketSearch {
                 bucket -> !bucket.mayContainAny(hashes) || collectMatches(bucket, kanban -> ids.contains(kanban.id()), matches));
     }
 
-    /** Returns those of the given IDs that are stored in a bucket of the given flows. */
+    /** Returns the subset of the IDs that are stored in a bucket of the given flows. */
     Set<String> storedIds(Set<String> ids, Collection<String> flows) {
         int[] hashes = Bucket.sortedHashes(ids);
         Set<String> foundIds = new HashSet<>();
@@ -98,6 +98,7 @@ final class BucketSearch {
      */
     Optional<Long> oldestTime() {
         List<Long> startTimes = new ArrayList<>();
+        // Read only the first page of headers. The visitor returns false after that.
         headers.visitOldestFirst(
                 LogSelection.ALL, bucket -> startTimes.add(bucket.from()) && startTimes.size() < BucketHeaders.FIRST_PAGE_SIZE);
         return startTimes.stream().min(Long::compare);

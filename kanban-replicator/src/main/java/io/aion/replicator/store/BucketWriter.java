@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * Adds kanban (messages) to the stored history and removes them. Not thread-safe.
  *
  * <p>Kanban are stored in buckets, each with the kanban of at most one minute. A bucket consists of two documents: the
- * compressed content, and an indexed header ({@link Bucket}). Headers are looked up by time or by flow, the chain of
- * related kanban.
+ * compressed content, and an indexed header ({@link Bucket}). Headers are looked up by time or by flow (a first kanban
+ * and all kanban derived from it).
  *
  * <p>Content can only be found through its header. The header is therefore created first and removed last, so that a
  * crash never leaves content that can't be found and erased. A header that no longer matches its content is repaired by
@@ -132,7 +132,7 @@ final class BucketWriter {
         return foundIds;
     }
 
-    /** Removes the kanban with these ids, which belong to these flows. Returns how many were there. */
+    /** Removes the kanban with the given IDs from the buckets of the given flows. Returns the number removed. */
     long remove(Set<String> ids, Collection<String> flows) {
         int[] hashes = Bucket.sortedHashes(ids);
         long[] removedCount = {0};
@@ -193,6 +193,7 @@ final class BucketWriter {
         return uncounted.isEmpty() ? Optional.of(new LogSize(totalKanban + bufferedCount, totalBytes)) : Optional.empty();
     }
 
+    /** Removes up to {@code limit} matching kanban from a bucket, and returns their number. */
     private int remove(Bucket bucket, Predicate<RawKanban> filter, int limit) {
         List<RawKanban> content = contents.get(bucket.id());
         Set<String> removedIds = new HashSet<>(
@@ -205,7 +206,8 @@ final class BucketWriter {
     }
 
     /**
-     * Rewrites a bucket with only the remaining kanban. Does nothing if the content and its header already match them.
+     * Rewrites a bucket with only the remaining kanban. Does nothing if neither the content nor the header's count
+     * would change.
      */
     private void rewrite(Bucket bucket, List<RawKanban> content, List<RawKanban> remaining) {
         if (remaining.size() == content.size() && remaining.size() == bucket.count()) {

@@ -31,6 +31,7 @@ final class ByteSearch {
         }
     }
 
+    /** Returns whether the BSON document between the two offsets may match. */
     boolean accepts(byte[] data, int from, int to) {
         // Reject a document that ends with "priorSuccess": true, whose last bytes are 's', 0, 1 and 0. Only receipts
         // and other documents without metadata end that way.

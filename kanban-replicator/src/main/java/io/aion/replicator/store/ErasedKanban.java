@@ -32,7 +32,7 @@ import org.springframework.data.mongodb.core.query.Query;
 public final class ErasedKanban {
 
     /**
-     * The number of records per write. With several hundred, a busy store would exceed the timeout on every attempt.
+     * The number of records per write. With several hundred per write, a busy store would time out on every attempt.
      */
     private static final int BATCH_SIZE = 100;
 
@@ -94,7 +94,7 @@ public final class ErasedKanban {
     }
 
     /**
-     * Returns the IDs that stay in the log until their files can be deleted.
+     * Returns the IDs of the kanban that stay in the log until their files can be deleted.
      *
      * @throws DataAccessException if the store is unreachable
      */

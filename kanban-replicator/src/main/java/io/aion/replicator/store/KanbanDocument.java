@@ -111,6 +111,7 @@ public record KanbanDocument(RawKanban raw, String bodyError) {
             // regardless of the connection key in the body.
             TracedRoute traced = TracedRoute.parse(entry.exchange(), entry.routingKey()).orElse(null);
             service = traced == null ? serviceOf(trail, entry.exchange()) : traced.service();
+            // Use the send time if it is plausible, and otherwise the current time.
             timeMicros = trail.sent() >= MIN_SENT_MICROS && trail.sent() <= nowMicros + MAX_CLOCK_SKEW_MICROS ? trail.sent() : nowMicros;
             buffer = new BsonBuffer(expectedBytes);
             buffer.add(KanbanFields.ID, trail.id());
@@ -167,6 +168,7 @@ public record KanbanDocument(RawKanban raw, String bodyError) {
                     bodyError);
         }
 
+        /** Returns the sender. If the trail names none, derives it from the name of the sender's output exchange. */
         private static String serviceOf(Trail trail, String exchange) {
             return trail.service().isEmpty() && exchange.startsWith(Names.AFTER_PREFIX)
                     ? Names.unescape(exchange.substring(Names.AFTER_PREFIX.length()))

@@ -53,8 +53,9 @@ public final class KanbanFields {
     /** The size of the body in bytes. */
     public static final String SIZE = "size";
 
+    /** The W3C trace context of the kanban. */
     public static final String TRACEPARENT = "traceparent";
-    /** Whether the body was not a kanban and is stored in the metadata. */
+    /** Whether the message body was not in kanban format. The metadata then holds that body. */
     public static final String FOREIGN = "foreign";
     /** The reason why the body could not be stored. Such a document has only the fields from the message properties. */
     public static final String BAD = "bad";

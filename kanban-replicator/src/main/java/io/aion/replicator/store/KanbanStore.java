@@ -74,7 +74,7 @@ public final class KanbanStore implements AutoCloseable {
         erasedKanban = new ErasedKanban(database);
     }
 
-    /** Returns the record of erased kanban. */
+    /** Returns the collection that records which kanban have been erased. */
     public ErasedKanban erasedKanban() {
         return erasedKanban;
     }
@@ -91,7 +91,10 @@ public final class KanbanStore implements AutoCloseable {
         return stored == null ? null : new LogPosition(stored.offset(), stored.entry());
     }
 
-    /** Records the position up to which a stream has been written. The next flush persists it after the kanban. */
+    /**
+     * Records the position up to which a stream has been copied to the buffer. The next flush persists the position
+     * after it has stored the kanban.
+     */
     public void position(String stream, LogPosition position) {
         withLock(() -> pendingPosition = new StoredPosition(stream, position.offset(), position.id()));
     }
@@ -169,8 +172,8 @@ public final class KanbanStore implements AutoCloseable {
     }
 
     /**
-     * Passes kanban to a scan, without holding the lock. It includes those that were sent or measured before the end of
-     * the time range.
+     * Passes to a scan the kanban that were sent or measured before the end of the time range. The scan runs without
+     * the lock.
      */
     public void scan(LogSelection timeRange, LogScan scan) {
         new BucketScan(timeRange, scan).run(readBuffer(), headers, contents);
@@ -234,7 +237,7 @@ public final class KanbanStore implements AutoCloseable {
      * the lock after each page.
      */
     public LogSize size() {
-        // Only the first page verifies (true) that the totals still match the number of headers.
+        // Only the call for the first page verifies that the totals still match the number of headers.
         Optional<LogSize> total =
                 afterMigration(() -> writer.countNextPage(true, readBuffer().size()));
         while (total.isEmpty()) {
@@ -285,6 +288,7 @@ public final class KanbanStore implements AutoCloseable {
         });
     }
 
+    /** Returns a collector that starts with the matching kanban of the memory buffer. */
     private MatchCollector readBuffer(Predicate<RawKanban> filter, int limit) {
         MatchCollector matches = new MatchCollector(limit, maxResultBytes);
         matches.addAll(readBuffer(), filter);

@@ -15,7 +15,7 @@ import org.bson.BsonDocument;
 import org.bson.BsonValue;
 
 /**
- * Reads a legacy format of a {@link Bucket} (many kanban stored together), which only release 33a86859 wrote.
+ * Reads a legacy format of a {@link Bucket} (many kanban stored together), which AION wrote only at commit 33a86859.
  *
  * <p>A microservice with a high rate logs many kanban in one RabbitMQ message, here called a batch. A batch holds
  * either copies of outputs, or a list of the kanban that were handled without an output. The legacy format stores each
@@ -52,6 +52,7 @@ final class LegacyBatchFormat {
         String routingKey = stored.getString("routingKey").getValue();
         try (InputStream body = new GZIPInputStream(
                 new ByteArrayInputStream(stored.getBinary("gzip").getData()))) {
+            // A stored batch has no stream offset or delivery tag, so both are 0.
             return new LogEntry(0, 0, properties, Names.afterExchange(service), routingKey, body.readAllBytes());
         }
     }

@@ -6,8 +6,9 @@ import java.util.List;
 public interface LogScan {
 
     /**
-     * Returns the keys of the index partitions ({@link LogSection}) to read, or an empty list for all. Late kanban are
-     * read only from the first partition in the list. They were measured within the time range, but sent after it.
+     * Returns the keys of the index partitions ({@link LogSection}) to read, or an empty list for all. A late kanban
+     * was measured within the time range, but sent after it. Late kanban are read only from the first partition in the
+     * list.
      */
     List<String> sectionKeys();
 

@@ -36,9 +36,10 @@ public record LogSection(
 
     /** The key of all late kanban, and the prefix of the key for the late kanban of one section. */
     static final String LATE_KEY = "late";
+    /** The section of a kanban without metadata. */
     static final LogSection NONE = new LogSection(-1, false, false, null);
 
-    /** Returns the key of a machine's kanban. */
+    /** Returns the index key of the section that holds a machine's kanban. */
     public static String keyOf(String machine) {
         return Integer.toString(numberOf(machine));
     }

@@ -53,6 +53,7 @@ record RawKanban(
         return new PageCursor(at, id);
     }
 
+    /** Returns the IDs of the parents. Only the search fields are decoded. */
     List<String> parents() {
         return StoredKanban.stringListField(BsonMaps.read(bytes(), true), KanbanFields.PARENTS);
     }

@@ -11,12 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param instanceNumber the instance number of the sender
  * @param key the connection key
  * @param at the timestamp that orders the log; see {@link KanbanFields#AT}
+ * @param sent when the kanban was first published
  * @param entered when the handler that produced the kanban started
  * @param left when that handler returned
+ * @param device the {@code nextDeviceName} in the body, whether or not it was used for routing
  * @param toDevice the remote device that the kanban itself addressed, or empty if it was routed by {@code services.yml}
- * @param toService the microservice that it was sent to directly, or empty if it was routed by {@code services.yml}
+ * @param toService the microservice that the kanban was sent to directly, or empty if it was routed by
+ *     {@code services.yml}
  * @param size the size of the body in bytes
- * @param foreign whether the body was not a kanban, and is stored in the metadata
+ * @param foreign whether the message body was not in kanban format. The metadata then holds that body
  * @param bodyError the reason why the body was not stored, or empty if it was
  */
 public record StoredKanban(

@@ -39,7 +39,7 @@ record KanbanSpan(TraceContext context, Trail trail, String service, String key)
         String key = OutputRoutingKey.parse(entry.routingKey())
                 .map(OutputRoutingKey::connectionKey)
                 .orElse("");
-        // A plain AMQP client does not set the send time.
+        // A plain AMQP client does not set the send time, so use the current time instead.
         return List.of(of(trail.sent() == 0 ? trail.withSent(Micros.now(Clock.systemUTC())) : trail, entry, key));
     }
 
@@ -47,7 +47,7 @@ record KanbanSpan(TraceContext context, Trail trail, String service, String key)
         try {
             return entry.receipt().stream().map(trail -> of(trail, entry, "")).toList();
         } catch (InvalidKanbanException e) {
-            // The kanban in this receipt can't be identified. The log stores the receipt with the reason.
+            // The kanban in this receipt can't be identified. The log store keeps the receipt and the error.
             return List.of();
         }
     }

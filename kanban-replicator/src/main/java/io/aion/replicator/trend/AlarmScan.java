@@ -88,6 +88,7 @@ final class AlarmScan implements LogScan {
             fieldPaths.forEach(path -> values.computeIfAbsent(path, _ -> TagValues.valueAt(kanban.metadata(), path)));
             // The flow ID is the ID of the kanban that started this chain of kanban, and contains its time.
             long changedAt = KanbanId.timestampMillis(kanban.flow()).orElse(sent);
+            // With an empty flow and a default of 0, eventTime returns only a measurement time from the metadata.
             events.add(new LoggedAlarm(
                     kanban.id(), kanban.service(), sent, changedAt, TagValues.eventTime(kanban.metadata(), "", 0), values));
         }

@@ -16,7 +16,10 @@ final class MachineReadings {
     final String service;
     private final String groupField;
     private final String groupValue;
-    /** A text that every matching kanban contains, so that a scan need not decode the others. May be empty. */
+    /**
+     * A text that every matching kanban contains, so that a scan need not decode the others. It is empty if there is no
+     * such text.
+     */
     final String searchText;
 
     /** The machine of the first accepted reading; empty until then. */

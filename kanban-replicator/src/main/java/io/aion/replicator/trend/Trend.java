@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param step the interval that each point covers, or 0 if each point is a single reading
  * @param held whether the source sends only changes, so that a value stays valid until the next one
- * @param reached the start of the range that was read. It is later than {@code from} if the query hit its limit. Pass
- *     it as {@code to} to get the rest
+ * @param reached the start of the range that was read. It is later than {@code from} if the query hit a limit. Pass
+ *     this time as {@code to} to get the rest
  * @param oldest the time of the oldest kanban in the log
  */
 record Trend(

@@ -25,6 +25,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 public final class TrendController {
 
+    /** How long a query waits for the running query to finish. */
     private static final Duration PERMIT_TIMEOUT = Duration.ofSeconds(6);
     private static final Duration DEFAULT_SPAN = Duration.ofMinutes(30);
 
@@ -45,7 +46,7 @@ public final class TrendController {
      *     sent last
      * @param from the start in epoch milliseconds; defaults to 30 minutes before {@code to}
      * @param to the end in epoch milliseconds; defaults to now, which is also the maximum
-     * @param hold for how many milliseconds a source that sends only changes may be silent
+     * @param hold the longest normal silence, in milliseconds, of a source that sends only changes; 0 for other sources
      * @param rules the comma-separated alarm rules whose events to include
      * @param exact whether to return the newest readings (about 5,000) individually, instead of aggregating all
      *     readings into at most 2,000 points

@@ -43,8 +43,8 @@ final class TrendLine {
 
     /**
      * Converts samples to points. A reading without a number causes a gap in the line. A long pause between readings
-     * also causes a gap. A pause is long if it exceeds {@code maxSilence}, or three times the median pause if {@code maxSilence} is
-     * 0, but never below {@link #MIN_GAP_MILLIS}.
+     * also causes a gap. A pause is long if it exceeds {@code maxSilence}. If {@code maxSilence} is 0, the threshold is
+     * three times the median pause. The threshold is at least {@link #MIN_GAP_MILLIS}.
      *
      * @param samples the readings, oldest first and all before {@code to}
      * @param maxSilence how long a source that sends only changes may be silent; 0 for other sources
@@ -54,7 +54,7 @@ final class TrendLine {
         long maxPause = Math.max(MIN_GAP_MILLIS, maxSilence > 0 ? maxSilence : 3 * medianPause(samples));
         List<Trend.Point> points = new ArrayList<>();
         Sample previous = new Sample(from, Double.NaN, false, null);
-        // An extra sample without a value at `to` closes the line.
+        // An extra sample without a value at the end of the range closes the line.
         for (Sample sample : Stream.concat(samples.stream(), Stream.of(new Sample(to, Double.NaN, false, null)))
                 .toList()) {
             Sample current = sample.unchanged() ? new Sample(sample.at(), previous.value(), false, previous.state()) : sample;

@@ -32,7 +32,7 @@ import org.springframework.util.StringUtils;
  */
 final class TrendScan implements LogScan {
 
-    /** More points than a display has pixels. */
+    /** The number of points above which a trend is downsampled. It exceeds the width of a display in pixels. */
     static final int MAX_POINTS = 2_000;
 
     /** Limits heap use to about 5 MB while the samples are converted to points. */
@@ -135,6 +135,7 @@ final class TrendScan implements LogScan {
         // A value that was sent before the range begins may still be valid within it.
         boolean needsValue = coveredFrom - time < query.maxSilence()
                 || (!samples.isEmpty() && samples.getLast().unchanged());
+        // Read a few earlier samples to learn the usual interval between readings.
         boolean needsInterval = query.maxSilence() == 0
                 && lookbackCount < LOOKBACK_SAMPLES
                 && !samples.isEmpty()
@@ -229,6 +230,7 @@ final class TrendScan implements LogScan {
         samples.sort(Comparator.comparingLong(TrendLine.Sample::at));
         events.sort(Comparator.comparingLong(Trend.Event::at));
         List<Trend.Point> rawPoints = TrendLine.toPoints(samples, coveredFrom, query.to(), query.maxSilence(), query.step() > 0);
+        // With too many points, choose a step that yields about half the maximum.
         long autoStep = rawPoints.size() <= MAX_POINTS ? 0 : Math.ceilDiv(query.to() - coveredFrom, MAX_POINTS / 2);
         // An exact query is not downsampled. Otherwise a requested step takes precedence over the automatic one.
         long step = query.exact() ? 0 : query.step() > 0 ? query.step() : autoStep;
