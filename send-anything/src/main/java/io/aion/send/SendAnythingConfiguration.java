@@ -56,7 +56,10 @@ public class SendAnythingConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(SendAnythingConfiguration.class);
 
-    /** AION ignores a certificate's dates. It renews the certificate only so that it looks current when inspected. */
+    /**
+     * The interval at which the device's certificate is renewed. AION ignores a certificate's dates, and renews it only
+     * so that it looks current when inspected.
+     */
     private static final Duration CERTIFICATE_RENEWAL = Duration.ofDays(30);
 
     @Bean

@@ -27,10 +27,10 @@ import org.springframework.util.unit.DataSize;
  * @param brokerUrl HTTP address of this device's service-broker. Masters and workers need it; otherwise it may be empty
  * @param apiUrl HTTP address of this device's complete API, which avis-backend serves. A worker uses it for its health
  *     checks and for calls from its master
- * @param proxy HTTP proxy through which this device joins others and reaches its master, such as
+ * @param proxy HTTP proxy through which this device joins other devices and reaches its master, such as
  *     {@code http://proxy.example:3128}
  * @param invitation the invitation code from {@code aionctl device invite --devices}, meant for a disk image that many
- *     devices share. A device without a master uses the code to ask to become a worker
+ *     devices share. A device without a master uses the code to request admission as a worker
  * @param device the port for other devices
  * @param original the port for devices that run the original AION (aion-core)
  */
@@ -133,8 +133,8 @@ public record SendAnythingProperties(
             @DefaultValue("11011") int port) {}
 
     /**
-     * Returns the address on which the port for other devices listens: the configured one, or else loopback with plain
-     * text and all interfaces without it.
+     * Returns the listen address of the port for other devices. If none is configured, it is loopback when plain text
+     * is allowed, and otherwise all interfaces.
      */
     String listenAddress() {
         return !device.address().isEmpty() ? device.address() : plainText ? "127.0.0.1" : "0.0.0.0";

@@ -71,7 +71,8 @@ public final class TransferList {
      *
      * @param kanban the kanban's ID
      * @param flow the flow ID; empty if an older AION is sending
-     * @param service the target microservice, or the sending one if the receiver derives the target from it
+     * @param service the target microservice. If the receiving device chooses the target by the sender's name, this is
+     *     the sending microservice
      * @param number the instance number
      * @param direction {@code out} if this device sends, {@code in} if it receives
      * @param files number of files; 0 while unknown

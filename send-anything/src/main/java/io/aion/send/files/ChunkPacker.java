@@ -24,7 +24,10 @@ public final class ChunkPacker implements AutoCloseable {
     /** A file is split across chunks only if at least this many bytes fit into the current one. */
     private static final int MIN_SEGMENT_BYTES = 16 * 1024;
 
-    /** Limits how many large cached payloads are in memory at once. Each has up to 16 MiB, and is read in one piece. */
+    /**
+     * Limits how many large cached payloads are in memory at once. A payload takes up to 16 MiB, and is read in one
+     * piece.
+     */
     private static final Semaphore LARGE_PAYLOAD_PERMITS = new Semaphore(2);
     /** Medium payloads have their own permits, so that they do not wait behind slow large ones. */
     private static final Semaphore MEDIUM_PAYLOAD_PERMITS = new Semaphore(2);
@@ -43,6 +46,7 @@ public final class ChunkPacker implements AutoCloseable {
     private long byteCount;
     private @Nullable FileChannel openFile;
     private byte @Nullable [] cachedPayload;
+    /** The semaphore from which the current payload holds a permit; null if it needs none. */
     private @Nullable Semaphore heldPermit;
 
     /**

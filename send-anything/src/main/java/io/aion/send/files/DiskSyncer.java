@@ -69,6 +69,7 @@ final class DiskSyncer implements AutoCloseable {
                 fileSystemSync = FileSystemSync.open(folder).orElse(null);
             }
             if (fileSystemSync == null) {
+                // The argument true closes the file after the sync.
                 syncInBackground(file, true);
             } else {
                 file.close();
@@ -89,7 +90,7 @@ final class DiskSyncer implements AutoCloseable {
                         file.close();
                     }
                 } catch (ClosedChannelException e) {
-                    // The file was completed in the meantime, which syncs it too.
+                    // The file was completed and closed in the meantime. Completing a file also syncs it.
                 } catch (IOException e) {
                     failure = e;
                 } finally {

@@ -37,14 +37,15 @@ public final class IncomingFileStore implements AutoCloseable {
     /** How long a completed transfer is remembered, in case its kanban is resent after a lost connection. */
     private static final Duration COMPLETED_TTL = Duration.ofHours(1);
     /**
-     * How long an incomplete transfer is kept. The sender may be offline for days, and it keeps a kanban's payloads for
-     * the same time.
+     * How long an incomplete transfer is kept. The sender may be offline for days, and keeps a kanban's payloads
+     * equally long.
      */
     private static final Duration INCOMPLETE_TTL = Duration.ofDays(7);
 
     private final Path dataFolder;
     private final long minFreeBytes;
     private final DiskSyncer syncer = new DiskSyncer();
+    /** The transfers in progress, keyed by {@code owner/transferKey}. */
     private final Map<String, IncomingFiles> activeTransfers = new HashMap<>();
 
     /**
@@ -87,6 +88,7 @@ public final class IncomingFileStore implements AutoCloseable {
 
     /** Starts receiving files of unknown size. The caller passes the size of each file to {@link #reserve}. */
     IncomingFiles begin(String owner, String key) throws IOException {
+        // There is no fingerprint or size, and the transfer starts from the beginning.
         return begin(owner, key, 0, 0, true);
     }
 
@@ -184,8 +186,8 @@ public final class IncomingFileStore implements AutoCloseable {
             entries.forEach(transfers::add);
         }
         List<Path> expired = filterExpired(transfers, now);
-        // The wall clock may have jumped ahead, so check again with the trusted date from DateFile, which ignores such
-        // jumps. That date is read only if a transfer seems to be expired.
+        // The wall clock may have jumped ahead, so check again with the trusted time, which ignores such jumps. The
+        // trusted time is read only if a transfer seems to have expired.
         if (!expired.isEmpty()) {
             for (Path transfer : filterExpired(expired, TrustedTimeFiles.trustedTime(dataFolder, staging, now))) {
                 deleteUnlessActive(instanceFolder, transfer);

@@ -40,7 +40,7 @@ public final class IncomingFiles implements AutoCloseable {
     private final ReceivingDisk disk;
     private final ProgressFile progress;
     private volatile long announcedBytes;
-    /** Chunks below this number may have been partly written before a crash, so their files may already exist. */
+    /** The chunk number below which an earlier attempt may already have created a chunk's files. */
     private final long partialChunksBelow;
 
     private DiskSyncer.SyncBatch batch;
@@ -48,6 +48,7 @@ public final class IncomingFiles implements AutoCloseable {
     /** The bytes received on this connection. */
     private volatile long receivedBytes;
 
+    /** The value of {@link #receivedBytes} when the current sync batch began. */
     private long batchStartBytes;
     /** An estimate of the bytes received on earlier connections. */
     private final long earlierBytes;
@@ -134,7 +135,8 @@ public final class IncomingFiles implements AutoCloseable {
     }
 
     /**
-     * Validates and writes a segment. Unless {@code mayExist}, an existing file or folder means that two names collide.
+     * Validates and writes a segment. If {@code mayExist} is false, an existing file or folder means that two names
+     * collide.
      */
     private void write(FileSegment segment, boolean mayExist) throws IOException {
         String nameError = TransferPaths.validationError(segment.name());
@@ -241,7 +243,7 @@ public final class IncomingFiles implements AutoCloseable {
         }
         batchStartBytes = receivedBytes;
         if (openFile != null) {
-            // The file is not complete yet, so it stays open (false).
+            // The file is not complete yet, so sync it without closing it.
             batch.syncInBackground(openFile.channel(), false);
         }
         DiskSyncer.SyncBatch endedBatch = batch;

@@ -42,8 +42,8 @@ record OutgoingEntry(String name, @Nullable Root root, boolean isFolder, long si
     record Root(String name, Path path) {}
 
     /**
-     * Returns the local path, or null for a cached payload. The path is computed on demand, because the 100,000 entries
-     * that a kanban may have would need too much memory for their paths.
+     * Returns the local path, or null for a cached payload. The path is computed on demand, because a kanban may have
+     * 100,000 entries, and storing their paths would take too much memory.
      */
     @Nullable
     Path localPath() {

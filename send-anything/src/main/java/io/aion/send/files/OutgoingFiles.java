@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 /** Lists the files, folders and payloads that must reach the other device before their kanban. */
 public final class OutgoingFiles implements AutoCloseable {
 
-    /** The maximum number of files and folders per kanban. Their names take about 20 MB. */
+    /** The maximum number of files and folders per kanban. That many names take about 20 MB of memory. */
     public static final int MAX_ENTRIES = 100_000;
 
     /** Only one kanban with more entries than this is sent at a time, to limit memory. */
@@ -214,9 +214,9 @@ public final class OutgoingFiles implements AutoCloseable {
     }
 
     /**
-     * Adds the payloads, which are large data that the kanban references, in the cache or in a file. A payload with
-     * several names is added only once. To detect it, searching the last 100 entries is enough, because payloads are
-     * added last and a kanban has at most 100.
+     * Adds the payloads: large data in the cache or in a file, to which the kanban refers. A payload with several names
+     * is added only once. The duplicate check searches only the last 100 entries, because payloads are added last and a
+     * kanban has at most 100.
      */
     private void addPayloads() throws IOException, UnsendableException {
         for (var entry : Payloads.usable(kanban).entrySet()) {

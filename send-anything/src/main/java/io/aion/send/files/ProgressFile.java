@@ -95,7 +95,7 @@ final class ProgressFile implements AutoCloseable {
 
     /**
      * Returns the chunk number below which an earlier attempt may already have created a chunk's files. After a process
-     * crash, that includes the written chunks and one more. After a reboot, it includes every chunk. Returns 0 for a
+     * crash, that range covers the written chunks and one more. After a reboot, it covers every chunk. Returns 0 for a
      * transfer that starts from the beginning.
      */
     long partialChunksBelow() {
