@@ -110,7 +110,7 @@ public final class Replicator implements AutoCloseable {
         public void handle(List<LogEntry> batch) throws IOException {
             try {
                 boolean isBufferFull = write(batch);
-                store.position(streamName, LogPosition.of(batch.getLast()));
+                store.setPosition(streamName, LogPosition.of(batch.getLast()));
                 if (flushDueNanos == null) {
                     flushDueNanos = System.nanoTime() + FLUSH_DELAY.toNanos();
                 }

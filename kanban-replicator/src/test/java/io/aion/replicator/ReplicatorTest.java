@@ -147,7 +147,7 @@ class ReplicatorTest {
         // As the crash leaves it: the kanban are there, the position is the one before them.
         try (Running other = start()) {
             other.replicator().close();
-            other.store().position(Names.LOG_STREAM, early);
+            other.store().setPosition(Names.LOG_STREAM, early);
             other.store().flush();
         }
         try (Running running = start()) {

@@ -69,17 +69,17 @@ public final class KanbanLog {
      */
     KanbanView.Page find(Map<String, List<String>> parameters) {
         KanbanQuery query = KanbanQuery.of(parameters, clock.instant());
-        return query.filter().isEmpty() ? page(query) : scan(query);
+        return query.filter().isEmpty() ? findPage(query) : scan(query);
     }
 
-    private KanbanView.Page page(KanbanQuery query) {
+    private KanbanView.Page findPage(KanbanQuery query) {
         KanbanResult result = store.find(query.selection(), query.cursor(), query.limit());
-        return page(
+        return toPage(
                 result.kanban(),
                 result.isComplete() ? null : PageCursor.of(result.kanban().getLast()));
     }
 
-    private KanbanView.Page page(List<StoredKanban> kanban, @Nullable PageCursor end) {
+    private KanbanView.Page toPage(List<StoredKanban> kanban, @Nullable PageCursor end) {
         return KanbanView.Page.of(
                 kanban, end, store.oldestTime().map(Micros::of).orElse(0L));
     }
@@ -96,7 +96,7 @@ public final class KanbanLog {
             for (StoredKanban kanban : batch.kanban()) {
                 if (matcher.matches(kanban)) {
                     if (matches.size() == query.limit()) {
-                        return page(matches, cursor);
+                        return toPage(matches, cursor);
                     }
                     matches.add(kanban);
                     bytes += kanban.size();
@@ -104,10 +104,10 @@ public final class KanbanLog {
                 cursor = PageCursor.of(kanban);
             }
             if (batch.isComplete()) {
-                return page(matches, null);
+                return toPage(matches, null);
             }
             if (bytes > MAX_BYTES || !monotonicClock.now().isBefore(deadline)) {
-                return page(matches, cursor);
+                return toPage(matches, cursor);
             }
         }
     }

@@ -56,7 +56,7 @@ final class BucketHeaders {
         indexes.createIndex(new Index(SECTIONS, Direction.ASC).on(KanbanFields.ID, Direction.ASC));
     }
 
-    boolean newestFirst(LogSelection selection, Predicate<Bucket> visitor) {
+    boolean visitNewestFirst(LogSelection selection, Predicate<Bucket> visitor) {
         return visit(toCriteria(selection), selection, true, visitor);
     }
 

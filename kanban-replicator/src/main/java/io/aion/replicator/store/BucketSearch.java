@@ -34,7 +34,7 @@ final class BucketSearch {
     /** Adds the newest matches before a cursor to the page. */
     void findNewest(LogSelection selection, PageCursor before, PageCollector page) {
         LogSelection upToCursor = before.at() == Long.MAX_VALUE ? selection : selection.before(before.at() + 1);
-        headers.newestFirst(upToCursor, withDeadline(bucket -> {
+        headers.visitNewestFirst(upToCursor, withDeadline(bucket -> {
             if (!page.mayInclude(bucket.latestMicros())) {
                 return false;
             }
@@ -54,7 +54,7 @@ final class BucketSearch {
         int[] hashes = Bucket.sortedHashes(ids);
         if (!ids.stream().allMatch(matches::contains)) {
             // Continue if the bucket has none of the IDs, or if the collector has room and some IDs are still missing.
-            headers.newestFirst(
+            headers.visitNewestFirst(
                     selection,
                     withDeadline(bucket -> !bucket.mayContainAny(hashes)
                             || (collectMatches(bucket, kanban -> ids.contains(kanban.id()), matches)

@@ -95,7 +95,7 @@ public final class KanbanStore implements AutoCloseable {
      * Records the position up to which a stream has been copied to the buffer. The next flush persists the position
      * after it has stored the kanban.
      */
-    public void position(String stream, LogPosition position) {
+    public void setPosition(String stream, LogPosition position) {
         withLock(() -> pendingPosition = new StoredPosition(stream, position.offset(), position.id()));
     }
 
@@ -191,7 +191,7 @@ public final class KanbanStore implements AutoCloseable {
     }
 
     private KanbanResult findByFlows(Set<String> flows, Predicate<RawKanban> filter, int limit) {
-        MatchCollector matches = readBuffer(kanban -> flows.contains(kanban.flow()) && filter.test(kanban), limit);
+        MatchCollector matches = collectFromBuffer(kanban -> flows.contains(kanban.flow()) && filter.test(kanban), limit);
         bucketSearch.findByFlows(flows, filter, matches);
         return matches.result();
     }
@@ -202,7 +202,7 @@ public final class KanbanStore implements AutoCloseable {
      */
     public KanbanResult findByIds(Collection<String> ids, LogSelection searchRange) {
         Set<String> idSet = Set.copyOf(ids);
-        MatchCollector matches = readBuffer(kanban -> idSet.contains(kanban.id()), ids.size());
+        MatchCollector matches = collectFromBuffer(kanban -> idSet.contains(kanban.id()), ids.size());
         bucketSearch.findByIds(idSet, searchRange, matches);
         return matches.result();
     }
@@ -210,7 +210,7 @@ public final class KanbanStore implements AutoCloseable {
     /** Returns the kanban with the given IDs and flows, in no particular order. */
     public KanbanResult findByRefs(Collection<Ref> refs) {
         Set<String> ids = ids(refs);
-        MatchCollector matches = readBuffer(kanban -> ids.contains(kanban.id()), refs.size());
+        MatchCollector matches = collectFromBuffer(kanban -> ids.contains(kanban.id()), refs.size());
         bucketSearch.findByIds(ids, flows(refs), matches);
         return matches.result();
     }
@@ -227,7 +227,7 @@ public final class KanbanStore implements AutoCloseable {
     /** Returns the kanban of any flow that have one of {@code parentIds} as a second or later parent. */
     public KanbanResult findLinkedTo(Collection<String> parentIds, int limit) {
         Set<String> parents = Set.copyOf(parentIds);
-        MatchCollector matches = readBuffer(kanban -> kanban.links().stream().anyMatch(parents::contains), limit);
+        MatchCollector matches = collectFromBuffer(kanban -> kanban.links().stream().anyMatch(parents::contains), limit);
         bucketSearch.findLinkedTo(parents, matches);
         return matches.result();
     }
@@ -289,7 +289,7 @@ public final class KanbanStore implements AutoCloseable {
     }
 
     /** Returns a collector that starts with the matching kanban of the memory buffer. */
-    private MatchCollector readBuffer(Predicate<RawKanban> filter, int limit) {
+    private MatchCollector collectFromBuffer(Predicate<RawKanban> filter, int limit) {
         MatchCollector matches = new MatchCollector(limit, maxResultBytes);
         matches.addAll(readBuffer(), filter);
         return matches;

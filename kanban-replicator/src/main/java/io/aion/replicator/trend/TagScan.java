@@ -84,7 +84,7 @@ final class TagScan implements LogScan {
         boolean isOffline = TagValues.valueAt(metadata, "machine.offline") != null;
         BiConsumer<Object, @Nullable Object> addTag = (field, value) -> {
             boolean isFaulty = TagValues.valueAt(metadata, "machine.faults." + field) != null;
-            add(field.toString(), value, readingTime, isOffline ? "offline" : isFaulty ? "uncertain" : "good");
+            putTag(field.toString(), value, readingTime, isOffline ? "offline" : isFaulty ? "uncertain" : "good");
         };
         metadata.forEach(addTag);
         // "machine.minor" holds the values that changed by less than their deadband.
@@ -97,13 +97,13 @@ final class TagScan implements LogScan {
      * Stores a value unless a newer one is known. A nested object becomes one tag per member, such as
      * {@code motor.speed}.
      */
-    private void add(String field, @Nullable Object value, long readingTime, String quality) {
+    private void putTag(String field, @Nullable Object value, long readingTime, String quality) {
         TagValue existing = tags.get(field);
         if (!TagValues.isTag(field) || (existing == null ? tags.size() >= MAX_TAGS : existing.at() >= readingTime)) {
             return;
         }
         switch (value) {
-            case Map<?, ?> members -> members.forEach((name, memberValue) -> add(field + "." + name, memberValue, readingTime, quality));
+            case Map<?, ?> members -> members.forEach((name, memberValue) -> putTag(field + "." + name, memberValue, readingTime, quality));
             case null -> tags.put(field, new TagValue(field, null, readingTime, quality.equals("offline") ? quality : "bad"));
             default -> {
                 String text = value.toString();

@@ -157,7 +157,7 @@ class BucketsTest {
     @Test
     void anErasedKanbanIsBehindTheStoredPosition() {
         Documents.write(packed, List.of(reading("a", 1)));
-        packed.position("log", new LogPosition(7, "a"));
+        packed.setPosition("log", new LogPosition(7, "a"));
         assertThat(packed.position("log")).isNull();
 
         assertThat(packed.remove(List.of(new Ref("a", "a")))).isOne();

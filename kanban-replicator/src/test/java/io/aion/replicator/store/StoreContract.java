@@ -70,9 +70,9 @@ abstract class StoreContract {
     @Test
     void aPositionIsReplaced() {
         assertThat(store.position("log")).isNull();
-        store.position("log", new LogPosition(5_000_000_000L, "a"));
+        store.setPosition("log", new LogPosition(5_000_000_000L, "a"));
         store.flush();
-        store.position("log", new LogPosition(5_000_000_001L, "b"));
+        store.setPosition("log", new LogPosition(5_000_000_001L, "b"));
         store.flush();
         assertThat(store.position("log")).isEqualTo(new LogPosition(5_000_000_001L, "b"));
         assertThat(store.position("other")).isNull();
