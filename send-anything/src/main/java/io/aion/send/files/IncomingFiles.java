@@ -130,7 +130,7 @@ public final class IncomingFiles implements AutoCloseable {
         while (segments.hasRemaining()) {
             write(FileSegment.read(segments), chunk.chunkNumber() < partialChunksBelow);
         }
-        progress.writtenChunks(chunk.chunkNumber() + 1);
+        progress.recordWritten(chunk.chunkNumber() + 1);
         endBatchIfFull(chunk.chunkNumber() + 1);
     }
 

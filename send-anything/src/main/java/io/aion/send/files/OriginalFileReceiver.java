@@ -92,7 +92,7 @@ public final class OriginalFileReceiver implements AutoCloseable {
     /** Starts a file. */
     public void begin(FileInfo info) throws IOException {
         checkNoFileOpen();
-        String sentName = targetPath(currentFolder, info.getRelDir(), info.getName());
+        String sentName = joinPath(currentFolder, info.getRelDir(), info.getName());
         String name = currentFolder.isEmpty() ? uniqueName(sentName) : sentName;
         if (++fileCount > OutgoingFiles.MAX_ENTRIES) {
             throw new ProtocolViolationException(
@@ -164,7 +164,7 @@ public final class OriginalFileReceiver implements AutoCloseable {
         if (!currentFolder.isEmpty()) {
             throw new ProtocolViolationException("a folder came within folder " + currentFolder);
         }
-        currentFolder = uniqueName(targetPath(info.getRelParentPath(), info.getDirName()));
+        currentFolder = uniqueName(joinPath(info.getRelParentPath(), info.getDirName()));
         getOrBeginTransfer().write(new FileSegment(toTransferPath(currentFolder), true, 0, 0, ByteBuffer.allocate(0)));
     }
 
@@ -207,7 +207,7 @@ public final class OriginalFileReceiver implements AutoCloseable {
     }
 
     /** Joins the parts to a path within the transfer's folder. Rejects a path that escapes the folder. */
-    private static String targetPath(String... parts) throws ProtocolViolationException {
+    private static String joinPath(String... parts) throws ProtocolViolationException {
         String name = Arrays.stream(parts)
                 .flatMap(part -> Arrays.stream(part.split("/")))
                 .filter(part -> !part.isEmpty() && !part.equals("."))

@@ -125,7 +125,7 @@ public final class OutgoingFiles implements AutoCloseable {
     private void addListedPath(Trail trail, String listedPath, String name) throws IOException, UnsendableException {
         try {
             OutgoingEntry.Root root = new OutgoingEntry.Root(name, SourcePaths.resolve(dataFolder, kanban, trail, listedPath));
-            add(root, name, root.path(), 0);
+            addTree(root, name, root.path(), 0);
         } catch (NoSuchFileException e) {
             throw OutgoingEntry.missingError(e.getFile());
         } catch (AccessDeniedException e) {
@@ -141,7 +141,7 @@ public final class OutgoingFiles implements AutoCloseable {
     /**
      * Adds a file, or a folder with all its content. Rejects links, special files and names that could not be decoded.
      */
-    private void add(OutgoingEntry.Root root, String name, Path source, int depth)
+    private void addTree(OutgoingEntry.Root root, String name, Path source, int depth)
             throws IOException, UnsendableException {
         BasicFileAttributes attributes =
                 Files.readAttributes(source, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
@@ -156,7 +156,7 @@ public final class OutgoingFiles implements AutoCloseable {
             }
             add(new OutgoingEntry(name, root, true, 0, 0));
             for (Path child : sortedChildren(source)) {
-                add(root, name + "/" + child, source.resolve(child), depth + 1);
+                addTree(root, name + "/" + child, source.resolve(child), depth + 1);
             }
         } else if (attributes.isRegularFile()) {
             add(new OutgoingEntry(

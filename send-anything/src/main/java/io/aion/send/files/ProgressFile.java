@@ -103,7 +103,7 @@ final class ProgressFile implements AutoCloseable {
     }
 
     /** Records the number of written chunks, without syncing the file. */
-    void writtenChunks(long chunks) throws IOException {
+    void recordWritten(long chunks) throws IOException {
         put(WRITTEN_OFFSET, chunks);
     }
 

@@ -59,7 +59,7 @@ class IncomingFileStoreTest {
         Files.writeString(folder.resolve("files/a"), "a");
         Path note = folder.resolve("progress");
         try (ProgressFile begun = ProgressFile.open(note, 5)) {
-            begun.writtenChunks(2);
+            begun.recordWritten(2);
             begun.recordSynced(2);
         }
         try (IncomingFileStore fileStore = new IncomingFileStore(data, 0)) {
