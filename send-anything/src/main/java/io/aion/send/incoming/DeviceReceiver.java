@@ -52,13 +52,16 @@ public final class DeviceReceiver implements AutoCloseable {
     private final Clock clock;
     /** Limits the memory for received kanban that RabbitMQ has not confirmed yet, in KiB. */
     private final FairBudget memoryBudget;
-    /** A random ID by which other devices recognize this process. Setting the lowest bit ensures that it is never 0. */
+    /**
+     * A random ID by which other devices recognize this process. The lowest bit is set, because an ID of 0 means "none"
+     * in a greeting.
+     */
     private final long processId = new SecureRandom().nextLong() | 1;
 
     private final ReverseConnections reverseConnections;
     private final ReverseDialers reverseDialers;
     private final Set<IncomingConnection> connections = ConcurrentHashMap.newKeySet();
-    /** The number of connections that other devices have opened. */
+    /** The number of open connections that other devices initiated. */
     private final AtomicInteger acceptedSocketCount = new AtomicInteger();
 
     private final CountDownLatch closed = new CountDownLatch(1);

@@ -25,7 +25,9 @@ final class IncomingConnection implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(IncomingConnection.class);
     private static final int BYTES_PER_KIB = 1024;
-    /** While the budget is used up, a heartbeat checks this often that the device is still there. */
+    /**
+     * While {@link #memoryBudget} is exhausted, a heartbeat checks at this interval that the sender is still connected.
+     */
     private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(1);
 
     private final FrameSocket socket;
@@ -37,7 +39,6 @@ final class IncomingConnection implements AutoCloseable {
      * The answers to send. A separate thread writes them, so that RabbitMQ's thread never waits for a slow connection.
      */
     private final BlockingQueue<Frame> answers = new LinkedBlockingQueue<>();
-    /** The number of unanswered kanban. */
     private final AtomicInteger unansweredCount = new AtomicInteger();
 
     /** Whether a kanban has arrived. Senders use separate connections for files, on which this stays false. */
@@ -156,6 +157,7 @@ final class IncomingConnection implements AutoCloseable {
             throw new ProtocolViolationException(refusal);
         }
         int version = Math.min(hello.newest(), Frame.MAX_VERSION);
+        // Protocol versions without reverse connections get no process ID (0).
         socket.send(new Frame.Welcome(version, version < Frame.REVERSE_SINCE_VERSION ? 0 : processId));
         context.refusedHosts().forget(socket.remoteAddress());
         return authenticatedName.isEmpty()
@@ -180,7 +182,7 @@ final class IncomingConnection implements AutoCloseable {
                 transfers.receiveChunk(socket, length);
                 continue;
             }
-            // Small control frames are processed immediately and need no budget.
+            // Small control frames are processed immediately and need no budget. Other sizes are rounded up.
             int sizeKib = socket.isKanban() || length > FrameSocket.MAX_CONTROL_FRAME_BYTES ? length / BYTES_PER_KIB + 1 : 0;
             awaitBudget(hello.from(), sizeKib);
             boolean isQueued = false;
@@ -209,7 +211,10 @@ final class IncomingConnection implements AutoCloseable {
         }
     }
 
-    /** Waits for budget before a frame is read, which applies backpressure to the sender. */
+    /**
+     * Waits until the memory budget has room for a frame. The frame stays unread meanwhile, which slows down the
+     * sender.
+     */
     private void awaitBudget(String device, int sizeKib) throws IOException, InterruptedException {
         while (sizeKib > 0 && !memoryBudget.acquire(device, sizeKib, HEARTBEAT_INTERVAL)) {
             // A failed write is the only sign of a lost peer, because this thread is not reading.
@@ -297,7 +302,7 @@ final class IncomingConnection implements AutoCloseable {
         return socket.isClosed();
     }
 
-    /** Waits until the other device has closed the connection. */
+    /** Waits until the connection is closed, up to the timeout. */
     void awaitEnd(Duration timeout) throws InterruptedException {
         socket.awaitClosed(timeout);
     }

@@ -65,6 +65,7 @@ final class IncomingTransfers implements AutoCloseable {
         this.answerSink = answerSink;
     }
 
+    /** Starts the offered transfer, or answers that it is refused or must be retried later. */
     void begin(Frame.Offer offer) throws ProtocolViolationException {
         if (activeTransfers.size() >= Frame.Offer.MAX_CONCURRENT) {
             throw new ProtocolViolationException(
@@ -100,7 +101,8 @@ final class IncomingTransfers implements AutoCloseable {
             ActiveTransfer transfer = new ActiveTransfer(offer, owner, key, files, newProgress(offer));
             traffic.add(transfer.progress());
             activeTransfers.put(offer.transfer(), transfer);
-            // After a "fresh" offer, the sender starts at chunk 0 at once. Otherwise it waits to hear where to resume.
+            // After a pipelined offer, the sender starts at chunk 0 at once. Otherwise it waits to hear where to
+            // resume.
             if (!offer.fresh()) {
                 answerSink.accept(new Frame.Resume(offer.transfer(), files.nextChunk()));
             }
@@ -158,6 +160,7 @@ final class IncomingTransfers implements AutoCloseable {
         }
     }
 
+    /** Completes a transfer after its last chunk, and answers once the files are stored. */
     void finish(Frame.Sent sent) {
         ActiveTransfer transfer = activeTransfers.get(sent.transfer());
         if (transfer == null) {

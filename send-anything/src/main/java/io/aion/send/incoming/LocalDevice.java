@@ -30,9 +30,9 @@ public record LocalDevice(
     }
 
     /**
-     * Returns an error message if a sender addresses this device by a wrong name, and otherwise an empty string. After
-     * such an error, the kanban stay queued on the sender, because a wrong address must not move them all to the
-     * dead-letter queue.
+     * Returns an error message if a sender addresses this device by a wrong name, and otherwise an empty string. The
+     * caller then refuses the whole connection, so the kanban stay queued on the sender. Refusing each kanban would
+     * move them all to the dead-letter queue.
      */
     String checkOwnName(String addressedName) {
         return addressedName.equals(name) || formerNames.contains(addressedName)

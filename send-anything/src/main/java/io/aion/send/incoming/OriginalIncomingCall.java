@@ -55,6 +55,7 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
     private final String kanbanId;
     private final AtomicBoolean hasResponded = new AtomicBoolean();
 
+    /** Null until the kanban, which is the first message, has arrived. */
     private @Nullable CallState state;
     /** Whether the last message has arrived. */
     private volatile boolean isStreamComplete;
@@ -201,7 +202,7 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
 
     /**
      * Publishes the kanban like any other, by wrapping it in a frame of AION's own protocol. The frame needs no
-     * sequence number, and no paths in it must be rewritten, because they are already local. {@code SERVICE.NUMBER}
+     * sequence number. Its paths are already local, so the frame marks none for rewriting. {@code SERVICE.NUMBER}
      * stands in for the sender's queue name.
      */
     private void publish(CallState call) throws ProtocolViolationException {

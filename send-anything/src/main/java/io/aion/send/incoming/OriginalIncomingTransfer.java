@@ -35,7 +35,9 @@ record OriginalIncomingTransfer(DeviceTraffic traffic, Transfer transfer) {
         return new OriginalIncomingTransfer(context.transfers().traffic(senderName), new Transfer(identity));
     }
 
-    /** Records received bytes. */
+    /**
+     * Records received bytes. The transfer appears in the traffic statistics once its first file has been announced.
+     */
     void recordBytes(int byteCount, OriginalFileReceiver files) {
         traffic.receivedBytes(byteCount);
         if (files.fileCount() > 0) {

@@ -80,7 +80,10 @@ final class QueuePublisher implements AutoCloseable {
     private final int maxRecentIds;
     private final Clock clock;
     private final BlockingQueue<PendingKanban> backlog = new LinkedBlockingQueue<>();
-    /** The results of recent kanban, by ID. Accessed only on the publisher's thread. */
+    /**
+     * The results of recent kanban, by ID. A result completes when RabbitMQ confirms the kanban. Accessed only on the
+     * publisher's thread.
+     */
     private final SequencedMap<String, CompletableFuture<@Nullable Void>> recentResults = new LinkedHashMap<>();
 
     /** The microservices whose queue has accepted a kanban. Accessed only on the publisher's thread. */
@@ -133,8 +136,8 @@ final class QueuePublisher implements AutoCloseable {
     }
 
     /**
-     * Drops the waiting kanban of closed connections. The sender resends them, and they would pile up behind a full
-     * queue.
+     * Drops the waiting kanban of closed connections, because the sender resends them. Otherwise, the copies would pile
+     * up here while a target queue is full.
      */
     void dropDisconnected() {
         for (PendingKanban kanban : backlog) {
@@ -239,7 +242,7 @@ final class QueuePublisher implements AutoCloseable {
     }
 
     /**
-     * Routes and publishes a kanban. A {@code Direct} route leads to a microservice's input. A {@code Finished} route
+     * Routes and publishes a kanban. A {@code Direct} route leads to a microservice's input. An {@code AsOutput} route
      * treats the kanban as a microservice's output, so that its connection key selects the target.
      */
     private CompletableFuture<@Nullable Void> publish(PendingKanban kanban, AMQP.BasicProperties properties)
@@ -266,7 +269,8 @@ final class QueuePublisher implements AutoCloseable {
                         withLocalTimes(properties),
                         localizer.localizeBody(this.senderName, message, properties, finished.folderName()));
             case IncomingRoute.Direct direct -> {
-                // If several worker devices receive the same kanban, each gives its copy a new ID.
+                // A worker is a device that a master manages. If several workers receive the same kanban, each gives
+                // its copy a new ID.
                 boolean needsOwnId = config.isWorker() && MessagePropertiesCodec.isCopy(message.properties());
                 AMQP.BasicProperties outgoingProperties =
                         withLocalTimes(needsOwnId ? KanbanLocalizer.withOwnId(properties, config.name()) : properties);

@@ -52,7 +52,7 @@ final class QueuePublishers implements AutoCloseable {
     /** The number of kanban IDs that each publisher remembers, to detect duplicates. */
     private final int maxRecentIds;
     private final Clock clock;
-    /** The publishers, least recently used first. */
+    /** The publishers, least recently used first. The argument {@code true} selects that order. */
     private final Map<SourceQueue, QueuePublisher> publishers = new LinkedHashMap<>(16, 0.75f, true);
 
     QueuePublishers(
@@ -124,6 +124,7 @@ final class QueuePublishers implements AutoCloseable {
         return publisher;
     }
 
+    /** Closes idle publishers until there is room for a new one. */
     private void evictIdle() throws ProtocolViolationException {
         Iterator<QueuePublisher> candidates = publishers.values().iterator();
         while (publishers.size() >= maxPublishers) {

@@ -155,7 +155,10 @@ final class ReverseDialer implements AutoCloseable {
         }
     }
 
-    /** Logs a failure at level INFO only, because the other device may connect directly, or have nothing to send. */
+    /**
+     * Logs a failure unless it repeats the previous one. The level is only INFO, because the other device may connect
+     * directly, or have nothing to send.
+     */
     private void logFailure(String reason) {
         if (closed.getCount() > 0 && !reason.equals(lastLoggedReason)) {
             LOG.info("device {} can't send kanban over a connection that this one opens: {}", device.name(), reason);

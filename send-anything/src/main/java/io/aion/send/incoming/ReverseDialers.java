@@ -28,7 +28,9 @@ final class ReverseDialers implements AutoCloseable {
         this.factory = factory;
     }
 
-    /** Starts dialers for new and changed devices, and stops those of removed devices. */
+    /**
+     * Starts a dialer for each new device, restarts the dialers of changed devices, and stops those of removed devices.
+     */
     synchronized void update(LocalDevice localDevice) {
         if (closed) {
             return;

@@ -22,8 +22,13 @@ final class BacklogPacer {
     /** The backlog is sent in bursts this far apart, so that local kanban are undisturbed most of the time. */
     private static final long BURST_INTERVAL_NANOS = Duration.ofMillis(100).toNanos();
 
+    /** The start of the current schedule, on the monotonic clock. */
     private long startNanos;
+    /** The time at which a microservice sent the first kanban of the current schedule, in epoch microseconds. */
     private long firstSentMicros;
+    /**
+     * The number of kanban in the current schedule. A count of 0 makes the next backlog kanban start a new schedule.
+     */
     private long pacedCount;
 
     /**
@@ -51,6 +56,7 @@ final class BacklogPacer {
             // The other device was slow. Restart the schedule instead of catching up.
             pacedCount = 0;
         }
+        // Skip short waits, so that the kanban are sent in bursts.
         return dueInNanos > BURST_INTERVAL_NANOS ? dueInNanos : 0;
     }
 }

@@ -24,7 +24,10 @@ record DeviceDialer(
         ReverseConnections reverseConnections,
         DeviceSenderSettings settings) {
 
-    /** The connection timeout while a reverse connection is available. It still allows two satellite round trips. */
+    /**
+     * The maximum timeout for a direct connection if a reverse connection is available as a fallback. It is long enough
+     * for two round trips over a satellite link.
+     */
     private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(2);
 
     /**

@@ -45,8 +45,9 @@ final class DeviceSender implements AutoCloseable {
     /** Provides the reason why kanban are waiting although the device is connected. */
     private volatile Supplier<String> waitReason = () -> "";
 
+    /** Provides the unanswered kanban of the current connection. */
     private volatile Supplier<Stream<Delivery>> inFlight = Stream::empty;
-    /** Whether the device ran the original AION when it last answered. */
+    /** Whether the device ran aion-core when it last answered. */
     private boolean isPeerOriginal;
     /** Whether the peer responded to the last attempt. If so, a new reverse connection does not shorten the backoff. */
     private boolean hasPeerResponded;
@@ -84,10 +85,9 @@ final class DeviceSender implements AutoCloseable {
         return peer;
     }
 
-    /** Returns the current status. */
     DeviceSenderStatus status() {
         boolean paused = pauseSwitch.isPaused();
-        // The reason to wait is, in this order: a pause, a connection error, or a problem of the open connection.
+        // Report the first reason that applies: a pause, a connection error, or a problem of the open connection.
         String reason = paused ? PAUSED_REASON_FORMAT.formatted(peer.name()) : connectionError.isEmpty() ? waitReason.get() : connectionError;
         // A send time of 0 means unknown. Such a kanban makes the sender busy, but must not count as the oldest.
         OptionalLong oldestSentMicros = inFlight.get()
@@ -202,7 +202,10 @@ final class DeviceSender implements AutoCloseable {
         }
     }
 
-    /** Sends with aion-core's protocol until the connection ends. Returns false if no such device responds. */
+    /**
+     * Sends with aion-core's protocol until the connection ends. Returns false if the device has joined this one, or
+     * does not respond as aion-core.
+     */
     private boolean sendToOriginal() throws IOException, InterruptedException {
         boolean wasOriginal = isPeerOriginal;
         isPeerOriginal = false;
@@ -274,6 +277,7 @@ final class DeviceSender implements AutoCloseable {
         }
     }
 
+    /** Records a connection error, and logs it if it is new. Does nothing while paused. */
     private void reportError(String reason) {
         if (pauseSwitch.isPaused()) {
             return;

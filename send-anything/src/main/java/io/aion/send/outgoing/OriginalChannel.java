@@ -50,9 +50,9 @@ final class OriginalChannel implements AutoCloseable {
     }
 
     /**
-     * Returns whether it is worth probing for aion-core after AION's own protocol has failed. With the default port, it
-     * always is, because aion-core listens on other ports. With a custom port, it is only if something accepted the
-     * connection on that port.
+     * Returns whether to probe for aion-core after AION's own protocol has failed. With the default port, a probe is
+     * always useful, because aion-core listens on other ports. With a custom port, it is useful only if a server
+     * accepted the connection on that port.
      */
     static boolean shouldProbe(Peer peer, IOException failure) {
         boolean isConnectFailure = failure instanceof ConnectException || failure instanceof SocketTimeoutException;
@@ -86,6 +86,7 @@ final class OriginalChannel implements AutoCloseable {
             if (isOriginal(probeResults.get(i), ports.get(i), wasOriginal)) {
                 port = ports.get(i);
                 connectedChannel = channels.get(i);
+                // Any state other than READY ends the connection.
                 connectedChannel.notifyWhenStateChanged(ConnectivityState.READY, ended::countDown);
                 channels.stream().filter(channel -> channel != connectedChannel).forEach(ManagedChannel::shutdownNow);
                 return true;

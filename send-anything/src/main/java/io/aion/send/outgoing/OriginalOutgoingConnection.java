@@ -53,7 +53,6 @@ final class OriginalOutgoingConnection implements AutoCloseable {
     /** The first failure of the connection. Later failures are only its consequences. */
     private final AtomicReference<@Nullable String> firstFailure = new AtomicReference<>();
 
-    /** The kanban in flight. */
     private final Set<Delivery> inFlight = ConcurrentHashMap.newKeySet();
     /** The reason why each queue is waiting although the device is connected. */
     private final Map<String, String> waitReasons = new ConcurrentHashMap<>();
@@ -94,8 +93,8 @@ final class OriginalOutgoingConnection implements AutoCloseable {
     }
 
     /**
-     * Starts no more uploads, and closes the connection after the current ones. They are allowed to finish because an
-     * aborted upload can't be repeated: aion-core delivers its kanban anyway.
+     * Starts no more uploads, and closes the connection after the current ones. An aborted upload can't be repeated
+     * safely, because aion-core delivers its kanban anyway.
      *
      * @param isShuttingDown whether AION is shutting down, which aborts uploads after {@link #SHUTDOWN_GRACE_PERIOD}
      */
@@ -153,7 +152,7 @@ final class OriginalOutgoingConnection implements AutoCloseable {
             delivery.deadLetter("not sent on to device '" + context.peer().name() + "': " + e.getMessage());
             return upload.isStarted() ? String.valueOf(e.getMessage()) : "";
         } catch (IOException e) {
-            // Let the running uploads of other queues finish.
+            // Let the running uploads of other queues finish. False means that AION is not shutting down.
             firstFailure.compareAndSet(null, e.getMessage());
             closeGracefully(false);
             delivery.requeue();
@@ -183,6 +182,7 @@ final class OriginalOutgoingConnection implements AutoCloseable {
                     "it runs the original AION, which has to be told the next microservice; name that"
                             + " with its device in nextService here");
         }
+        // Reject a kanban that refers to payloads (data stored outside its body).
         if (Payloads.handedOn(kanban) != null) {
             throw new UnsendableException(
                     "it runs the original AION, which knows no payloads; write them to files instead");

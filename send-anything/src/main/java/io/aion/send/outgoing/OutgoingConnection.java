@@ -38,7 +38,13 @@ final class OutgoingConnection implements AutoCloseable {
     private final AtomicLong lastSequence = new AtomicLong();
     private volatile boolean closed;
 
-    /** A kanban in flight. The last three components are copied from the kanban, to avoid decoding it again. */
+    /**
+     * A kanban in flight.
+     *
+     * @param windowBytes the bytes that it occupies in the window
+     * @param connectionKey copied from the kanban, like {@code hasFiles} and {@code hasDataPath}, to avoid decoding the
+     *     kanban again
+     */
     private record UnansweredKanban(
             Delivery delivery, QueueWindow window, int windowBytes, String connectionKey, boolean hasFiles, boolean hasDataPath) {}
 
@@ -191,7 +197,8 @@ final class OutgoingConnection implements AutoCloseable {
         Peer.DeviceQueue queue = kanban.window().queue;
         Delivery delivery = kanban.delivery();
         Trail trail = delivery.trail();
-        // If the queue has no fixed target, the receiver derives the target from the sender and the connection key.
+        // If the queue has no fixed target, the receiver derives the target from the producing microservice and the
+        // connection key.
         boolean isRoutedByKey = queue.service().isEmpty();
         // If the message came without an ID, send the ID that was assigned when it was read, so that logs and traces
         // agree on both devices.
@@ -203,7 +210,8 @@ final class OutgoingConnection implements AutoCloseable {
                         .correlationId(trail.flow())
                         .build();
         Map<String, @Nullable Object> packedProperties = MessagePropertiesCodec.pack(properties);
-        // Mark a broadcast to the same microservice on several devices, so that each worker gives its copy a new ID.
+        // If several devices get this kanban for the same microservice, mark it as a copy. Each worker (a device that a
+        // master manages) then gives its copy a new ID.
         long receiverCount =
                 InstanceRoutes.of(context.servicesFile().get())
                         .destinations(trail.service(), kanban.connectionKey(), Math.max(1, trail.number()))

@@ -115,7 +115,7 @@ final class OutgoingTransfer {
         }
     }
 
-    /** Handles the answer to a small transfer. A retry runs in parallel with the following transfers. */
+    /** Handles the answer to a pipelined attempt. A retry runs in parallel with the following transfers. */
     private void onAnswer(@Nullable Frame answer, @Nullable Throwable failure) {
         if (answer == null) {
             filesStored.completeExceptionally(failure == null ? new IOException("no answer") : failure);
@@ -157,6 +157,7 @@ final class OutgoingTransfer {
                 queue.queue(),
                 OutgoingTransfers.routingService(queue, delivery.trail()),
                 OutgoingTransfers.routingInstanceNumber(queue, delivery.trail()),
+                // Whether the receiver derives the target from the connection key.
                 queue.service().isEmpty(),
                 delivery.kanban().routingConnectionKey(),
                 delivery.trail().id(),

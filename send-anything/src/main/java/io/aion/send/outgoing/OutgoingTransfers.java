@@ -112,7 +112,10 @@ final class OutgoingTransfers implements AutoCloseable {
                 trail.id(), trail.flow(), routingService(queue, trail), routingInstanceNumber(queue, trail), true, clock.instant()));
     }
 
-    /** Returns the target microservice, or the sending one if the receiver derives the target from it. */
+    /**
+     * Returns the queue's target microservice. If the queue has no fixed target, returns the producing microservice,
+     * from which the receiver derives the target.
+     */
     static String routingService(Peer.DeviceQueue queue, Trail trail) {
         return queue.service().isEmpty() ? trail.service() : queue.service();
     }

@@ -91,6 +91,7 @@ final class RedeliveryMemory {
         if (!earlierId.isEmpty()) {
             trail = new Trail(
                     earlierId,
+                    // If the kanban starts a flow, its ID is also the flow's ID.
                     trail.flow().equals(trail.id()) ? earlierId : trail.flow(),
                     trail.parents(),
                     trail.service(),

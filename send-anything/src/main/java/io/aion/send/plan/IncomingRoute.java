@@ -18,7 +18,7 @@ import java.util.List;
 public sealed interface IncomingRoute {
 
     /**
-     * Delivers directly to a microservice. The caller must also copy the kanban to the log.
+     * Delivers directly to a microservice. The caller must also copy the kanban to the kanban log.
      *
      * @param target the input of the receiving instance
      * @param folderName the folder name of that instance, {@code <service>_<number>}
@@ -28,7 +28,7 @@ public sealed interface IncomingRoute {
     /**
      * Routes the kanban as an output of the local microservice that has the same name as its producer.
      *
-     * @param target that microservice's output exchange, which also feeds the log
+     * @param target that microservice's output exchange, which also feeds the kanban log
      * @param folderName the folder name of that microservice's instance
      */
     record AsOutput(PublishTarget target, String folderName) implements IncomingRoute {}

@@ -36,9 +36,10 @@ public record Peer(String name, String host, int port, Set<DeviceQueue> queues) 
      * A queue of kanban for another device.
      *
      * @param queue the queue name
-     * @param service the target microservice; empty if the receiver derives it from sender and connection key
-     * @param instanceNumber the target's instance number, derived from that of the sending instance; 0 if {@code service} is
-     *     empty
+     * @param service the target microservice; empty if the receiver derives it from the producing microservice and the
+     *     connection key
+     * @param instanceNumber the target's instance number, derived from that of the sending instance; 0 if
+     *     {@code service} is empty
      */
     public record DeviceQueue(String queue, String service, int instanceNumber) {}
 

@@ -30,6 +30,7 @@ public final class TransferPaths {
     /** The maximum folder depth. The data-sweeper, which deletes old files, has the same limit. */
     public static final int MAX_DEPTH = 100;
 
+    /** The maximum length of a file name. Linux allows 255 bytes. */
     private static final int MAX_NAME_LENGTH = 255;
     private static final Path ROOT = Path.of("/");
     private static final Pattern PAYLOAD_ID = Pattern.compile("[0-9a-f-]{36}");

@@ -18,6 +18,7 @@ public final class ChunkFrame {
      */
     public static final int CAPACITY_BYTES = 256 * 1024;
 
+    /** The byte that identifies a frame as a chunk. */
     static final byte KIND = 'C';
     /** The header size: length, kind, transfer ID, chunk number and checksum. */
     private static final int HEADER_BYTES = Integer.BYTES + 1 + Long.BYTES + Long.BYTES + Integer.BYTES;

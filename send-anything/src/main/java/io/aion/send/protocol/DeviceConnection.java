@@ -18,7 +18,7 @@ public record DeviceConnection(FrameSocket socket, int version, long processId, 
      * The address and timeouts for a connection.
      *
      * @param host host name or address
-     * @param connectTimeout the connection timeout
+     * @param connectTimeout the timeout for connecting
      * @param idleTimeout idle time after which the connection counts as lost
      */
     public record DialTarget(String host, int port, Duration connectTimeout, Duration idleTimeout) {}
@@ -57,7 +57,10 @@ public record DeviceConnection(FrameSocket socket, int version, long processId, 
         }
     }
 
-    /** Completes the handshake with the other device's answer to the greeting, or throws if it is no valid welcome. */
+    /**
+     * Completes the handshake with the other device's answer to the greeting. Throws unless the answer is a
+     * {@link Frame.Welcome} with a supported version.
+     */
     static DeviceConnection fromAnswer(FrameSocket socket, Frame answer, boolean isReverse) throws IOException {
         return switch (answer) {
             case Frame.Welcome welcome

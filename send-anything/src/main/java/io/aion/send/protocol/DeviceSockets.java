@@ -14,7 +14,7 @@ public interface DeviceSockets {
      *
      * @param device its name under {@code devices}
      * @param host host name or address
-     * @param timeout the connection timeout
+     * @param timeout the timeout for connecting
      * @return a socket that is ready for frames
      * @throws DeviceRefusedException if sending to the device is not allowed
      */

@@ -55,9 +55,9 @@ public sealed interface Frame {
      *
      * @param sequence identifies the kanban in the answer; unique on this connection
      * @param queue the source queue, within which order is preserved
-     * @param service the target microservice, or the sending one if {@code byKey} is set
+     * @param service the target microservice, or the producing one if {@code byKey} is set
      * @param number the instance number of that microservice
-     * @param byKey whether the receiver derives the target from the sender and the connection key
+     * @param byKey whether the receiver derives the target from the producing microservice and the connection key
      * @param connectionKey the kanban's connection key
      * @param properties the AMQP properties, including the headers
      * @param body the unchanged message body
@@ -120,17 +120,13 @@ public sealed interface Frame {
     }
 
     /**
-     * Answers the offer of a repeated attempt, and tells the sender where to continue.
+     * Answers an offer that is not pipelined, and tells the sender where to continue.
      *
-     * @param chunk the number of the first missing chunk
+     * @param chunk the zero-based number of the first chunk that the receiver lacks
      */
     record Resume(long transfer, long chunk) implements Frame {}
 
-    /**
-     * Signals that all chunks are sent.
-     *
-     * @param chunks the total number of chunks
-     */
+    /** Signals that all chunks are sent. */
     record Sent(long transfer, long chunks) implements Frame {}
 
     /**

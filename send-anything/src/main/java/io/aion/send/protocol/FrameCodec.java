@@ -176,7 +176,7 @@ final class FrameCodec {
                     throw new ProtocolViolationException("this is not the protocol of AION's devices");
                 }
                 int version = in.getInt();
-                // Version 1 sends only the first three fields.
+                // Version 1 sends only the first three fields, so its oldest and newest versions are the same.
                 yield new Hello(
                         version,
                         FieldCodec.readText(in),
@@ -226,7 +226,7 @@ final class FrameCodec {
                 FieldCodec.readBytes(in),
                 false,
                 "");
-        // Version 1 omits the last two fields, hasPaths and filesOf.
+        // Version 1 omits the last two fields: whether there are paths, and the owner of the files.
         return in.hasRemaining() ? message.withPaths(in.get() != 0, FieldCodec.readText(in)) : message;
     }
 }

@@ -61,6 +61,7 @@ public final class FrameSocket implements AutoCloseable {
 
     /** Returns the peer's address and port, for log and error messages. */
     public String remoteAddress() {
+        // Remove the host name from "host/address:port".
         return String.valueOf(socket.getRemoteSocketAddress()).replaceFirst("^.*/", "");
     }
 

@@ -49,7 +49,8 @@ public final class ReverseConnections {
      * A connection that another device has opened.
      *
      * @param authenticated whether that device is authenticated
-     * @param answer the first frame after this device's greeting
+     * @param answer completes with the other device's first frame that is not a heartbeat, normally the answer to the
+     *     greeting
      */
     private record ReverseConnection(FrameSocket socket, boolean authenticated, CompletableFuture<Frame> answer) {}
 

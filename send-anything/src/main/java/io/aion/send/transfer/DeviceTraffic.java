@@ -16,11 +16,7 @@ public final class DeviceTraffic {
     private final TransferRate transferRate = new TransferRate();
     private final Throttle throttle = new Throttle();
 
-    /**
-     * Sets the limit for sending to the device.
-     *
-     * @param bytesPerSecond bytes per second; 0 for no limit
-     */
+    /** Sets the limit for sending to the device, in bytes per second. A value of 0 means no limit. */
     public void rateLimit(long bytesPerSecond) {
         throttle.rateLimit(bytesPerSecond);
     }
@@ -80,7 +76,6 @@ public final class DeviceTraffic {
         return sliceBytes;
     }
 
-    /** Adds to the count of received bytes. */
     public void receivedBytes(long bytes) {
         receivedBytes.add(bytes);
     }

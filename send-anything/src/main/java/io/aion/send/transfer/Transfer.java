@@ -17,7 +17,8 @@ public final class Transfer {
      * The immutable facts of a transfer.
      *
      * @param flowId the flow ID; empty if an older AION is sending
-     * @param service the target microservice, or the sending one if the receiver derives the target from it
+     * @param service the target microservice, or the producing one if the receiver derives the target from the
+     *     connection key
      * @param isOutgoing whether this device is the sender
      */
     public record Identity(String kanbanId, String flowId, String service, int instanceNumber, boolean isOutgoing, Instant startedAt) {}
@@ -33,7 +34,7 @@ public final class Transfer {
     private volatile String waitReason = "";
     private volatile boolean interrupted;
     private String cancelReason = "";
-    /** Aborts the current attempt. */
+    /** Aborts the current attempt; null between attempts. See {@link #startAttempt}. */
     private @Nullable Predicate<String> abortAttempt;
 
     /** Creates a transfer without progress. */

@@ -20,7 +20,7 @@ final class TransferRate {
      * @param totalBytes the bytes transferred so far
      */
     void addSample(long nowNanos, long totalBytes) {
-        // Find the oldest sample that remains in the ring buffer after this one is added.
+        // Find the oldest sample that remains in the ring buffer after the new sample is added.
         int oldest = sampleCount < WINDOW_SIZE ? 0 : (sampleCount + 1) % WINDOW_SIZE;
         sampleNanos[sampleCount % WINDOW_SIZE] = nowNanos;
         sampleBytes[sampleCount % WINDOW_SIZE] = totalBytes;

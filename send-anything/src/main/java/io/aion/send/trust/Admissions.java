@@ -36,8 +36,8 @@ public final class Admissions {
     /**
      * A device that is waiting for admission.
      *
-     * @param id a fingerprint of its key, which the device also logs
-     * @param host the name that it reports
+     * @param id a fingerprint of its key, which the device also writes to its own log
+     * @param host the device name that it reports for itself
      * @param address the address from which it applied
      * @param asked when it last applied
      * @param name the name under which an operator has admitted it; empty until then

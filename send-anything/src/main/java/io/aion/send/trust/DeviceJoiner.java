@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class DeviceJoiner {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeviceJoiner.class);
-    /** Stays below the 10 s for which {@code aionctl} waits. */
+    /** The timeout for joining. It is shorter than the 10 s for which {@code aionctl} waits for an answer. */
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(8);
 
     private final Supplier<String> ownName;
@@ -71,7 +71,10 @@ public final class DeviceJoiner {
         return new JoinCode(host, port, invitations.create(allowedServices).secret()).toString();
     }
 
-    /** Replaces the shared invitation. The returned code includes the fingerprint of this device's key. */
+    /**
+     * Replaces the shared invitation, and returns its code. The code ends with {@code +} and the fingerprint of this
+     * device's key.
+     */
     public String inviteMany(String host, int port, int maxDevices, int validityDays) throws IOException {
         return new JoinCode(host, port, admissions.invite(maxDevices, validityDays)) + "+"
                 + Admissions.fingerprint(tls.key().encodedPublicKey());
@@ -95,6 +98,7 @@ public final class DeviceJoiner {
             TrustedDevice joinedDevice = parts.length == 2
                     ? handshake.runAsApplicant(socket, code.secret(), parts[1])
                     : handshake.runAsJoiner(socket, code.secret(), allowedServices);
+            // The other device must use TLS from now on, and may still have unencrypted connections.
             plainSockets.closeAll();
             // Remember the address, in case that device becomes this one's master.
             masterChoice.storeAddress(new MasterAddress(joinedDevice.name(), code.host(), code.port()));

@@ -38,10 +38,12 @@ final class DeviceTls {
     /** The ALPN protocol for joining two devices. */
     static final String ALPN_JOIN = "aion-join/1";
 
-    /** The ALPN protocol by which a worker reports to its master and gets its services.yml. */
+    /**
+     * The ALPN protocol by which a worker reports to its master (the device that manages it) and gets its services.yml.
+     */
     static final String ALPN_WORKER = "aion-worker/1";
 
-    /** A certificate's validity, as a multiple of the renewal period. */
+    /** How long a certificate stays valid after its creation, in renewal periods. */
     private static final int VALIDITY_PERIODS = 3;
 
     private static final List<String> FALLBACK_CIPHERS = List.of("TLS_CHACHA20_POLY1305_SHA256");

@@ -122,6 +122,7 @@ public final class HttpProxy implements HeartbeatProxy {
      */
     private static String readStatusLine(InputStream in) throws IOException {
         StringBuilder head = new StringBuilder();
+        // Read until the empty line that ends the header. Only the last four characters need to be searched.
         while (head.indexOf("\r\n\r\n", head.length() - 4) < 0) {
             int next = in.read();
             if (next < 0 || head.length() > MAX_HEADER_BYTES) {

@@ -44,6 +44,7 @@ record JoinCode(String host, int port, String secret) {
             throw new IllegalArgumentException(
                     "a code looks like 192.168.1.20:11012/7K3M-9QXT-2BVN-RH5C; 'aionctl device invite' prints one");
         }
+        // Crockford's Base32 reads O as 0, and I and L as 1.
         String secret = matcher.group(3)
                 .replace("-", "")
                 .toUpperCase(Locale.ROOT)

@@ -30,6 +30,7 @@ record JoinHandshake(String ownKey, String ownName, TrustedDevices devices) {
     /** The keys and names that the MAC covers. */
     private record Transcript(String invitingKey, String joiningKey, String invitingName, String joiningName) {
 
+        /** Computes the MAC. The role, "invites" or "joins", keeps one side from echoing the other side's proof. */
         byte[] computeProof(String secret, String role) {
             String message = String.join("\n", role, invitingKey, joiningKey, invitingName, joiningName);
             return Hmac.sha256(secret.getBytes(StandardCharsets.US_ASCII))
@@ -118,8 +119,9 @@ record JoinHandshake(String ownKey, String ownName, TrustedDevices devices) {
     }
 
     /**
-     * Runs the joining side with a shared invitation, which is for many devices. Anyone with their disk image knows the
-     * secret, so this device verifies the inviting device (the master) by its key instead.
+     * Runs the joining side with a shared invitation, which is for many devices. The secret is part of these devices'
+     * disk image, so it does not prove who the inviting device (the master) is. This device verifies the master by its
+     * key instead.
      *
      * @param masterFingerprint the fingerprint of the master's key, from the invitation code
      * @return the master, including the name that it has assigned to this device

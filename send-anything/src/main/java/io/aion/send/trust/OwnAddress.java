@@ -26,6 +26,7 @@ public final class OwnAddress {
                         .filter(network -> VIRTUAL_INTERFACE_PREFIXES.stream().noneMatch(network.getName()::startsWith))
                         .flatMap(NetworkInterface::inetAddresses)
                         .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
+                        // False sorts before true, so IPv4 addresses come first.
                         .min(Comparator.comparing(address -> !(address instanceof Inet4Address)))
                         .map(OwnAddress::format)
                         .orElse("127.0.0.1")

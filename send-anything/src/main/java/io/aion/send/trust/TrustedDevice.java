@@ -24,7 +24,7 @@ public record TrustedDevice(
         Set<String> allowedServices,
         @Nullable Instant lastSeen) {
 
-    /** The same pattern that {@code services.yml} requires. */
+    /** The pattern that names in {@code services.yml} must match. */
     private static final Pattern NAME_PATTERN = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,126}[A-Za-z0-9])?");
 
     public TrustedDevice {

@@ -56,7 +56,7 @@ public final class TrustedDevices implements JoinedDevices {
     private volatile Permits permits;
     private Instant lastWrite = Instant.EPOCH;
 
-    /** The entries of {@code joinedDevices} in services.yml. */
+    /** The entries under {@code devices} in services.yml. */
     private Collection<Device> configuredDevices = List.of();
 
     /**
@@ -247,6 +247,7 @@ public final class TrustedDevices implements JoinedDevices {
         Map<String, TrustedDevice> updated = new TreeMap<>(joinedDevices);
         updated.put(name, existing.withLastSeen(now));
         Instant lastSeen = existing.lastSeen();
+        // Save if the device was never seen before, or if its last-seen time or the last write is too old.
         boolean shouldSave = lastSeen == null
                 || Stream.of(lastSeen, lastWrite)
                         .anyMatch(time -> Duration.between(time, now).abs().compareTo(LAST_SEEN_RESOLUTION) > 0);

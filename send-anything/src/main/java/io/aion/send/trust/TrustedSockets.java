@@ -145,7 +145,8 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
                 }
                 return socket;
             }
-            // An IOException that is not a refusal lets the caller fall back to aion-core's protocol.
+            // An IOException that is not a refusal lets the caller fall back to the protocol of aion-core, the original
+            // AION.
             throw new IOException("the devices have not joined; " + ConnectionFaults.JOIN_ADVICE);
         }
         return connect(device, host, port, timeout, DeviceTls.ALPN_DEVICE);
@@ -230,8 +231,8 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
     }
 
     /**
-     * Returns an error if TLS is required but cannot be set up, or else an empty string. Setting TLS up is slow, so
-     * doing it here also speeds up the first connection.
+     * Returns an error if TLS is required but cannot be set up, or else an empty string. The setup is slow, so doing it
+     * here saves time on the first connection.
      */
     @Override
     public String refusalToListen(InetAddress address) {
