@@ -6,8 +6,9 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
 /**
- * Reports the readiness of this service broker. The leader is ready if RabbitMQ is reachable and Kubernetes routes
- * requests to the leader. A standby is ready if it knows which service broker is the leader.
+ * Reports the readiness of this service broker. Of several service brokers, one is the leader and the others stand by.
+ * The leader is ready if it can reach RabbitMQ, and Kubernetes routes requests to it. A standby is ready if it knows
+ * which service broker is the leader.
  */
 final class BrokerHealth implements HealthIndicator {
 

@@ -51,8 +51,8 @@ final class ClusterReporter implements AutoCloseable {
     private static final int INTERVAL_SECONDS = 10;
 
     /**
-     * How far back restarts are reported. A notice is kept for an hour, which is much longer. It therefore still exists
-     * whenever its restart is seen again, and is not written twice.
+     * How far back restarts are reported. This is much shorter than the hour for which a notice is kept. When a restart
+     * is seen again, its notice therefore still exists, and is not written twice.
      */
     private static final Duration RESTART_WINDOW = Duration.ofMinutes(20);
 
@@ -111,6 +111,7 @@ final class ClusterReporter implements AutoCloseable {
      */
     @EventListener
     void refused(FileController.FileRefusedEvent refused) {
+        // True makes the Event a warning.
         DueEvent event = new DueEvent(true, "RefusedFile", "A new services.yml was refused. " + refused.firstError());
         scheduler.execute(() -> {
             try {
@@ -172,11 +173,13 @@ final class ClusterReporter implements AutoCloseable {
 
     /** Reports new revisions as Events. After a restart, only the current revision is reported. */
     private void reportRevisions() throws IOException {
+        // The revisions are listed newest first.
         List<Revision> newRevisions = servicesFile.revisions().stream()
                 .takeWhile(stored -> !stored.id().equals(lastReportedRevision))
                 .limit(lastReportedRevision.isEmpty() ? 1 : Long.MAX_VALUE)
                 .toList();
         for (Revision revision : newRevisions.reversed()) {
+            // False makes the Event a normal one instead of a warning.
             eventWriter.accept(
                     new DueEvent(false, "Applied", "Revision " + revision.id() + " of services.yml is in effect"));
             lastReportedRevision = revision.id();

@@ -17,8 +17,8 @@ import java.util.function.Function;
 /**
  * Wraps a {@link LaunchResolver}, and delays the start of an instance in two cases.
  *
- * <p>First, a batch is a message that contains many kanban, and a user's program can't read batches. If the instance's
- * queue may hold batches, the start waits until AION has unpacked them.
+ * <p>First, the instance's queue may hold batches (messages that contain many kanban) although its program can't read
+ * them. The start then waits until AION has unpacked the batches.
  *
  * <p>Second, a microservice with {@code traced: yes} writes to intermediate queues ({@link Bridges}), from which AION
  * forwards each message to its real queue and to the kanban log. The start waits until the intermediate queues exist,

@@ -182,8 +182,8 @@ class InstanceConfiguration {
             DesiredFile file,
             Leadership leadership,
             Clock clock) {
-        // RabbitQueues must wake the reconciler, but is created before the reconciler. The callback is therefore set
-        // afterwards.
+        // RabbitInstanceQueues must wake the reconciler, but is created before the reconciler. The callback is
+        // therefore set afterwards.
         AtomicReference<Runnable> wakeReconciler = new AtomicReference<>(() -> {});
         InstanceReconciler reconciler = new InstanceReconciler(
                 () -> file.isLoaded() ? Optional.of(file.current()) : Optional.empty(),
@@ -238,9 +238,9 @@ class InstanceConfiguration {
     }
 
     /**
-     * Polls the status-kanban service for stuck queues, whose consumer makes no progress. Three components get the
-     * result: the instance reconciler, the spills, and {@code topology.bypassed()}. The last one empties a stuck queue
-     * if a route change would otherwise wait for it.
+     * Polls the status-kanban service for stuck queues, whose consumer makes no progress. The result goes to the
+     * instance reconciler, the spills, and {@code topology.bypassedBacklogs()}, which empties a stuck queue if a route
+     * change would otherwise wait for it.
      */
     @Bean(initMethod = "start")
     StuckQueuePoller stuckQueuePoller(

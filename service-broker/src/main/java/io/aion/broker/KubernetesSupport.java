@@ -46,20 +46,24 @@ public interface KubernetesSupport extends AutoCloseable {
                 .open(properties, clock);
     }
 
-    /** Creates a runtime that runs instances as pods while this service broker is active. */
+    /** Creates a runtime that runs instances as pods while this service broker is the leader. */
     InstanceRuntime createRuntime(Leadership leadership) throws IOException;
 
-    /** Creates a resolver that builds pod definitions for the given {@link #createRuntime}. */
+    /** Creates a resolver that builds pod definitions for a runtime from {@link #createRuntime}. */
     LaunchResolver createResolver(LaunchSettings settings, InstanceRuntime runtime) throws IOException;
 
-    /** Creates a source that asks the cluster why a pod of the given {@link #createRuntime} is not running. */
+    /**
+     * Creates a source that asks the cluster why a pod is not running. The runtime must come from
+     * {@link #createRuntime}.
+     */
     CauseSource createCauseSource(InstanceRuntime runtime);
 
     /** Creates a finder for the pods of AION's own services. It sends no request until it is used. */
     PodFinder createPodFinder();
 
     /**
-     * Exposes the web pages that services.yml defines through Kubernetes Services, while this service broker is active.
+     * Exposes the web pages that services.yml defines through Kubernetes Services, while this service broker is the
+     * leader.
      */
     PublishedPorts publishPorts(DesiredState file, Leadership leadership);
 

@@ -56,8 +56,8 @@ final class LeaderLifecycle implements SmartLifecycle {
         topology.wake();
         namedQueues.wake();
         instances.wake();
-        // acts() is true while this service broker is the leader.
         if (leadership.isLeader()) {
+            // Record the last valid services.yml in the revision history, which only the leader may write.
             servicesFile.storeRevision();
         } else {
             // The new leader can't list dead letters while this process holds them unacknowledged.

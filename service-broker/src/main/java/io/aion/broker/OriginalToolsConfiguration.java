@@ -11,7 +11,10 @@ import java.net.InetSocketAddress;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Configures the support for the aionctl and the worker devices of aion-core, the original AION. */
+/**
+ * Configures the support for two parts of aion-core, the original AION: its {@code aionctl} command and its worker
+ * devices.
+ */
 @Configuration(proxyBeanMethods = false)
 class OriginalToolsConfiguration {
 

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes meters for the queues that services.yml names in {@code env}. Only the active service broker has these
- * meters.
+ * Publishes meters for the queues that services.yml names in {@code env}. Of several service brokers, only the leader
+ * has these meters.
  */
 final class QueueMeters implements MeterSource {
 
