@@ -103,7 +103,7 @@ public final class DeviceReceiver implements AutoCloseable {
         memoryBudget = new FairBudget(settings.bufferBytes() / BYTES_PER_KIB);
         reverseConnections = new ReverseConnections(settings.maxConnections(), clock);
         reverseDialers = new ReverseDialers(
-                (device, name) -> new ReverseDialer(device, name, processId, sockets, settings, this::receive));
+                (device, name) -> new ReverseDialer(device, name, processId, sockets, settings, this::serveReverse));
     }
 
     DeviceReceiverSettings settings() {
@@ -174,15 +174,15 @@ public final class DeviceReceiver implements AutoCloseable {
     private void accept(ServerSocket socket) throws IOException {
         while (closed.getCount() > 0) {
             Socket accepted = socket.accept();
-            Thread.ofVirtual().name("device-connection").start(() -> receive(accepted));
+            Thread.ofVirtual().name("device-connection").start(() -> handshakeAndServe(accepted));
         }
     }
 
-    private void receive(Socket socket) {
+    private void handshakeAndServe(Socket socket) {
         try (socket) {
             Optional<DeviceSockets.AcceptedSocket> accepted = sockets.accept(socket, settings.greetingTimeout());
             if (accepted.isPresent()) {
-                receive(accepted.get());
+                serveOrRefuse(accepted.get());
             }
         } catch (IOException e) {
             LOG.debug("a connection was lost at once: {}", e.toString());
@@ -191,7 +191,7 @@ public final class DeviceReceiver implements AutoCloseable {
         }
     }
 
-    private void receive(DeviceSockets.AcceptedSocket accepted) throws IOException, InterruptedException {
+    private void serveOrRefuse(DeviceSockets.AcceptedSocket accepted) throws IOException, InterruptedException {
         try (FrameSocket frames = new FrameSocket(accepted.socket(), settings.idleTimeout())) {
             try {
                 // Reverse connections have their own limit, so that they cannot crowd out senders.
@@ -218,8 +218,8 @@ public final class DeviceReceiver implements AutoCloseable {
     }
 
     /** Receives kanban on a reverse connection that this device has opened. */
-    private void receive(String device, FrameSocket frames, Frame.Hello hello) throws InterruptedException {
-        handle(frames, device, connection -> connection.run(hello));
+    private void serveReverse(String device, FrameSocket frames, Frame.Hello hello) throws InterruptedException {
+        handle(frames, device, connection -> connection.runReverse(hello));
     }
 
     private interface ConnectionTask {

@@ -112,7 +112,7 @@ final class IncomingConnection implements AutoCloseable {
     }
 
     /** Serves a reverse connection that this device has opened, after the other device's greeting. */
-    void run(Frame.Hello hello) throws InterruptedException {
+    void runReverse(Frame.Hello hello) throws InterruptedException {
         runAndClose(() -> receive(acceptGreeting(hello)));
     }
 
@@ -188,7 +188,7 @@ final class IncomingConnection implements AutoCloseable {
             boolean isQueued = false;
             try {
                 switch (socket.receive(length)) {
-                    case Frame.KanbanMessage message -> isQueued = receive(hello, message, sizeKib);
+                    case Frame.KanbanMessage message -> isQueued = enqueue(hello, message, sizeKib);
                     case Frame.Offer offer -> transfers.begin(offer);
                     case Frame.Sent sent -> transfers.finish(sent);
                     case Frame.Withdrawn withdrawn -> transfers.onWithdrawn(withdrawn);
@@ -227,9 +227,9 @@ final class IncomingConnection implements AutoCloseable {
      *
      * @return false during shutdown, in which case the sender resends it
      */
-    private boolean receive(Frame.Hello hello, Frame.KanbanMessage message, int sizeKib) throws ProtocolViolationException {
+    private boolean enqueue(Frame.Hello hello, Frame.KanbanMessage message, int sizeKib) throws ProtocolViolationException {
         carriesKanban = true;
-        context.transfers().traffic(hello.from()).receivedBytes(message.body().length);
+        context.transfers().traffic(hello.from()).addReceivedBytes(message.body().length);
         unansweredCount.incrementAndGet();
         if (isDraining) {
             markAnswered();

@@ -84,12 +84,12 @@ final class IncomingTransfers implements AutoCloseable {
             when localDevice.get().refusalDelay().shouldWait(senderName, offer.service()) ->
                 answerSink.accept(new Frame.RetryLater(offer.transfer(), reason));
             case IncomingRoute.Refused refused -> answerSink.accept(new Frame.Refused(offer.transfer(), refused.reason()));
-            case IncomingRoute.Direct direct -> begin(offer, direct.folderName());
-            case IncomingRoute.AsOutput finished -> begin(offer, finished.folderName());
+            case IncomingRoute.Direct direct -> acceptOffer(offer, direct.folderName());
+            case IncomingRoute.AsOutput finished -> acceptOffer(offer, finished.folderName());
         }
     }
 
-    private void begin(Frame.Offer offer, String owner) {
+    private void acceptOffer(Frame.Offer offer, String owner) {
         String key = IncomingFileStore.transferKey(senderName, offer.queue(), offer.kanban());
         try {
             IncomingFiles files = fileStore.begin(owner, key, offer);
@@ -129,7 +129,7 @@ final class IncomingTransfers implements AutoCloseable {
         ChunkFrame buffer = chunk == null ? new ChunkFrame() : chunk;
         chunk = buffer;
         socket.receive(buffer, length);
-        traffic.receivedBytes(length);
+        traffic.addReceivedBytes(length);
         ActiveTransfer transfer = activeTransfers.get(buffer.transferId());
         if (transfer == null) {
             // The chunk was already in flight when its transfer was refused.
@@ -142,7 +142,7 @@ final class IncomingTransfers implements AutoCloseable {
         try {
             transfer.files().write(buffer);
             transfer.progress()
-                    .transferredBytes(transfer.offer().bytes() - transfer.files().remainingBytes());
+                    .setTransferredBytes(transfer.offer().bytes() - transfer.files().remainingBytes());
         } catch (IOException e) {
             fail(transfer, e);
         }

@@ -39,10 +39,10 @@ record OriginalIncomingTransfer(DeviceTraffic traffic, Transfer transfer) {
      * Records received bytes. The transfer appears in the traffic statistics once its first file has been announced.
      */
     void recordBytes(int byteCount, OriginalFileReceiver files) {
-        traffic.receivedBytes(byteCount);
+        traffic.addReceivedBytes(byteCount);
         if (files.fileCount() > 0) {
             transfer.setSize(files.fileCount(), files.announcedBytes());
-            transfer.transferredBytes(files.receivedBytes());
+            transfer.setTransferredBytes(files.receivedBytes());
             traffic.add(transfer);
         }
     }

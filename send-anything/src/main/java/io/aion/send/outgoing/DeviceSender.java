@@ -125,7 +125,7 @@ final class DeviceSender implements AutoCloseable {
                         backoff.reset();
                     }
                     if (!pauseSwitch.isStopped()) {
-                        send();
+                        connectAndSend();
                     }
                 } catch (IOException | RuntimeException e) {
                     hasPeerResponded |= e instanceof DeviceRefusedException;
@@ -152,7 +152,7 @@ final class DeviceSender implements AutoCloseable {
      * Connects and sends until the connection ends. If connecting fails, it tries aion-core's protocol, unless the
      * device has explicitly refused the connection.
      */
-    private void send() throws IOException, InterruptedException {
+    private void connectAndSend() throws IOException, InterruptedException {
         hasPeerResponded = false;
         // Try aion-core's protocol first if it worked last time.
         if (isPeerOriginal && sendToOriginal()) {

@@ -106,7 +106,7 @@ public final class DeviceSenders implements AutoCloseable {
             return !isUnchanged && outdatedSenders.add(sender);
         });
         outdatedSenders.forEach(DeviceSender::close);
-        file.devices().forEach((device, entry) -> transfers.traffic(device).rateLimit(entry.maxRate()));
+        file.devices().forEach((device, entry) -> transfers.traffic(device).setRateLimit(entry.maxRate()));
         peers.forEach((device, peer) -> senders.computeIfAbsent(device, _ -> startSender(peer)));
     }
 

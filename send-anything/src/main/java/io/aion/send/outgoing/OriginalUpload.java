@@ -142,7 +142,7 @@ final class OriginalUpload {
                 remaining -= traffic.acquireSlice(remaining);
             }
             sentBytes += chunk.getContext().size();
-            transfer.transferredBytes(sentBytes);
+            transfer.setTransferredBytes(sentBytes);
         } else {
             traffic.acquireKanban(message.getSerializedSize());
         }

@@ -151,10 +151,10 @@ final class OutgoingConnection implements AutoCloseable {
         CompletableFuture<String> filesStored =
                 hasFiles ? transfers.send(window.queue, delivery) : CompletableFuture.completedFuture("");
         if (filesStored.isDone() && window.lastSend.isDone()) {
-            send(sequenceNumber, filesStored);
+            sendOrDeadLetter(sequenceNumber, filesStored);
         } else {
             window.lastSend = CompletableFuture.allOf(window.lastSend, filesStored.exceptionally(_ -> ""))
-                    .thenRun(() -> send(sequenceNumber, filesStored));
+                    .thenRun(() -> sendOrDeadLetter(sequenceNumber, filesStored));
         }
     }
 
@@ -170,7 +170,7 @@ final class OutgoingConnection implements AutoCloseable {
      * @param filesStored holds the instance that owns the files on the other device, or an empty string if there are no
      *     files
      */
-    private void send(long sequenceNumber, CompletableFuture<String> filesStored) {
+    private void sendOrDeadLetter(long sequenceNumber, CompletableFuture<String> filesStored) {
         UnansweredKanban kanban = unanswered.get(sequenceNumber);
         if (kanban == null) {
             return;

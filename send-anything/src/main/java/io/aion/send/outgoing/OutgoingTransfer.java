@@ -107,7 +107,7 @@ final class OutgoingTransfer {
         if (!progress.cancelReason().isEmpty()) {
             throw new UnsendableException(progress.cancelReason());
         }
-        progress.waitReason(reason);
+        progress.setWaitReason(reason);
         transfers.reportWait(queue, delivery, reason);
         progress.awaitRetry(backoff.next());
         if (transfers.isClosed()) {
@@ -176,7 +176,7 @@ final class OutgoingTransfer {
             firstChunk = chunkNumber;
             transfers.reportResume(delivery.trail().id(), firstChunk);
         }
-        progress.waitReason("");
+        progress.setWaitReason("");
         ChunkFrame chunk = transfers.acquireChunk();
         try (ChunkPacker packer = new ChunkPacker(files, transfers.payloadsFor(queue))) {
             // If the transfer was cancelled between attempts, it is withdrawn only now, after the offer. The offer
@@ -187,7 +187,7 @@ final class OutgoingTransfer {
             if (!packer.skipTo(firstChunk, chunk)) {
                 throw new UnsendableException("the other device has more of its files than there are");
             }
-            send(connection, upload, packer, chunk);
+            sendChunks(connection, upload, packer, chunk);
             return upload;
         } catch (FileConnection.ConnectionEndedException e) {
             throw e;
@@ -200,9 +200,9 @@ final class OutgoingTransfer {
     }
 
     /** Sends the remaining chunks, followed by the end marker. Stops early if the transfer has a result already. */
-    private void send(FileConnection connection, FileConnection.Upload upload, ChunkPacker packer, ChunkFrame chunk)
+    private void sendChunks(FileConnection connection, FileConnection.Upload upload, ChunkPacker packer, ChunkFrame chunk)
             throws IOException, UnsendableException {
-        progress.transferredBytes(packer.byteCount());
+        progress.setTransferredBytes(packer.byteCount());
         while (!upload.result.isDone()) {
             if (!packer.pack(chunk)) {
                 connection.send(new Frame.Sent(upload.transferNumber, packer.chunkCount()));
@@ -210,7 +210,7 @@ final class OutgoingTransfer {
             }
             chunk.seal(upload.transferNumber, packer.chunkCount() - 1);
             connection.send(chunk);
-            progress.transferredBytes(packer.byteCount());
+            progress.setTransferredBytes(packer.byteCount());
         }
     }
 }

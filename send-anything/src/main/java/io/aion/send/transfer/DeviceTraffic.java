@@ -17,8 +17,8 @@ public final class DeviceTraffic {
     private final Throttle throttle = new Throttle();
 
     /** Sets the limit for sending to the device, in bytes per second. A value of 0 means no limit. */
-    public void rateLimit(long bytesPerSecond) {
-        throttle.rateLimit(bytesPerSecond);
+    public void setRateLimit(long bytesPerSecond) {
+        throttle.setRateLimit(bytesPerSecond);
     }
 
     /** Returns the sending limit in bytes per second, or 0 if there is none. */
@@ -76,7 +76,7 @@ public final class DeviceTraffic {
         return sliceBytes;
     }
 
-    public void receivedBytes(long bytes) {
+    public void addReceivedBytes(long bytes) {
         receivedBytes.add(bytes);
     }
 

@@ -55,7 +55,7 @@ public final class Throttle {
      *
      * @param newBytesPerSecond bytes per second; 0 for no limit
      */
-    public void rateLimit(long newBytesPerSecond) {
+    public void setRateLimit(long newBytesPerSecond) {
         if (newBytesPerSecond == bytesPerSecond) {
             return;
         }

@@ -63,7 +63,7 @@ public final class Transfer {
     }
 
     /** Sets the bytes transferred so far, including those of earlier connections. */
-    public void transferredBytes(long byteCount) {
+    public void setTransferredBytes(long byteCount) {
         transferredBytes = byteCount;
     }
 
@@ -73,7 +73,7 @@ public final class Transfer {
     }
 
     /** Sets the reason why the transfer is waiting. An empty string clears it. */
-    public void waitReason(String reason) {
+    public void setWaitReason(String reason) {
         waitReason = reason;
     }
 

@@ -92,7 +92,7 @@ final class DeviceTls {
     }
 
     /** Creates an engine for an outgoing connection with {@link #ALPN_DEVICE}, {@link #ALPN_JOIN} or {@link #ALPN_WORKER}. */
-    SSLEngine forClient(String protocol) throws IOException {
+    SSLEngine newClientEngine(String protocol) throws IOException {
         return Objects.requireNonNull(contexts().clients().get(protocol)).newEngine(UnpooledByteBufAllocator.DEFAULT);
     }
 
@@ -129,18 +129,18 @@ final class DeviceTls {
                             ALPN_WORKER),
                     Map.of(
                             ALPN_DEVICE,
-                            forClient(deviceKey, certificate, ALPN_DEVICE),
+                            buildClientContext(deviceKey, certificate, ALPN_DEVICE),
                             ALPN_JOIN,
-                            forClient(deviceKey, certificate, ALPN_JOIN),
+                            buildClientContext(deviceKey, certificate, ALPN_JOIN),
                             ALPN_WORKER,
-                            forClient(deviceKey, certificate, ALPN_WORKER)),
+                            buildClientContext(deviceKey, certificate, ALPN_WORKER)),
                     System.nanoTime());
         } catch (GeneralSecurityException e) {
             throw new IOException("the certificate of this device can't be made: " + e.getMessage(), e);
         }
     }
 
-    private static SslContext forClient(DeviceKey deviceKey, X509Certificate certificate, String protocol)
+    private static SslContext buildClientContext(DeviceKey deviceKey, X509Certificate certificate, String protocol)
             throws IOException {
         return buildContext(
                 SslContextBuilder.forClient()

@@ -34,7 +34,7 @@ record TlsHandshaker(DeviceTls tls, Consumer<TlsSocket> onClose) {
         // Get the streams before creating the engine. If getting them failed afterwards, nothing would free the
         // engine's native memory.
         TlsSocket socket =
-                new TlsSocket(tcpSocket, tcpSocket.getInputStream(), tcpSocket.getOutputStream(), tls.forClient(protocol), onClose);
+                new TlsSocket(tcpSocket, tcpSocket.getInputStream(), tcpSocket.getOutputStream(), tls.newClientEngine(protocol), onClose);
         try (SocketDeadline deadline = new SocketDeadline(tcpSocket, timeout)) {
             try {
                 return handshakeOrClose(socket);

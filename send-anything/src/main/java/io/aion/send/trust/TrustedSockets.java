@@ -149,7 +149,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
             // AION.
             throw new IOException("the devices have not joined; " + ConnectionFaults.JOIN_ADVICE);
         }
-        return connect(device, host, port, timeout, DeviceTls.ALPN_DEVICE);
+        return connectWithTls(device, host, port, timeout, DeviceTls.ALPN_DEVICE);
     }
 
     /**
@@ -158,7 +158,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
      * @throws IOException with a message for the operator, if the connection fails
      */
     public Socket connectToMaster(MasterAddress master, Duration timeout) throws IOException {
-        TlsSocket socket = connect(master.name(), master.host(), master.port(), timeout, DeviceTls.ALPN_WORKER);
+        TlsSocket socket = connectWithTls(master.name(), master.host(), master.port(), timeout, DeviceTls.ALPN_WORKER);
         if (!DeviceTls.ALPN_WORKER.equals(socket.protocol())) {
             socket.close();
             throw new DeviceRefusedException("it runs an older AION, which has no workers; update it");
@@ -166,7 +166,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
         return socket;
     }
 
-    private TlsSocket connect(String device, String host, int port, Duration timeout, String protocol)
+    private TlsSocket connectWithTls(String device, String host, int port, Duration timeout, String protocol)
             throws IOException {
         TlsSocket socket;
         try {
@@ -284,14 +284,14 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
             TlsSocket tlsSocket = handshaker.handshakeAsServer(socket, in);
             return tlsSocket.protocol().equals(DeviceTls.ALPN_JOIN)
                     ? joiner.acceptJoin(tlsSocket)
-                    : Optional.of(register(tlsSocket));
+                    : Optional.of(authenticate(tlsSocket));
         } finally {
             awaitingFirstByte.remove(socket);
             handshakes.remove(socket);
         }
     }
 
-    private AcceptedSocket register(TlsSocket tlsSocket) throws IOException {
+    private AcceptedSocket authenticate(TlsSocket tlsSocket) throws IOException {
         Optional<TrustedDevice> device = devices.findByKey(tlsSocket.peerKey());
         if (device.isEmpty()) {
             return new AcceptedSocket(

@@ -20,7 +20,7 @@ class ThrottleTest {
     @BeforeEach
     void open() {
         throttle.open();
-        throttle.rateLimit(LIMIT);
+        throttle.setRateLimit(LIMIT);
     }
 
     @AfterEach
@@ -77,11 +77,11 @@ class ThrottleTest {
 
     @Test
     void anotherLimitCountsAtOnceForThoseWhoWait() {
-        throttle.rateLimit(1_000);
+        throttle.setRateLimit(1_000);
         throttle.acquireKanban(1_000_000);
         CompletableFuture<Void> next = CompletableFuture.runAsync(() -> throttle.acquireKanban(1), THREADS);
         assertThat(next).isNotDone();
-        throttle.rateLimit(0);
+        throttle.setRateLimit(0);
         assertThat(next).succeedsWithin(Duration.ofSeconds(60));
         assertThat(throttle.acquireSlice(5_000)).isEqualTo(5_000);
     }
