@@ -54,8 +54,8 @@ public final class FileController {
 
     /**
      * How long a request waits for the new file to take effect. A file that reroutes messages takes effect only after
-     * the old queues have drained. The change also completes without the request, so this limit stays below the
-     * timeouts of clients.
+     * the old queues have drained. The limit is shorter than the timeouts of clients. If it expires, the change still
+     * completes in the background.
      */
     private static final Duration TAKE_EFFECT_TIMEOUT = Duration.ofSeconds(25);
 

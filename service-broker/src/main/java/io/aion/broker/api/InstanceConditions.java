@@ -84,9 +84,9 @@ final class InstanceConditions {
         }
         Optional<Cause> cause =
                 explainer.causes(facts, attempt.platformCauses, now).stream().findFirst();
-        // Prefer the outage that a stalled instance reports itself, unless it is about a full queue downstream: only
-        // the diagnosis can name that queue. The second choice is the diagnosed cause, and the third is the reason of
-        // the state.
+        // If a stalled instance reports an outage itself, use that as the reason. The exception is a full queue
+        // downstream, because only the diagnosis can name that queue. Otherwise use the diagnosed cause or, if there is
+        // none, the state's own reason.
         String reason = status.state() instanceof InstanceState.NotHandling(InstanceStall stall)
                         && !stall.outage().isEmpty()
                         && !stall.outage().contains(StuckQueue.NEXT_QUEUE_FULL)

@@ -25,7 +25,7 @@ public final class LeadershipController {
      * The leader election as one service broker sees it.
      *
      * @param name the name of the responding service broker
-     * @param acts whether that service broker is the leader, and so is active
+     * @param acts whether the responding service broker is the active one (the leader)
      * @param leader the name of the active service broker; empty if unknown
      */
     public record LeadershipView(String name, boolean acts, String leader) {}

@@ -48,7 +48,7 @@ public final class OutputController {
     /**
      * The positions at which a reader resumes.
      *
-     * @param reached the {@code reached} value of the last {@link Output} of each instance, by instance name such as
+     * @param reached the resume position from the last {@link Output} of each instance, by instance name such as
      *     {@code load-watch-001}
      */
     public record Begin(Map<String, String> reached) {}

@@ -29,7 +29,7 @@ final class OutputReaders implements AutoCloseable {
     /** The maximum number of chunks read from one instance before moving to the next. */
     private static final int CHUNKS_PER_TURN = 16;
     private static final long REFRESH_INTERVAL_NANOS = 1_000_000_000L;
-    /** The maximum backoff before a log that has ended is reopened, as a number of refreshes. */
+    /** The maximum backoff before a log that has ended is reopened. It is counted in refreshes of the instance list. */
     private static final long MAX_BACKOFF_REFRESHES = 64;
 
     /** Receives chunks of output. */

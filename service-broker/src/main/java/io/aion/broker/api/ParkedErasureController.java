@@ -45,7 +45,7 @@ public final class ParkedErasureController {
                     }
                 }
             }
-            // list() shows only the first kanban of each queue, so erasing some of them may reveal more.
+            // list() returns only the oldest kanban of each queue, up to a limit. Erasing some of them may reveal more.
         } while (erasedCount > previousCount && !wanted.dryRun());
         return new Erased(
                 erasedCount,

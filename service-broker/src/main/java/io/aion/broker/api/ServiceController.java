@@ -159,7 +159,7 @@ public final class ServiceController {
         return service(name);
     }
 
-    /** Waits until the reconciler has carried a request out. */
+    /** Waits until the reconciler has carried out a request. Responds with 503 if that fails or times out. */
     static void awaitReconciler(Future<Void> request) throws InterruptedException {
         try {
             request.get(RECONCILER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
@@ -261,7 +261,8 @@ public final class ServiceController {
     /**
      * Follows the log across runs. A pod's log ends with the pod, and the next kanban starts a new pod.
      *
-     * @param initialSource the log source that existed when the request arrived; {@code lines} limits only this source
+     * @param initialSource the log source that existed when the request arrived; {@code lines} applies only to this
+     *     source, and later sources start with up to {@link #MAX_LINES} lines
      */
     private void follow(
             String name,

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param nextService the names of the next services by connection key; {@code name@device} for one on another device
  * @param nextByQueue the output queues that its {@code env} names, each with the microservices that read the queue
  * @param removed whether it has been removed from services.yml
- * @param readyMade the built-in connector that it configures; null for none
+ * @param readyMade the built-in connector or rule that it configures; null for none
  */
 public record ServiceView(
         String name,

@@ -39,10 +39,7 @@ import java.util.stream.Stream;
  */
 public final class ShownInstances {
 
-    /**
-     * The time that a program has to connect to its named queue. That is a queue which the microservice's {@code env}
-     * names.
-     */
+    /** The time that a program has to connect to its named queue (a queue named in the microservice's {@code env}). */
     private static final Duration CONNECT_TIMEOUT = Duration.ofMinutes(1);
 
     private final NamedQueueReaders readers;
@@ -83,8 +80,8 @@ public final class ShownInstances {
         InstanceStatus status = facts.status();
         // If several instances read the queue, only the first shows its backlog, so that it is counted once.
         int waitingCount = status.waitingCount().orElse(0) + (readerState.reader().first() ? (int) readerState.messageCount() : 0);
-        // The queue should have a consumer in two cases. Either the instance runs and has had time to connect. Or
-        // messages wait, and the instance is neither running nor started by a schedule.
+        // The queue should have a consumer if the instance runs and has had time to connect. It should also have one if
+        // messages wait for an idle instance that is ready to launch and is not started by a schedule.
         boolean expectsConsumer = switch (status.state()) {
             case InstanceState.Running _, InstanceState.NotHandling _ -> status.hasRunFor(CONNECT_TIMEOUT, now);
             case InstanceState.Waiting _, InstanceState.Stopped _ ->
@@ -108,8 +105,8 @@ public final class ShownInstances {
     }
 
     /**
-     * Appends a placeholder instance for each queue that was removed from services.yml but still holds kanban. Skips a
-     * queue if its instance is already listed, or if its microservice was only renamed.
+     * Appends a placeholder instance for each leftover queue, which services.yml no longer needs but which still holds
+     * kanban. Skips a queue if its instance is already listed, or if its microservice was only renamed.
      */
     static List<InstanceFacts> withLeftovers(
             List<InstanceFacts> instances, Collection<QueueState> queues, ServicesFile file) {

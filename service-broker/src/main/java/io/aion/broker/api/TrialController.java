@@ -30,8 +30,8 @@ public final class TrialController {
 
     private static final Logger log = LoggerFactory.getLogger(TrialController.class);
     /**
-     * How long to wait for another dry run to end. If the client of that run has disconnected, the run ends within this
-     * time: the disconnect is noticed within two keep-alive lines.
+     * How long to wait for another dry run to end. This is long enough for a run whose client has disconnected: that
+     * run notices the disconnect within two keep-alive lines, and ends.
      */
     private static final long PERMIT_TIMEOUT_SECONDS = 3;
 

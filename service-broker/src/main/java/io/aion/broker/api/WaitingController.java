@@ -11,8 +11,8 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Removes all kanban that wait for a microservice. They are either set aside, which means moved to the dead-letter
- * queue, or dropped. Instances that read the microservice's queues are restarted.
+ * Removes all kanban that wait for a microservice. They are either moved to the dead-letter queue ("set aside") or
+ * deleted ("dropped"). Instances that read the microservice's queues are restarted.
  */
 @RestController
 public final class WaitingController {

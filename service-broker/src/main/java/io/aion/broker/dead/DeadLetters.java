@@ -205,8 +205,8 @@ public final class DeadLetters implements AutoCloseable {
     }
 
     /**
-     * Returns whether a queue that already holds this many bytes may fetch more. Each queue has a guaranteed share, so
-     * that a full queue can't hide the others.
+     * Returns whether a queue that already holds this many bytes may fetch more. Each queue has a guaranteed share of
+     * the total limit, so that one large queue can't keep the others from being listed.
      */
     private boolean hasCapacity(long bytes) {
         return bytes < settings.maxTotalBytes() / queues.size()

@@ -73,7 +73,10 @@ public final class Drain {
         return results;
     }
 
-    /** Moves the remaining kanban to another service, keeping the instance number if the target has it. */
+    /**
+     * Moves the remaining kanban to another service. Each kanban keeps its instance number, which wraps around if the
+     * target has fewer instances.
+     */
     public List<Drained> drainToService(String service, Microservice target) throws IOException, InterruptedException {
         List<Drained> results = new ArrayList<>();
         for (QueueState queue : drainingQueues(service)) {

@@ -140,7 +140,10 @@ final class HeldQueue {
         reset();
     }
 
-    /** Returns RabbitMQ's major version, such as 4 for "4.1.0". Returns 0 if it is missing or has several digits. */
+    /**
+     * Returns RabbitMQ's major version, such as 4 for "4.1.0". Returns 0 if the version is missing, or if the major
+     * version has several digits.
+     */
     private static int majorVersion(Channel channel) {
         Object version = channel.getConnection().getServerProperties().get("version");
         String text = version == null ? "" : version.toString();

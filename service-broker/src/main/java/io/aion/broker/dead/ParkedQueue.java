@@ -6,7 +6,7 @@ import io.aion.topology.Names;
  * Identifies a queue of kanban that wait for an operator, because they failed or had no route.
  *
  * @param virtualHost the virtual host
- * @param name {@code dead} or {@code isUnrouted}
+ * @param name {@code dead} or {@code unrouted}
  */
 record ParkedQueue(String virtualHost, String name) {
 

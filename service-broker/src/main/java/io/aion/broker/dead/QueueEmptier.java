@@ -26,9 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sets aside (moves to the dead-letter queue) or drops all kanban that wait for a microservice. This happens at an
- * operator's request, or when a new services.yml routes around a stalled microservice. The work is done in the
- * background, because an instance may take longer to stop than a client waits.
+ * Empties the input queues of a microservice. The waiting kanban are either set aside (moved to the dead-letter queue)
+ * or dropped. This happens at an operator's request, or when a new services.yml routes around a stalled microservice.
+ * The work is done in the background, because an instance may take longer to stop than a client waits.
  */
 public final class QueueEmptier {
 
@@ -91,7 +91,8 @@ public final class QueueEmptier {
      * from passing old kanban to the new routes. Returns once its old instances have exited, or at once if the queues
      * are already being emptied.
      *
-     * @param routesSwitched released when the routes have changed; all kanban sent until then move to {@code dead}
+     * @param routesSwitched released when the routes have changed; all kanban that were sent before that moment move to
+     *     {@code dead}
      */
     public void bypass(String service, CountDownLatch routesSwitched) throws InterruptedException {
         CountDownLatch oldInstancesExited = new CountDownLatch(1);

@@ -3,8 +3,8 @@ package io.aion.broker.explain;
 import java.util.Locale;
 
 /**
- * The reasons why a microservice instance ("it" in the descriptions) is not running or not working. A published code
- * must keep its meaning, because scripts depend on it. docs/reference/explain.md is generated from this enum.
+ * The reasons why a microservice instance (called "it" in the descriptions) is not running or not working. A published
+ * code must keep its meaning, because scripts depend on it. docs/reference/explain.md is generated from this enum.
  */
 public enum CauseCode {
     WAITING_FOR_KANBAN("A kanban starts it, and none is waiting.", Platform.BOTH),

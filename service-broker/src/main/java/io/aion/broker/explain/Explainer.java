@@ -58,7 +58,7 @@ public final class Explainer {
     }
 
     /**
-     * Returns the platform's causes if there are any, and otherwise those derived from the service broker's own state.
+     * Returns the platform's causes if there are any. Otherwise derives the causes from the service broker's own state.
      */
     public List<Cause> causes(InstanceFacts facts, List<Cause> platformCauses, Instant now) {
         return platformCauses.isEmpty() ? InstanceCauses.diagnose(facts, rabbitFacts.apply(facts.queue()), now) : platformCauses;

@@ -30,11 +30,11 @@ public record Explanation(String name, List<Instance> instances) {
     }
 
     /**
-     * One cause.
+     * A {@link Cause} as the HTTP API shows it.
      *
      * @param code a code from docs/reference/explain.md
-     * @param what what is wrong
-     * @param todo what to do about it
+     * @param what the problem
+     * @param todo the advice on how to fix it
      */
     public record Shown(String code, String what, String todo) {
         static Shown of(Cause cause) {

@@ -16,9 +16,7 @@ public final class FullQueueEffects {
         return device.isEmpty() ? Names.instanceOf(queue).service() : "device " + device;
     }
 
-    /**
-     * Finds the full queues that block the reader of the given queue, and returns the receivers of those full queues.
-     */
+    /** Returns the downstream receivers whose full queues block the microservice that reads {@code queue}. */
     public static List<String> fullDownstreamReceivers(ServicesFile file, String queue, List<String> fullQueues) {
         return fullQueues.stream()
                 .filter(fullQueue -> new Backpressure(file)

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The consecutive failed runs of an instance, whether or not they handled kanban. A run is one process or pod. The
- * streak is only reported to the operator; {@link FailureState} determines the backoff.
+ * The consecutive failed runs of an instance, including runs that handled kanban before they failed. A run is one
+ * process or pod. The streak is only reported to the operator; {@link FailureState} determines the backoff.
  *
  * @param count the number of failed runs
  * @param firstFailureAt when the first failed run ended

@@ -72,8 +72,8 @@ public record Exit(OptionalInt code, Instant endedAt, boolean stopRequested, Str
     }
 
     /**
-     * Formats a duration in a single unit: ms below one second, s below two minutes, min below two hours, and otherwise
-     * h. Seconds and minutes are rounded to the nearest value.
+     * Formats a duration in a single unit: milliseconds below one second, seconds below two minutes, minutes below two
+     * hours, and otherwise hours. Seconds and minutes are rounded to the nearest value.
      */
     static String formatDuration(Duration duration) {
         long millis = Math.max(0, duration.toMillis());

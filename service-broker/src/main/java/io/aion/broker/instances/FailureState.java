@@ -56,8 +56,8 @@ record FailureState(
     }
 
     /**
-     * Returns a state without failures, which remembers only the given head. It applies after a run has acknowledged a
-     * kanban.
+     * Returns a state without failures, which remembers only the given head. This state applies after a run has
+     * acknowledged a kanban.
      */
     static FailureState cleared(Optional<Head> head) {
         return new FailureState(0, Optional.empty(), Optional.empty(), Optional.empty(), head, 0);

@@ -8,8 +8,8 @@ import java.time.Duration;
  * @param initialBackoff the backoff after the first failure
  * @param maxBackoff the maximum backoff
  * @param stableAfter how long a run must last to reset the backoff
- * @param maxAttempts how many runs may end without acknowledging the same kanban before it moves to the dead-letter queue.
- *     Even a value of 1 takes two runs, because the first failure only identifies the kanban
+ * @param maxAttempts how many runs may fail to acknowledge the same kanban before that kanban moves to the dead-letter
+ *     queue. Even a value of 1 takes two runs, because the first failure only identifies the kanban
  * @param drainQuietPeriod how long the queue of a removed instance must be empty before the instance is stopped
  * @param disconnectTimeout how long to wait after a run for RabbitMQ to notice the closed connection
  * @param pollInterval the poll interval for states that change within milliseconds

@@ -32,8 +32,8 @@ final class InstancePlannerState {
     /** Whether the instance has been started. An {@code always} instance is kept running from then on. */
     boolean everStarted;
     /**
-     * The hash of the definition that was last started. It makes a {@code startup} instance start only once per
-     * definition.
+     * The fingerprint (digest) of the definition that was last started. It ensures that a {@code startup} instance
+     * starts only once per definition.
      */
     Optional<String> lastFingerprint = Optional.empty();
     /** The interval from which {@code nextDue} was computed. */

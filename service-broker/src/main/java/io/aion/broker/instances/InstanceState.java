@@ -28,7 +28,7 @@ public sealed interface InstanceState {
 
     /**
      * Returns whether the instance is in services.yml and its process is up, healthy or not. {@link NotConnected}
-     * overrides this method with a component of the same name.
+     * overrides this method with its record component of the same name.
      */
     default boolean runs() {
         return this instanceof Running || this instanceof Crashing || this instanceof NotHandling;

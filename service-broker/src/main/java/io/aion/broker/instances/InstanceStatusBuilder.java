@@ -61,7 +61,7 @@ final class InstanceStatusBuilder {
     }
 
     private InstanceStatus status(InstanceId id, InstanceState state, Optional<Run> run, Optional<Instant> since) {
-        // A running instance prefetches up to 64 kanban. Count them as waiting too.
+        // A running instance prefetches up to 64 kanban, which stay unacknowledged. Count them as waiting too.
         OptionalInt waitingCount = backlog instanceof Backlog.Known known
                 ? kanbanCount(run.isPresent() ? known.total() : known.ready())
                 : OptionalInt.empty();
@@ -138,8 +138,8 @@ final class InstanceStatusBuilder {
             return new InstanceState.Stopping("it is restarting, or no longer wanted here");
         }
         if (run.startingReason().isPresent()) {
-            // The run is still starting. If the runtime does not signal when the run is up, poll. isDue() is called
-            // only to schedule the next plan.
+            // The run is still starting. If the runtime does not signal when the run is up, poll for it. The result of
+            // isDue() is ignored: the call only schedules the next plan.
             if (!run.kind().signalsWhenUp()) {
                 wakeUp.isDue(now.plus(limits.pollInterval()));
             }

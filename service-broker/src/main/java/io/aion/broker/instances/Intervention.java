@@ -1,8 +1,8 @@
 package io.aion.broker.instances;
 
 /**
- * An operator's action on an instance since the last plan. If there are several, the constant that is declared last
- * here wins.
+ * An operator's action on an instance since the last plan. If several actions are pending, the one that is declared
+ * last in this enum wins.
  */
 public enum Intervention {
     /** The files of a failed program were changed, which cancels its backoff. */

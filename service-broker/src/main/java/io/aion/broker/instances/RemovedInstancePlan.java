@@ -90,8 +90,8 @@ final class RemovedInstancePlan {
             }
             case Backlog.Known known -> {
                 // RabbitMQ also reports "no kanban, no consumer" for a queue that does not respond. Trust the counts
-                // only if the queue has a consumer or has statistics. Without statistics, the unacknowledged count is
-                // -1.
+                // only if the queue has a consumer or has statistics. A queue without statistics reports -1 as its
+                // unacknowledged count.
                 boolean hasReliableCounts = known.unacked() >= 0 || known.consumers() > 0;
                 if (known.ready() > 0 || known.unacked() > 0 || !hasReliableCounts) {
                     plannerState.emptySince = Optional.empty();

@@ -6,8 +6,8 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * One execution of a microservice instance, as a process or pod. The runtime reports the live runs, and the run that
- * ended last.
+ * One execution of a microservice instance, as a process or pod. For each instance, the runtime reports the live runs
+ * and the run that ended last.
  *
  * @param id the instance
  * @param runId the unique ID of this run ({@code AION_INSTANCE}), used to ignore late results for other runs

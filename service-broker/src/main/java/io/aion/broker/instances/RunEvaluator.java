@@ -150,7 +150,10 @@ final class RunEvaluator {
                         + exit.lastLinesClause());
     }
 
-    /** Returns the delivery count of the first kanban at the start of the run, including the previous inspection. */
+    /**
+     * Returns the delivery count of the first kanban at the start of the run. The previous inspection counts as one
+     * delivery.
+     */
     private static long deliveriesBeforeRun(Optional<Head> previousHead) {
         return previousHead.map(head -> head.deliveryCount() + 1).orElse(0L);
     }

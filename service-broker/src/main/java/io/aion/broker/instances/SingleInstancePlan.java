@@ -19,8 +19,8 @@ import java.util.Set;
  * <p>The mode says when the instance runs: {@code ALWAYS}, at an {@code INTERVAL}, once at {@code STARTUP}, or
  * {@code ON_DEMAND} when a kanban (message) waits.
  *
- * <p>{@code wakeUp.isDue(time)} also schedules the next plan for a time that is still ahead, and some calls are made
- * only for that effect.
+ * <p>{@code wakeUp.isDue(time)} has a side effect: if the time is still ahead, it schedules the next plan for that
+ * time. Some calls are made only for this effect.
  *
  * <p>After a run ends, {@link RunEvaluator} gives a verdict on its progress. Failures delay the next start through the
  * backoff. The backoff also remembers the head, the first kanban of the queue, so that a kanban that keeps causing
@@ -134,6 +134,7 @@ final class SingleInstancePlan {
      * AION requested is not a failure.
      */
     private void processExit(Run run, Exit exit) {
+        // An `always` instance must never exit, so even exit code 0 is a failure.
         boolean failed = desired.mode() == StartMode.ALWAYS || !exit.isSuccess();
         boolean deadLettered = false;
         if (exit.stopRequested()) {

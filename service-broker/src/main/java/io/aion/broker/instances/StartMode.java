@@ -4,8 +4,8 @@ import io.aion.services.Microservice;
 import java.util.Locale;
 
 /**
- * Defines when a microservice is started. If services.yml configures several modes, the constant that is declared first
- * here applies.
+ * Defines when a microservice is started. If services.yml configures several modes, the one that is declared first in
+ * this enum applies.
  */
 public enum StartMode {
     /** Kept running. */

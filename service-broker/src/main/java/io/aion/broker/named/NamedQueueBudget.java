@@ -24,7 +24,10 @@ public record NamedQueueBudget(QueueSize used, long budgetBytes, long reserveByt
      */
     static final long MAX_MESSAGES = 500_000;
 
-    /** The limit for the first seconds, until the disk has been measured. No sender can reach it in that time. */
+    /**
+     * The limit for the first seconds, until the disk has been measured. No sender can reach the limit (1 GiB) in that
+     * time.
+     */
     static final QueueSize INITIAL_LIMIT = new QueueSize(1L << 30, MAX_MESSAGES);
 
     private static final long RESERVE_MESSAGES = 10_000;
@@ -37,7 +40,7 @@ public record NamedQueueBudget(QueueSize used, long budgetBytes, long reserveByt
         return size.reaches(REOPEN_RATIO, limit);
     }
 
-    /** Returns whether a queue is long enough to be reported as a backlog, which it is from half of the reserve on. */
+    /** Returns whether a queue is long enough to be reported as a backlog: at least half of the reserve. */
     public boolean isBacklog(QueueSize size) {
         return size.reaches(0.5, new QueueSize(reserveBytes, RESERVE_MESSAGES));
     }
@@ -65,7 +68,8 @@ public record NamedQueueBudget(QueueSize used, long budgetBytes, long reserveByt
     }
 
     /**
-     * Returns how many more periods of the same growth reach the maximum. Without growth, the division yields infinity.
+     * Returns the number of periods until the maximum is reached, if each period adds {@code current - earlier}.
+     * Without growth, the division yields infinity.
      */
     private static double periodsLeft(long current, long earlier, long max) {
         return current >= max ? 0 : (max - current) / (double) Math.max(0, current - earlier);

@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * @param consumers the number of consumers; absent if the queue does not exist
  * @param publishRate incoming messages per second, according to RabbitMQ
  * @param deliverRate delivered messages per second, according to RabbitMQ
- * @param state {@code ok}, {@code unread}, {@code unused}, {@code elsewhere}, {@code bridge}, {@code full} or
- *     {@code fault} (the queue can't be used as configured)
+ * @param state {@code ok}, {@code unread} (no microservice reads it), {@code unused} (services.yml no longer names it),
+ *     {@code elsewhere} (on another RabbitMQ), {@code bridge} (forwards the output of a traced microservice),
+ *     {@code full} or {@code fault} (can't be used as configured)
  * @param reason the explanation of {@code fault}, {@code full} or {@code elsewhere}; otherwise empty
  */
 public record NamedQueueView(

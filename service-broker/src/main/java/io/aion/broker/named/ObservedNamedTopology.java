@@ -47,8 +47,8 @@ public record ObservedNamedTopology(
     }
 
     /**
-     * Returns the virtual hosts in which AION manages a "dead" queue, except AION's own. Only the desired hosts
-     * and those in {@code previousHosts} count.
+     * Returns the virtual hosts in which AION manages a "dead" queue, except AION's own. A host is considered only if
+     * it is desired or is in {@code previousHosts}.
      */
     public Set<String> hostsWithDeadQueue(NamedTopology desired, Set<String> previousHosts) {
         return hostDetails.entrySet().stream()
@@ -130,9 +130,9 @@ public record ObservedNamedTopology(
     /**
      * The observed state of a queue.
      *
-     * @param isPlain whether it is a quorum queue without custom arguments. AION applies its policy only to such queues,
-     *     because its size limit combined with a custom argument may drop messages. Besides, the policy sets a delivery
-     *     limit, and RabbitMQ 4 applies such a policy only to quorum queues
+     * @param isPlain whether it is a quorum queue without custom arguments. AION applies its policy only to such
+     *     queues, for two reasons. The policy's size limit may drop messages if combined with a custom argument. The
+     *     policy also sets a delivery limit, and RabbitMQ 4 applies such a policy only to quorum queues
      * @param policy the effective policy, or empty
      * @param messages the number of messages, if RabbitMQ has counted them
      * @param consumers the number of consumers

@@ -15,7 +15,7 @@ import java.util.regex.PatternSyntaxException;
  */
 public record UserPermissions(String configure, String write, String read) {
 
-    /** The permissions of a user named in services.yml, which may read and write but not declare. */
+    /** The permissions of a user that services.yml names. The user may read and write, but not declare. */
     public static final UserPermissions PROGRAM_USER = new UserPermissions("^$", ".*", ".*");
     /**
      * Matches the objects that AION needs to read. These are the dead-letter queue, and the queue that collects copies
@@ -25,13 +25,13 @@ public record UserPermissions(String configure, String write, String read) {
     private static final String AION_OBJECTS_PATTERN = "^(" + Names.DEAD + "|" + TracedRoute.EXCHANGE + "(\\.[^.]+)?)$";
     /** The permissions of AION's management user in virtual hosts where it declares and binds queues. */
     public static final UserPermissions MANAGEMENT_USER = new UserPermissions(".*", ".*", AION_OBJECTS_PATTERN);
-    /** The value of {@link #MANAGEMENT_USER} in earlier versions, which is upgraded when found. */
+    /** The value of {@link #MANAGEMENT_USER} in earlier versions. AION replaces it with the current value. */
     static final UserPermissions LEGACY_MANAGEMENT_USER = new UserPermissions(".*", "^" + Names.DEAD + "$", "^" + Names.DEAD + "$");
 
     private static final String DEFAULT_EXCHANGE = "amq.default";
     /**
-     * The permissions of AION's AMQP user, if it is a separate one. It reads AION's queues and resends through the
-     * default exchange.
+     * The permissions of AION's AMQP user, if that differs from the management user. The AMQP user reads AION's queues
+     * and resends through the default exchange.
      */
     public static final UserPermissions AMQP_USER = new UserPermissions("^$", "^amq\\.default$", AION_OBJECTS_PATTERN);
 

@@ -128,7 +128,7 @@ final class VirtualHostPlan {
 
     /**
      * Returns the queues that services.yml names in this virtual host, except those with reserved names. Records a
-     * conflict for a reserved name, unless it is that of one of AION's existing queues.
+     * conflict for a reserved name, unless it refers to one of AION's existing queues.
      */
     private SortedSet<String> desiredQueues() {
         SortedSet<String> desiredNames = new TreeSet<>();
@@ -149,8 +149,9 @@ final class VirtualHostPlan {
     }
 
     /**
-     * Returns the queues that AION's policy should list: the plain queues that it lists already, and the desired queues
-     * that are missing, or are plain and have no other policy. Queues that do not fit into the pattern are left out.
+     * Returns the queues that AION's policy should list. Plain queues that the policy already lists stay in it. A
+     * desired queue is added if it does not exist yet, or if it is plain and has no other policy. Queues that do not
+     * fit into the pattern are left out.
      */
     private SortedSet<String> selectQueuesForPolicy(SortedSet<String> desiredNames) {
         SortedSet<String> managedQueues = host.managedQueues();
@@ -199,8 +200,8 @@ final class VirtualHostPlan {
             actions.add(new NamedQueueAction.MakeQueue(new QueueId(hostName, Names.DEAD)));
         }
         if (!exchangeType.equals(FANOUT)) {
-            // The wrong exchange loses nothing: dead-lettering is at-least-once, so failed messages stay in their
-            // queue.
+            // An exchange of the wrong type loses no messages: dead-lettering is at-least-once, so failed messages stay
+            // in their queue.
             conflicts.put(
                     new QueueId(hostName, Names.DEAD),
                     "the exchange 'dead' exists as " + exchangeType

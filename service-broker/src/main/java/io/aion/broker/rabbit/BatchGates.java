@@ -45,7 +45,7 @@ public final class BatchGates {
     private final UpgradeFiles upgradeFiles;
     private volatile Optional<Set<String>> queuesWithBatches = Optional.empty();
     /**
-     * When a route for batches was last closed. Starts as the time of the first observation, because a route may have
+     * When a route for batches was last closed. The first observation also sets this time, because a route may have
      * been closed just before it.
      */
     private Instant lastClosedAt = Instant.MAX;
@@ -67,8 +67,8 @@ public final class BatchGates {
     }
 
     /**
-     * Executes the first kind of action that is due: closing unwanted routes, maintenance such as unpacking the batches
-     * in a queue, or opening missing routes.
+     * Executes one kind of action: the first of the following that has work to do. The kinds are closing unwanted
+     * routes, maintenance (such as unpacking the batches in a queue), and opening missing routes.
      *
      * @param mayAct whether this service broker may still change RabbitMQ
      * @return whether the topology must be observed again before any other change
@@ -76,7 +76,7 @@ public final class BatchGates {
     boolean reconcile(Topology desired, ObservedTopology observed, Instant now, BooleanSupplier mayAct)
             throws IOException, InterruptedException {
         if (!(state.fileOf(desired).orElse(null) instanceof ServicesFile file)) {
-            // Either no services.yml is loaded yet (the "common" topology), or a newer file has replaced this topology.
+            // Either no services.yml is loaded yet (the baseline topology), or a newer file has replaced this topology.
             // Only the second case needs a new observation.
             return !state.isBaseline(desired);
         }
@@ -98,12 +98,14 @@ public final class BatchGates {
     }
 
     /**
-     * Returns whether a receiver's queue or a sender's exchange allows batches.
+     * Returns whether a receiver's queue or a sender's exchange allows batches. A name that is not a known queue is
+     * treated as an exchange.
      *
-     * <p>A queue needs a consumer that keeps up. A name that is not a known queue is taken as an exchange. An exchange
-     * must not have a binding with arguments. Only users create such bindings, and batches would bypass them, because
-     * the plan does not see them. In addition, every AION version to which an upgrade may roll back must be able to
-     * read batches.
+     * <p>A queue allows batches if it has a consumer that keeps up.
+     *
+     * <p>An exchange allows batches on two conditions. First, it has no binding with arguments. Only users create such
+     * bindings, and batches would bypass them, because the plan does not see them. Second, every AION version to which
+     * an upgrade may roll back can read batches.
      */
     private boolean allowsBatches(String name, Instant now) {
         return observer.loads().get(name) instanceof QueueLoad load

@@ -29,7 +29,7 @@ public final class BypassedBacklogs {
         /**
          * Starts the move, and returns once the microservice receives no more kanban.
          *
-         * @param routesSwitched opens when the new routes are in effect
+         * @param routesSwitched released when the new routes are in effect
          */
         void startMove(String service, CountDownLatch routesSwitched) throws InterruptedException;
     }
@@ -54,8 +54,8 @@ public final class BypassedBacklogs {
     }
 
     /**
-     * Returns the microservices that will not finish their backlog soon, because they are stalled or the backlog has
-     * spilled to disk.
+     * Returns the microservices that will not finish their backlog soon, each with the reason: it is stalled, or its
+     * backlog has spilled to disk.
      */
     Map<String, BacklogReason> blockingBacklogs(HoldPlan plan) {
         Map<String, BacklogReason> backlogs = new HashMap<>();

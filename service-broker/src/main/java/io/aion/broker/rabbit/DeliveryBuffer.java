@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * bodies in temporary files if necessary, so that large prefetched messages do not fill the heap.
  */
 final class DeliveryBuffer {
-    /** A batch ends with the delivery that reaches this size. */
+    /** A batch ends with the delivery that brings its total size to this limit. */
     private static final int MAX_BATCH_BYTES = 1 << 20;
 
     private record SpooledDelivery(Envelope envelope, AMQP.BasicProperties properties, Spool.SpooledBody body) {}
@@ -52,9 +52,9 @@ final class DeliveryBuffer {
             byte[] body = spooled.body().readAndRelease();
             batch.add(new Delivery(spooled.envelope(), spooled.properties(), body));
             bytes += body.length;
-            // A ReadingBatch, a single message that holds many kanban, ends the list. If the caller fails to move the
-            // list, it sends all of it again. The list must therefore stay short, because a receiver remembers only a
-            // limited number of IDs to detect duplicates.
+            // A ReadingBatch (a single message that holds many kanban) is always the last delivery of the list. This
+            // keeps the number of kanban in the list small. If the caller fails to move the list, it sends all of it
+            // again, and a receiver remembers only a limited number of IDs to detect duplicates.
             spooled = bytes < MAX_BATCH_BYTES && !ReadingBatch.isBatch(spooled.properties()) && batch.size() < maxCount
                     ? deliveries.poll()
                     : null;

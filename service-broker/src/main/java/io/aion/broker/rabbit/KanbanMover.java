@@ -47,9 +47,9 @@ public final class KanbanMover {
     private static final int BATCH_SIZE = 64;
 
     /**
-     * The highest prefetch count of any consumer. A move must fetch all kanban that the previous consumer requeued.
-     * Otherwise the order would change, because a quorum queue puts requeued kanban behind those that were requeued
-     * earlier.
+     * The highest prefetch count that any consumer uses. A move must fetch at once all kanban that the previous
+     * consumer requeued. Otherwise their order would change, because a quorum queue puts newly requeued kanban behind
+     * those that were requeued earlier.
      */
     private static final int PREFETCH_COUNT = 2_000;
 
@@ -195,8 +195,8 @@ public final class KanbanMover {
             if (batch.isEmpty()) {
                 OptionalInt remaining = QueueDepths.readWhileConsuming(channel, from);
                 boolean isEmpty = remaining.isPresent() && remaining.getAsInt() == 0 && buffer.isEmpty();
-                // RabbitMQ's count excludes messages in transit to this consumer. So trust "empty" only once the
-                // expected number has arrived, or after the last poll.
+                // RabbitMQ's count excludes messages in transit to this consumer. Trust "empty" only once the expected
+                // number of messages has arrived, or on the last poll.
                 if (isEmpty && (messageCount >= initialDepth || emptyPolls == MAX_EMPTY_POLLS)) {
                     if (isBypassOpen || !bypass.open()) {
                         return finish(consumer, consumerTag, to, returnedMessage, kanbanCount);
@@ -226,7 +226,8 @@ public final class KanbanMover {
             }
             messageCount += batch.size();
             kanbanCount += ReadingBatch.countKanban(batch);
-            // With a continuous sender the queue is never empty, so it is enough to have caught up.
+            // With a continuous sender, the queue is never empty. It is therefore enough that less than one batch is
+            // left.
             if (!isBypassOpen
                     && messageCount >= initialDepth
                     && buffer.isEmpty()
@@ -266,7 +267,7 @@ public final class KanbanMover {
         return new MoveResult(kanbanCount, "");
     }
 
-    /** Buffers deliveries. The client reports the cancellation only after the last of them. */
+    /** Buffers deliveries. The RabbitMQ client reports a cancellation only after the last delivery. */
     private static final class BufferingConsumer extends DefaultConsumer {
         private final String queue;
         private final DeliveryBuffer buffer;
@@ -336,8 +337,9 @@ public final class KanbanMover {
     }
 
     /**
-     * Copies the properties for a persistent message. Omits those that RabbitMQ would act on again: CC and BCC keys,
-     * the user ID, the delivery counts, and the expiration, which would remove the kanban from the dead-letter queue.
+     * Copies the properties and makes the message persistent (delivery mode 2). Omits the properties that RabbitMQ
+     * would act on again: the CC and BCC keys, the user ID, the delivery counts and the expiration. An expiration would
+     * remove the kanban from the dead-letter queue.
      */
     static AMQP.BasicProperties copyProperties(AMQP.BasicProperties properties, MoveDestination to) {
         Map<String, Object> headers = copyHeaders(properties);

@@ -15,13 +15,14 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Packs many kanban into one message, because a quorum queue needs memory for each message. The body is gzipped and
- * contains the count, followed by each kanban's length-prefixed AMQP content header and body. Packs stay in their queue
- * across upgrades, so newer versions must be able to read this format.
+ * Packs many kanban into one message, because a quorum queue needs memory for each message. The body is gzipped. It
+ * contains the number of kanban, followed by the AMQP content header and the body of each kanban, both length-prefixed.
+ * Packs stay in their queue across upgrades, so newer versions must be able to read this format.
  */
 final class KanbanPack {
     static final AMQP.BasicProperties PROPERTIES = new AMQP.BasicProperties.Builder()
             .contentType("application/vnd.aion.pack+gzip")
+            // Mode 2 is persistent.
             .deliveryMode(2)
             .build();
 

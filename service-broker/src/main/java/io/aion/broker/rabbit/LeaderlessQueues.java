@@ -28,7 +28,8 @@ final class LeaderlessQueues {
 
     /** Returns the broken queues, which should be deleted. They hold no kanban, because they have no bindings. */
     Set<String> findBroken(ObservedTopology observed) {
-        // Forget a queue that is gone, is bound, or works. Its message count is -1 until RabbitMQ has counted it.
+        // Forget a queue that is gone, has a binding, or works. A queue works once RabbitMQ has counted its messages;
+        // until then the count is -1.
         failedQueues.removeIf(name -> !(observed.queues().get(name) instanceof ObservedQueue queue)
                 || queue.messages() >= 0
                 || observed.bindings().stream()

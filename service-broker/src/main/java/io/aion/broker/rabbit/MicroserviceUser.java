@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Maintains the RabbitMQ user that the microservices of one virtual host share. It may publish and consume, but not
- * declare. Its password is stored in AION's home, in a file that only the owner can read.
+ * Maintains the RabbitMQ user that the microservices of one virtual host share. The user may publish and consume, but
+ * not declare. Its password is stored in AION's home, in a file that only the owner can read.
  */
 final class MicroserviceUser {
 
@@ -59,8 +59,8 @@ final class MicroserviceUser {
 
     /** Returns the stored password, which running microservices still use, or generates one. */
     private String loadOrCreatePassword() throws IOException {
-        // A power cut during the first write may leave only NUL bytes, which trim() removes. No microservice has got
-        // that password, so a new one is safe.
+        // A power cut during the first write may leave only NUL bytes, which trim() removes. No microservice has
+        // received the lost password, so it is safe to generate a new one.
         String stored =
                 Files.exists(passwordFile) ? Files.readString(passwordFile).trim() : "";
         if (!stored.isEmpty()) {

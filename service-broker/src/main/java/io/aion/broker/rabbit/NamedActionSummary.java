@@ -40,8 +40,8 @@ final class NamedActionSummary {
     }
 
     /**
-     * Returns whether a failure of the action affects the queue. If services.yml does not ask for a permission, that
-     * permission is for one of AION's own users. Its failure then affects every queue in the virtual host.
+     * Returns whether a failure of the action affects the queue. A permission that services.yml does not ask for
+     * belongs to one of AION's own users. A failure to set such a permission affects every queue in the virtual host.
      */
     static boolean affects(NamedQueueAction action, QueueId id, NamedTopology desired) {
         return switch (action) {

@@ -127,7 +127,10 @@ final class NamedQueueObserver {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns a queue's size, its limit if AION's policy has set that, and whether a program reads it. */
+    /**
+     * Returns a queue's size, its limit, and whether a program reads it. The limit is present only if AION's policy has
+     * set it.
+     */
     private static NamedQueueLoad parseLoad(JsonNode node) {
         JsonNode policy = node.path("effective_policy_definition");
         QueueSize limit = new QueueSize(

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which instances need a relay for their kanban. Only one thread may call the methods that update it.
+ * Decides which instances need a relay for their kanban. Only one thread may call the methods that update this object.
  *
  * <p>AION routes an instance's kanban to the instance's <em>kanban queue</em>. Some programs instead read only a
  * <em>named queue</em>, which the user names in the microservice's {@code env}. A relay then moves the kanban into the
@@ -111,8 +111,8 @@ public final class NamedQueueReaders {
             // A consumer counts only while the instance runs. Otherwise it may belong to another instance, or to a
             // replaced program that is stopping.
             boolean readsNamedQueue = loads.get(id) instanceof NamedQueueLoad namedLoad && namedLoad.hasReader() && isRunning.test(instance);
-            // Remember that a program reads both queues, so that the relay takes none of its kanban while it or the
-            // gRPC gateway restarts.
+            // Remember that a program reads both queues, so that the relay takes none of its kanban while the program
+            // or the gRPC gateway restarts.
             boolean readsBoth = (readsNamedQueue && consumedQueues.contains(kanbanQueue))
                     || readers.stream()
                             .anyMatch(previous ->

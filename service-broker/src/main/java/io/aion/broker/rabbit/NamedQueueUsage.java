@@ -78,8 +78,8 @@ public final class NamedQueueUsage {
             Set<QueueId> uncountedQueues,
             NamedQueueBudget budget,
             Instant now) {
-        // Keep the samples of the growth window, and only while there is a backlog. Drop samples from the future, which
-        // appear when the clock is set back.
+        // Keep only the samples within the growth window, and none if there is no backlog. Also drop samples from the
+        // future, which appear when the clock is set back.
         sizeHistory.keySet().removeIf(at -> at.isAfter(now) || at.isBefore(now.minus(GROWTH_WINDOW)) || backlogs.isEmpty());
         sizeHistory.put(now, budget.used());
         Double hoursLeft = budget.hoursLeft(sizeHistory.firstEntry().getValue(), Duration.between(sizeHistory.firstKey(), now));
@@ -92,8 +92,7 @@ public final class NamedQueueUsage {
                     : uncountedQueues.contains(id) && previous.ended() == null;
             Instant endedAt = Objects.requireNonNullElse(previous.ended(), timestamp);
             // Keep an ended overflow for a day. If the queue is full again within GROWTH_WINDOW, as happens with a slow
-            // consumer, the same overflow continues. If it fills up later, the loop over the loads starts a new
-            // overflow.
+            // consumer, the same overflow continues. If it fills up later, the loop below starts a new overflow.
             if (Duration.between(endedAt, now).abs().compareTo(isFull ? GROWTH_WINDOW : OVERFLOW_RETENTION) < 0) {
                 nextOverflows.put(
                         id,

@@ -132,8 +132,8 @@ public final class NamedQueuesReconciler implements AutoCloseable {
     }
 
     /**
-     * Returns the virtual hosts in which AION manages a {@code dead} queue. Only hosts that services.yml has named
-     * since this process started count, because on a shared RabbitMQ the others may belong to other installations.
+     * Returns the virtual hosts in which AION manages a {@code dead} queue. A host is included only if services.yml has
+     * named it since this process started, because on a shared RabbitMQ the others may belong to other installations.
      */
     public Set<String> deadLetterHosts() {
         return deadLetterHosts;
@@ -216,7 +216,7 @@ public final class NamedQueuesReconciler implements AutoCloseable {
         api.close();
     }
 
-    /** Returns the file, or null unless this service broker is active. */
+    /** Returns the current services.yml, or null if this service broker is not active or has no file yet. */
     @Nullable
     ServicesFile activeFile() {
         return thread.isStopped() || leaderTerm.getAsLong() == 0 ? null : desiredFile;
@@ -244,7 +244,9 @@ public final class NamedQueuesReconciler implements AutoCloseable {
         return isUnreachable || hasPendingBridges ? settings.retryInterval() : settings.resyncInterval();
     }
 
-    /** Reconciles once and returns whether services.yml has changed in the meantime. */
+    /**
+     * Reconciles once and returns whether to run again immediately, because services.yml has changed in the meantime.
+     */
     private boolean reconcile() throws InterruptedException {
         ServicesFile currentFile = desiredFile;
         long term = leaderTerm.getAsLong();

@@ -50,7 +50,9 @@ final class QueueRelay implements AutoCloseable {
     }
 
     record OutgoingMessage(String exchange, String routingKey, AMQP.BasicProperties properties, byte[] body) {}
-    /** Allows a few thousand messages per second, and limits the memory that large messages take. */
+    /**
+     * A prefetch count that allows a few thousand messages per second, yet limits the memory that large messages take.
+     */
     private static final int PREFETCH_COUNT = 32;
     /** The maximum body size of RabbitMQ 3.10. */
     private static final int MAX_BODY_BYTES = 128 * 1024 * 1024;
@@ -153,7 +155,7 @@ final class QueueRelay implements AutoCloseable {
     /**
      * Returns whether the route is open, and no other consumer takes precedence.
      *
-     * @param ownConsumers 1 once this relay has subscribed, and 0 before
+     * @param ownConsumers the number of this relay's own consumers: 0 before it subscribes, and 1 afterwards
      */
     private boolean mayMove(Channel from, int ownConsumers) throws IOException {
         return route.isOpen() && !(route.yieldsToConsumers() && from.consumerCount(sourceQueue) > ownConsumers);

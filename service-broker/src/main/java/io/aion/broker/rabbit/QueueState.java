@@ -18,7 +18,7 @@ import java.util.Set;
  * @param name its name
  * @param messages the number of kanban, including unacknowledged ones; -1 if RabbitMQ has not counted them yet
  * @param consumers the number of consumers
- * @param emptySince the time of the first of the consecutive polls that found it empty; absent while it holds kanban
+ * @param emptySince since when all polls have found it empty; absent while it holds kanban
  * @param draining whether it was removed from services.yml; it is then unbound, and deleted once it stays empty without
  *     a consumer
  */

@@ -38,7 +38,7 @@ public final class QueueTakeover implements AutoCloseable {
     private static final int MIN_EMPTY_POLLS = 5;
 
     private static final int MAX_POLLS = 50;
-    /** The number of attempts to read the depth. Each takes 250 ms if the queue does not respond. */
+    /** The number of attempts to read the queue's depth. Each takes 250 ms if the queue does not respond. */
     private static final int MAX_DEPTH_ATTEMPTS = 10;
 
     private final KanbanMover mover;
@@ -96,8 +96,8 @@ public final class QueueTakeover implements AutoCloseable {
     /** Extends the takeover to exactly the kanban that are queued now. Call this after the other consumer has gone. */
     public void extendToNow() throws IOException {
         readyAtTakeover = readDepth(channel, queue).ready() + buffer.size();
-        // Go by the count alone. A third-party message has no timestamp, so it would always seem older than the
-        // takeover.
+        // Disable the comparison of timestamps, and use only the count. A third-party message has no timestamp, so it
+        // would always seem older than the takeover.
         cutoffMicros = Long.MIN_VALUE;
     }
 
@@ -162,8 +162,8 @@ public final class QueueTakeover implements AutoCloseable {
     }
 
     /**
-     * Tells the service status-kanban, which would otherwise report them as lost, that the microservice's kanban were
-     * removed deliberately.
+     * Tells the service status-kanban that the microservice's kanban were removed deliberately. Otherwise it would
+     * report them as lost.
      */
     public void publishEmptiedNotice(String service) throws IOException {
         PurgeNotice.publish(channel, service, clock);

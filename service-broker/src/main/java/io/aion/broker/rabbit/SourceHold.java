@@ -57,8 +57,8 @@ final class SourceHold {
 
     /**
      * The maximum wait for the rules to adopt the new file. Rules need the file, because they pass kanban to each other
-     * directly. They run in the service status-kanban. If they have not adopted the file by this time, that service
-     * must be down or paused, and will read the file before its next kanban.
+     * directly. They run in the service status-kanban. If they have not adopted the file in time, that service must be
+     * down or paused. It will then read the file before it handles its next kanban.
      */
     private static final Duration RULE_UPDATE_TIMEOUT = Duration.ofSeconds(30);
 
@@ -92,8 +92,8 @@ final class SourceHold {
     private HoldPhase phase = HoldPhase.NONE;
     private Instant waitStart = Instant.EPOCH;
     /**
-     * The backlog of each microservice at the start of the wait. The wait restarts as long as rules reduce their
-     * backlog.
+     * The backlog of each microservice at the start of the wait. The wait is extended as long as the backlogs of rules
+     * keep shrinking.
      */
     private Map<String, Long> initialBacklogs = Map.of();
 
@@ -142,8 +142,9 @@ final class SourceHold {
             return false;
         }
         boolean isHolding = phase == HoldPhase.CLOSING || phase == HoldPhase.DRAINING;
-        // Before the hold starts, let senders finish retrying kanban that a full queue rejected. Other receivers
-        // recognize a retry as a duplicate only if it takes the same path.
+        // Before the hold starts, let senders finish retrying kanban that a full queue rejected. A sender's other
+        // receivers may already have such a kanban, and they recognize the retry as a duplicate only if it takes the
+        // same path.
         if (!isHolding && movedEdges.senders().stream().anyMatch(lastRejectedAt::containsKey) && !plan.hasHoldQueue()) {
             if (!enterAndCheckElapsed(HoldPhase.REFUSED, INTERNAL_TIMEOUT)) {
                 return false;
@@ -261,8 +262,8 @@ final class SourceHold {
     }
 
     /**
-     * Enters the phase, which restarts the timer if the phase is new, and returns whether it has lasted for the given
-     * time.
+     * Enters the phase, and returns whether the phase has lasted for the given time. The timer restarts only if the
+     * phase changes.
      */
     private boolean enterAndCheckElapsed(HoldPhase newPhase, Duration duration) {
         if (phase != newPhase) {
@@ -289,8 +290,8 @@ final class SourceHold {
     private record CurrentRoutes(ServicesFile file, BooleanSupplier isBlocked) implements KanbanMover.MoveDestination {
 
         /**
-         * Keeps waiting while RabbitMQ blocks publishers. A retry might take a newer route, and its kanban would get a
-         * different ID.
+         * Keeps waiting while RabbitMQ blocks publishers. If the move gave up, its retry might take a newer route, and
+         * the kanban would get a different ID.
          */
         @Override
         public boolean shouldKeepWaiting() {

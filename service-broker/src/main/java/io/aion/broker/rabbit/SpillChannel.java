@@ -58,6 +58,7 @@ final class SpillChannel {
     void subscribe() throws IOException, InterruptedException {
         channel.confirmSelect();
         channel.addReturnListener(_ -> wasReturned = true);
+        // Prefetch enough kanban for two packs.
         channel.basicQos(2 * MAX_KANBAN_PER_PACK);
         if (channel.consumerCount(spill.intakeQueue()) == 0) {
             consumerTag = channel.basicConsume(

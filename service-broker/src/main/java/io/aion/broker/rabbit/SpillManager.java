@@ -199,6 +199,7 @@ public final class SpillManager {
             long packedCount = Math.max(
                     observed.load(spill.packQueue()).kanbanCount(),
                     savedState.map(SpillFile.Spill::packed).orElse(0L));
+            // Nothing has been received yet (0), and the compression ratio starts at 1.
             PumpStats initialStats =
                     new PumpStats(packedCount, savedState.map(SpillFile.Spill::dropped).orElse(null), 0, 1);
             SpillPump newPump = new SpillPump(spill, initialStats, pumpConnection, settings, clock);
@@ -238,7 +239,8 @@ public final class SpillManager {
             return false;
         }
         stop(spill.queue());
-        // Delete the intake queue first and the queue of packs last, because the plan recognizes a spill by the latter.
+        // Delete the intake queue first and the queue of packs last, because the plan recognizes a spill by its queue
+        // of packs.
         boolean isIntakeDeleted = execute(deletions.subList(0, 1));
         if (isIntakeDeleted && execute(deletions.subList(1, 2))) {
             log.info("{} has all kanban that waited on disk", spill.target());

@@ -31,7 +31,7 @@ import org.springframework.amqp.rabbit.connection.ConnectionFactory;
  * <p>Times in {@code long} fields are {@link System#nanoTime()} values.
  */
 final class SpillPump {
-    /** The size of a pack before compression. A pump uses about four times as much heap. */
+    /** The maximum size of a pack before compression. A pump uses about four times as much heap. */
     private static final long MAX_PACK_BYTES = 512 << 10;
 
     private static final Duration BUSY_POLL_INTERVAL = Duration.ofMillis(5);
@@ -46,7 +46,10 @@ final class SpillPump {
         PACK,
         /** Packs them and drops the oldest pack. */
         DROP_OLDEST,
-        /** Packs only as many as it has forwarded. The rest fill the intake queue, which then blocks the senders. */
+        /**
+         * Packs only as many kanban as it has forwarded from packs, so that the spill does not grow. The rest fill the
+         * intake queue, which then blocks the senders.
+         */
         HOLD
     }
 
@@ -77,8 +80,8 @@ final class SpillPump {
     private volatile long lastCaughtUpNanos = lastEmptyNanos;
 
     /**
-     * The depth at or below which the target is refilled. The target then holds about two packs at most, well below
-     * AION's queue limit.
+     * The target is refilled when it holds this many kanban or fewer. It thus holds the kanban of about two packs at
+     * most, well below AION's queue limit.
      */
     private long refillThreshold;
 
@@ -104,6 +107,7 @@ final class SpillPump {
         this.stats = stats;
         this.connectionFactory = connectionFactory;
         this.clock = clock;
+        // Limit a pack to an eighth of the size limit of a queue.
         packBytes = Math.clamp(settings.limits().queueBytes() / 8, 1, MAX_PACK_BYTES);
         confirmTimeout = settings.requestTimeout();
         warnings = new DeduplicatingLogger(SpillPump.class, spill.packQueue());

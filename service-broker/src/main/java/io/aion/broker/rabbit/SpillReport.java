@@ -24,7 +24,7 @@ public final class SpillReport {
     private static final Logger log = LoggerFactory.getLogger(SpillReport.class);
     /** The minimum interval between writes, which matches how often RabbitMQ updates its counts. */
     private static final Duration WRITE_INTERVAL = Duration.ofSeconds(5);
-    /** How long an ended spill is still reported if it dropped kanban. AION reports other events for the same time. */
+    /** How long an ended spill is still reported if it dropped kanban. AION reports other past events equally long. */
     private static final Duration ENDED_SPILL_RETENTION = Duration.ofHours(1);
 
     private final SpillFile file;

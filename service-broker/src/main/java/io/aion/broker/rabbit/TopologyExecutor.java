@@ -29,7 +29,7 @@ import org.springframework.core.NestedExceptionUtils;
 
 /**
  * Applies planned changes to RabbitMQ's topology (exchanges, queues, bindings and policies) in order. After a failure,
- * it stops before the next removal, because the failed action may have been meant to replace the object to be removed.
+ * it stops before the next removal, because the object to be removed may now lack its replacement.
  *
  * <p>Two actions have several steps. A <em>switch</em> changes the targets of a routing key in phases. A
  * <em>hand-over</em> moves waiting kanban to other queues and only then changes bindings, so that new kanban do not
@@ -37,7 +37,10 @@ import org.springframework.core.NestedExceptionUtils;
  */
 final class TopologyExecutor {
 
-    /** The maximum time by which a delivery can lag behind a response that RabbitMQ sent later. */
+    /**
+     * How long to wait for a delivery after a response. RabbitMQ may have sent the delivery first, yet it can arrive
+     * this much later.
+     */
     private static final Duration MAX_DELIVERY_LAG = Duration.ofMillis(20);
 
     /**

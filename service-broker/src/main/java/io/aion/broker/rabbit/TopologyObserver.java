@@ -112,7 +112,8 @@ final class TopologyObserver {
                 continue;
             }
             JsonNode arguments = node.path("arguments");
-            // A non-standard exchange gets a suffix on its type, so that it equals no desired exchange.
+            // AION declares only standard exchanges: durable, and with no other options than an alternate exchange. Any
+            // other exchange gets a suffix on its type, so that it equals no desired exchange.
             boolean isStandard = flag(node, "durable")
                     && !flag(node, "auto_delete")
                     && !flag(node, "internal")

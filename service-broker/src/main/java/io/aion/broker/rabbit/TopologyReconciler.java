@@ -262,8 +262,8 @@ public final class TopologyReconciler implements AutoCloseable {
     }
 
     /**
-     * Returns the delay until the next reconciliation, which is shortened if a {@linkplain #isNew new} queue may
-     * receive kanban sooner.
+     * Returns the delay until the next reconciliation. The delay is shortened if a {@linkplain #isNew new} queue
+     * becomes ready for kanban before then.
      */
     private Duration nextDelay() {
         Instant now = steadyClock.now();
@@ -339,7 +339,8 @@ public final class TopologyReconciler implements AutoCloseable {
                 idlePace.recordPoll(false);
                 continue;
             }
-            // Holds and spills reroute kanban temporarily. Adjust the inputs of the plan, so that it allows for them.
+            // Holds and spills reroute kanban temporarily. Adjust the inputs of the plan, so that the plan does not
+            // undo those routes.
             HoldPlan holdPlan = new HoldPlan(observed);
             SpillPlan spillPlan = new SpillPlan(desired, observed, steadyClock.now().minus(settings.newQueuePause()));
             Plan fullPlan = TopologyPlan.plan(
@@ -377,8 +378,8 @@ public final class TopologyReconciler implements AutoCloseable {
                         settings.home().root().toFile());
                 runAgain |= spills.reconcile(snapshot, result.changeCount() == 0 && !runAgain && !plan.changesRoutes());
             }
-            // Notify the listener after any change. It then checks the queues, and finds kanban that arrived before
-            // their activation hint was bound.
+            // Notify the listener after any change. The listener then checks the queues, and so finds kanban that
+            // arrived before the activation hint of their queue was bound.
             if (report.recordPass(
                             plan.withPending(sourceHold.describePending()),
                             result,
@@ -388,8 +389,8 @@ public final class TopologyReconciler implements AutoCloseable {
                     || result.changeCount() > 0) {
                 changeListener.run();
             }
-            // Stop if nothing changed. Also, after a queue with a consumer was deleted, wait for the next resync.
-            // RabbitMQ 3.10 does not notify the consumer if its queue is recreated immediately.
+            // Stop if nothing changed. Also stop after a queue with a consumer was deleted, and leave the rest to the
+            // next resync: RabbitMQ 3.10 does not notify the consumer if its queue is recreated immediately.
             if ((result.changeCount() == 0 && !runAgain) || plan.replacesConsumedQueue()) {
                 return false;
             }

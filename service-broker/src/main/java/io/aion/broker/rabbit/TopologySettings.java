@@ -11,13 +11,13 @@ import java.time.Duration;
  *
  * @param managementUrl the URL of RabbitMQ's management API, with user and password
  * @param home AION's folder
- * @param amqpHostAndPort the {@code host:port} at which microservices reach RabbitMQ without TLS, or empty to use the same as
- *     the service broker
+ * @param amqpHostAndPort the {@code host:port} at which microservices reach RabbitMQ without TLS, or empty to use the
+ *     same as the service broker
  * @param limits the size limits of queues
  * @param maxSpillBytes the maximum total size of the disk buffers that hold messages for stalled receivers
  * @param resyncInterval the interval between reconciliations if nothing triggers one earlier
- * @param drainQuietPeriod how long a queue that services.yml no longer needs must stay empty before it is deleted. A receiver
- *     also counts as stalled only after this long without progress
+ * @param drainQuietPeriod how long an obsolete queue must stay empty before it is deleted. A receiver also counts as
+ *     stalled only after this long without progress
  * @param newQueuePause how long a new queue stays unbound, because RabbitMQ can lose its messages in a crash just after
  *     the declaration
  * @param requestTimeout the maximum wait for a response

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Converts the copies of traced messages from one virtual host to entries of the kanban log, AION's message history. A
  * microservice with {@code traced: yes} publishes to bridges. A bridge is a queue that forwards each message to its
- * real queue, and a copy to the queue that this route reads.
+ * real queue, and a copy to this route's {@link #source}.
  */
 final class TracedCopyConverter implements QueueRelay.RelayRoute {
 
@@ -90,6 +90,8 @@ final class TracedCopyConverter implements QueueRelay.RelayRoute {
                         .appId(traced.service())
                         .messageId(id == null || id.isEmpty() ? deriveId(traced.bridgeQueue(), forwardedAt, body) : id)
                         .headers(headers)
+                        // Drop the user ID and the expiration, on which RabbitMQ would act again. Delivery mode 2 is
+                        // persistent.
                         .userId(null)
                         .expiration(null)
                         .deliveryMode(2)

@@ -134,7 +134,10 @@ public final class DataController {
         buffer.flip();
     }
 
-    /** Copies at most the announced content length, because the file may still be growing. */
+    /**
+     * Writes the buffered bytes and then the rest of the file. Stops at the announced content length, because the file
+     * may still be growing.
+     */
     private static void copy(SeekableByteChannel file, ByteBuffer buffer, long contentLength, OutputStream out)
             throws IOException {
         long remaining = contentLength;

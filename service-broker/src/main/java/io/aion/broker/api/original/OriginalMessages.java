@@ -58,7 +58,9 @@ final class OriginalMessages {
             new Member(3, "username", TEXT),
             new Member(5, "aionHome", TEXT));
 
-    /** {@code AionSetting}, with the keys of {@code services.yml}. */
+    /**
+     * The message {@code AionSetting}, which holds a whole configuration. Its keys are those of {@code services.yml}.
+     */
     static final Message SETTING = new Message(
             new Member(3, "deviceName", TEXT),
             new Member(4, "debug", TEXT),
@@ -73,7 +75,10 @@ final class OriginalMessages {
     static final Message STATUS_RESPONSE =
             new Message(new Member(1, "response", RESPONSE), new Member(2, "status", new TextMap(TEXT)));
 
-    /** A worker's status. The worker sends it first without {@code started}, and then whenever it changes. */
+    /**
+     * A worker's status. The worker sends it on joining, and again whenever it changes. {@code started} tells which
+     * microservices are running, and is absent from the first message.
+     */
     static final Message NODE_META = new Message(
             new Member(1, "name", TEXT), new Member(2, "address", TEXT), new Member(3, "started", new TextMap(FLAG)));
 

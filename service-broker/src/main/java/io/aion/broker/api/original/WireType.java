@@ -53,7 +53,7 @@ sealed interface WireType {
         }
     }
 
-    /** A message field, with the map key under which its value is stored. */
+    /** A field of a message. {@code key} is the YAML key under which its value is stored in the Map. */
     record Member(int number, String key, WireType type) {}
 
     /** A message, represented as a Map that omits default values. Unknown fields are ignored. */
@@ -133,7 +133,7 @@ sealed interface WireType {
         }
     }
 
-    /** A {@code map<string, ...>}. It is sorted by key, because Go sends the entries in random order. */
+    /** A {@code map<string, ...>}. The entries are sorted by key, because Go sends the entries in random order. */
     record TextMap(WireType valueType) implements WireType {
 
         @Override
