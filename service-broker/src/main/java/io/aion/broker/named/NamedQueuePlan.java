@@ -88,7 +88,7 @@ public record NamedQueuePlan(List<NamedQueueAction> actions, SortedMap<QueueId, 
         UserAccess sharedAccess = new UserAccess(desired.ownRabbit().user(), desired.ownRabbit().virtualHost());
         UserPermissions current = observed.permissions().get(sharedAccess);
         UserPermissions desiredPermissions = UserPermissions.ofMicroservices(desired.defaultUserInputs());
-        if (current != null && current.ofMicroservices() && !current.equals(desiredPermissions)) {
+        if (current != null && current.isForMicroservices() && !current.equals(desiredPermissions)) {
             actions.add(new NamedQueueAction.SetPermissions(sharedAccess, desiredPermissions));
         }
     }

@@ -60,7 +60,7 @@ public record UserPermissions(String configure, String write, String read) {
     }
 
     /** Returns whether these are the permissions of microservices, for any set of named queues. */
-    public boolean ofMicroservices() {
+    public boolean isForMicroservices() {
         UserPermissions base = ofMicroservices(java.util.List.of());
         return configure.equals(base.configure)
                 && write.equals(base.write)

@@ -155,7 +155,7 @@ final class NamedQueueObserver {
     private boolean hasNamedReadPermission() throws IOException, InterruptedException {
         UserAccess access = new UserAccess(MicroserviceUser.name(ownHost), ownHost);
         return PermissionsResource.read(api, PermissionsResource.path(access))
-                .filter(permissions -> permissions.ofMicroservices() && !permissions.equals(UserPermissions.ofMicroservices(Set.of())))
+                .filter(permissions -> permissions.isForMicroservices() && !permissions.equals(UserPermissions.ofMicroservices(Set.of())))
                 .isPresent();
     }
 

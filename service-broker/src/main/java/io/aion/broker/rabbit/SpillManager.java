@@ -145,7 +145,7 @@ public final class SpillManager {
             }
         }
         spills.stream().filter(observed.plan()::isReady).forEach(spill -> controlPump(spill, observed, freeBytes));
-        report(observed, freeBytes);
+        updateReport(observed, freeBytes);
         if (!isObservationCurrent) {
             return false;
         }
@@ -312,7 +312,7 @@ public final class SpillManager {
     }
 
     /** Reports the full queues, and for each spill its size and the hours until the disk budget is used up. */
-    private void report(SpillObservation observed, long freeBytes) {
+    private void updateReport(SpillObservation observed, long freeBytes) {
         List<SpillReport.FullQueue> fullQueues = new ArrayList<>();
         boolean areSendersBlocked = observed.isBlocked();
         for (String queue : observed.loads().keySet()) {

@@ -58,7 +58,7 @@ final class TopologyReporter {
      * be stuck publishing.
      */
     void onBlocked(String reason) {
-        state.status(last -> last.withAlarm(clock.instant(), "RabbitMQ takes no kanban: it is " + reason));
+        state.updateStatus(last -> last.withAlarm(clock.instant(), "RabbitMQ takes no kanban: it is " + reason));
     }
 
     boolean hasAlarm() {
@@ -75,7 +75,7 @@ final class TopologyReporter {
             Thread.currentThread().interrupt();
             return false;
         }
-        state.status(last -> last.withAlarm(clock.instant(), alarm));
+        state.updateStatus(last -> last.withAlarm(clock.instant(), alarm));
         return hasAlarm();
     }
 
@@ -101,7 +101,7 @@ final class TopologyReporter {
                 queues.values().stream().filter(QueueState::draining).toList();
         // The lambda runs under the state's lock. It reports the topology as complete only if no newer services.yml has
         // arrived since this plan was made.
-        state.status(last -> TopologyStatus.afterPoll(
+        state.updateStatus(last -> TopologyStatus.afterPoll(
                 clock.instant(),
                 desired == state.desired() && !plan.isUnfinished(),
                 draining,
@@ -127,6 +127,6 @@ final class TopologyReporter {
                     reason,
                     settings.resyncInterval().toSeconds());
         }
-        state.status(last -> last.asUnreachable(clock.instant(), reason, isAmqpReachable ? "" : ServerAlarm.UNREACHABLE_MESSAGE));
+        state.updateStatus(last -> last.asUnreachable(clock.instant(), reason, isAmqpReachable ? "" : ServerAlarm.UNREACHABLE_MESSAGE));
     }
 }

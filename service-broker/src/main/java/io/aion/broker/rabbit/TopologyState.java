@@ -122,7 +122,7 @@ final class TopologyState {
     }
 
     /** Updates the status atomically with respect to a change of the file. */
-    synchronized void status(UnaryOperator<TopologyStatus> change) {
+    synchronized void updateStatus(UnaryOperator<TopologyStatus> change) {
         status = change.apply(status);
     }
 
