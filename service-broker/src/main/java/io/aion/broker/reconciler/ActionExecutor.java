@@ -26,9 +26,9 @@ final class ActionExecutor {
     }
 
     /**
-     * Executes the actions. Returns the results of those that inspect the first kanban in an instance's queue.
+     * Executes the actions. Returns the results of the actions that inspect the first kanban in an instance's queue.
      *
-     * @param mayAct checked before each action; the rest are skipped once it returns false
+     * @param mayAct checked before each action; the remaining actions are skipped once it returns false
      */
     Map<InstanceNumber, HeadInspection> execute(ResolvedServicesFile file, List<Action> actions, BooleanSupplier mayAct) {
         Map<InstanceNumber, HeadInspection> inspections = new HashMap<>();

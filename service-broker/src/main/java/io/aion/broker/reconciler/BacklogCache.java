@@ -17,7 +17,7 @@ final class BacklogCache {
 
     private final InstanceQueues queueWatch;
     private final Map<InstanceNumber, Backlog> backlogs = new HashMap<>();
-    /** The ID of each run at the last refresh, followed by whether the run was alive. */
+    /** One string for each run at the last refresh: the run ID, followed by whether the run was alive. */
     private Set<String> seenRunStates = Set.of();
 
     BacklogCache(InstanceQueues queueWatch) {

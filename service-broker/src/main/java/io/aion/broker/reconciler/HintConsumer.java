@@ -82,6 +82,7 @@ final class HintConsumer {
     private String consume(Channel currentChannel, String service, Consumer<String> onHint) throws IOException {
         return currentChannel.basicConsume(
                 Names.activationQueue(service),
+                // Manual acknowledgement: the hint is acknowledged in release().
                 false,
                 (tag, delivery) -> {
                     deliveryTags.put(service, delivery.getEnvelope().getDeliveryTag());

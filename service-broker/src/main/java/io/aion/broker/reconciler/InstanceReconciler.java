@@ -293,7 +293,8 @@ public final class InstanceReconciler implements AutoCloseable {
         if (backlogCache.hasUnknownBacklog()) {
             nextPassAt = earliest(nextPassAt, Optional.of(clock.now().plus(UNKNOWN_DEPTH_RETRY_DELAY)));
         }
-        // A microservice gets no further hint until its last one is released. Also wake to recheck held hints.
+        // Wake up for the next check of a held hint too. A microservice gets no further hint until its last one is
+        // released.
         return earliest(nextPassAt, hints.releaseFinished(hintedServices, startedServices, file.startableServices(outcome.statuses())::contains, clock.now()));
     }
 

@@ -65,7 +65,7 @@ final class QueueHeadInspector {
     private final Action.InspectHead request;
     private final Clock clock;
     private final BlockingQueue<Delivery> firstDelivery = new ArrayBlockingQueue<>(1);
-    /** Whether the last kanban of each step was redelivered. */
+    /** For each step, whether its last kanban was redelivered. */
     private final BlockingQueue<Boolean> stepEndRedelivered = new LinkedBlockingQueue<>();
 
     /** The delivery tag of the last kanban of the current step. */
@@ -107,8 +107,8 @@ final class QueueHeadInspector {
     }
 
     /**
-     * Fetches the kanban of a step with a new consumer, and returns its tag. RabbitMQ 3.10 requeues in the order of the
-     * consumer tags. Adding 100 gives all tags three digits, so that they sort by step.
+     * Fetches the kanban of a step with a new consumer, and returns the consumer tag. RabbitMQ 3.10 requeues in the
+     * order of the consumer tags. Adding 100 gives all tags three digits, so that they sort by step.
      */
     private String fetch(int step) throws IOException {
         long fetchedCount = stepEndTag;
@@ -134,7 +134,9 @@ final class QueueHeadInspector {
                 && Boolean.TRUE.equals(stepEndRedelivered.poll(DELIVERY_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS));
     }
 
-    /** Publishes the kanban to {@code dead} and acknowledges it after the confirm. */
+    /**
+     * Publishes the kanban to the exchange {@code dead}, and acknowledges the original once RabbitMQ confirms the copy.
+     */
     private void deadLetter(Delivery delivery) throws IOException, InterruptedException, TimeoutException {
         AMQP.BasicProperties properties = DeadHeaders.toDeadLetterProperties(
                 delivery.getProperties(),
@@ -147,6 +149,7 @@ final class QueueHeadInspector {
         AtomicBoolean wasReturned = new AtomicBoolean();
         channel.addReturnListener(message -> wasReturned.set(true));
         channel.confirmSelect();
+        // The message is mandatory, so RabbitMQ returns it if no queue is bound.
         channel.basicPublish(Names.DEAD, request.queue(), true, properties, delivery.getBody());
         channel.waitForConfirmsOrDie(CONFIRM_TIMEOUT_MILLIS);
         if (wasReturned.get()) {

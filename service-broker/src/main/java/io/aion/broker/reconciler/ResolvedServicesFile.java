@@ -29,13 +29,13 @@ import java.util.stream.Collectors;
  * A valid services.yml with the launch of each instance: the complete definition with which it is started.
  *
  * @param file the parsed file
- * @param launches the result for every instance, whether or not it can be started
+ * @param launches the launch of every instance, or the reason why the instance can't be started
  */
 record ResolvedServicesFile(ServicesFile file, Map<InstanceNumber, ResolvedLaunch> launches) {
 
     /**
-     * Resolves how each instance is started. A rule is a microservice that is hosted inside AION, so it has no program
-     * to start.
+     * Resolves how each instance is started. A rule gets no launch, because it runs inside AION and has no program of
+     * its own.
      */
     static ResolvedServicesFile of(ServicesFile file, LaunchResolver resolver) {
         Map<InstanceNumber, ResolvedLaunch> launches = new LinkedHashMap<>();

@@ -36,7 +36,10 @@ public record StateHandover(Path dataFolder) {
         return desired;
     }
 
-    /** Moves one state if necessary. Returns false if the new instance must wait, because the old one still runs. */
+    /**
+     * Moves the state of one instance if necessary. Returns false if the new instance must wait, because the old one
+     * still runs.
+     */
     private boolean handOver(InstanceNumber from, InstanceNumber to, List<Run> runs) {
         if (!Files.exists(statePath(from)) || Files.exists(statePath(to)) || isAlive(to, runs)) {
             return true;

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  */
 public final class CyclePriority {
 
-    /** The longest cycle that counts as short. In measurements, no longer cycle needed a real-time priority. */
+    /** The longest cycle that counts as short. In measurements, longer cycles did not need a real-time priority. */
     private static final long MAX_SHORT_CYCLE_MICROS = 1_000;
 
     private static final String DEFAULT_PRIORITY = "10";

@@ -137,7 +137,7 @@ final class FileOutputReader implements OutputReader {
     }
 
     /**
-     * Returns the length of the complete lines in bytes. A line longer than the buffer is split at a point that cuts no
+     * Returns how many of the bytes form complete lines. A line longer than the buffer is split at a point that cuts no
      * secret in half, if there is one.
      */
     private int completeLength(byte[] bytes) {

@@ -25,7 +25,8 @@ final class HangWatch {
     private static final Logger LOG = LoggerFactory.getLogger(HangWatch.class);
     private static final Duration HANG_TIMEOUT = Duration.ofMinutes(2);
     /**
-     * The factor on the timeout for a process that is running or waiting for CPU or disk, since it may only be slow.
+     * The timeout is this many times longer for a busy process (runnable or waiting for the disk), which may only be
+     * slow.
      */
     private static final int BUSY_TIMEOUT_FACTOR = 5;
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HomeLock implements AutoCloseable {
 
-    /** The homes that this process has locked. */
+    /** The homes that this process has locked. They are tracked so that it never opens their lock files again. */
     private static final Set<Path> LOCKED_HOMES = ConcurrentHashMap.newKeySet();
 
     private final Path home;

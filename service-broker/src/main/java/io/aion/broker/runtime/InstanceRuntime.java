@@ -32,7 +32,7 @@ public interface InstanceRuntime extends AutoCloseable {
 
     /**
      * Updates a live run to a new definition without waiting. A run that is not {@linkplain Run.Kind#isUpdatable()
-     * changeable} is stopped instead. Does nothing to other runs of the instance.
+     * updatable} is stopped instead. Does nothing to other runs of the instance.
      */
     default void update(InstanceId id, String runId, Launch launch) {
         stop(id, runId);

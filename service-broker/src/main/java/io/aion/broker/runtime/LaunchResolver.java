@@ -17,9 +17,9 @@ public interface LaunchResolver {
     ResolvedLaunch resolve(ServicesFile file, Microservice service, int instanceNumber);
 
     /**
-     * Returns the environment variables of an instance. They name the instance's real output queues even with
-     * {@code traced: yes}. Only the launch replaces those with queues that log and forward each message. This method
-     * can be called before RabbitMQ has a user for microservices.
+     * Returns the environment variables of an instance. The variables name the instance's real output queues, even with
+     * {@code traced: yes}. Only {@link #resolve} replaces those names, with queues that log and forward each message.
+     * This method can be called before RabbitMQ has a user for microservices.
      *
      * @throws IOException if a secret is missing
      */

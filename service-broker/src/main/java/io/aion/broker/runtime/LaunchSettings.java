@@ -30,7 +30,7 @@ public record LaunchSettings(
         /**
          * Returns the variables to override or add.
          *
-         * @param environment the environment according to services.yml
+         * @param environment the environment that services.yml defines
          */
         Map<String, String> compute(Microservice service, int instanceNumber, Map<String, String> environment);
     }

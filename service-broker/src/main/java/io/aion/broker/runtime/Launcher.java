@@ -90,7 +90,7 @@ final class Launcher {
         environment.putAll(launch.environment());
         environment.put(ProcessTable.MARKER_VARIABLE, runId);
         if (!launch.notFoundAt().isEmpty()) {
-            // launch.sh uses this in its error message.
+            // launch.sh lists these paths in its message that the program was not found.
             environment.put(
                     "not_found_at",
                     launch.notFoundAt().stream().map(Path::toString).collect(Collectors.joining(", ")));

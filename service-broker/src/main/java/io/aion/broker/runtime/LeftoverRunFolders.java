@@ -55,6 +55,7 @@ final class LeftoverRunFolders {
         String firstCopyPath = RunFolder.of(runsFolder, InstanceId.firstCopy(instance.service(), instance.number()))
                 .path()
                 .toString();
+        // The appended dots make camera-001 match itself and camera-001.2, but not camera-0010.
         return (folder + ".").startsWith(firstCopyPath + ".");
     }
 

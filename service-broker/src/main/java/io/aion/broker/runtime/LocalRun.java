@@ -249,7 +249,7 @@ final class LocalRun {
         boolean allExited = pollUntil(
                 () -> {
                     // Right after the start, the wrapper may fork the program while the process table is being read. An
-                    // empty list of members therefore counts only if the fork came first.
+                    // empty list of members therefore counts only if the program was forked before the read.
                     boolean hasForked = programPid().isPresent() || !isWrapperAlive();
                     List<ProcessInfo> members = members();
                     for (ProcessInfo member : members) {

@@ -11,9 +11,9 @@ import java.util.Map;
  * Lets the Node.js client of AION's predecessor aion-core connect to RabbitMQ 4.1 and newer. That client uses amqplib
  * 0.8, whose frame size of 4,096 bytes these versions reject.
  *
- * <p>amqplib accepts a {@code frameMax} parameter in its URL, but AION can't pass that URL to every program: pika
- * rejects it, and Spring Boot reads the parameter as part of the virtual host. A preload script therefore adds the
- * parameter for Node.js only.
+ * <p>amqplib accepts a {@code frameMax} parameter in its URL, but AION can't pass such a URL to every program: the
+ * Python client pika rejects it, and Spring Boot reads the parameter as part of the virtual host. A preload script
+ * therefore adds the parameter for Node.js only.
  */
 public final class NodePreload {
 

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 public final class OutputLog implements InstanceLog {
 
     private static final String FILE_NAME = "output.log";
-    /** The maximum number of bytes to copy in addition, if the instance keeps writing during a copy. */
+    /** The maximum number of extra bytes to copy if the instance keeps writing during a copy. */
     private static final int MAX_CATCH_UP_BYTES = 1024 * 1024;
 
     private final Path folder;
@@ -116,7 +116,7 @@ public final class OutputLog implements InstanceLog {
         appendNewOutput(source, copiedUpTo);
     }
 
-    /** Returns the start of the next line, or the given position if no line break follows soon. */
+    /** Returns the first line start at or after the offset. Returns the offset itself if no line break follows soon. */
     private static long nextLineStart(FileChannel file, long offset) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate(FileFollower.BUFFER_BYTES);
         int bytesRead = file.read(buffer, offset - 1);
@@ -269,8 +269,8 @@ public final class OutputLog implements InstanceLog {
         private String initialText;
         private long position;
         /**
-         * The offset reached by the last read that ended within a line, or -1. Shows whether that line is still
-         * growing.
+         * The offset reached by the last read that ended within a line, or -1. If the next read ends at the same
+         * offset, that line has stopped growing.
          */
         private long lastPartialEnd = -1;
 

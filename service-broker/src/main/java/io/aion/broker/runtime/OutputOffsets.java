@@ -33,7 +33,7 @@ final class OutputOffsets {
      * @param startOffset the number of bytes before the start of the current file
      */
     record FileOrigin(String outputId, long startOffset) {
-        /** Reads the position, or returns empty if the file is missing or was emptied by a power cut. */
+        /** Reads the origin, or returns empty if the file is missing or was emptied by a power cut. */
         private static Optional<FileOrigin> read(Path file) throws IOException {
             try {
                 String[] parts = Files.readString(file, StandardCharsets.ISO_8859_1)
@@ -46,8 +46,8 @@ final class OutputOffsets {
         }
 
         /**
-         * Writes the position to a temporary file beside the given file, and returns the temporary file for the caller
-         * to rename.
+         * Writes the origin to a temporary file beside the given file, and returns the temporary file for the caller to
+         * rename.
          */
         private Path writeTemp(Path file) throws IOException {
             return Files.writeString(file.resolveSibling(file.getFileName() + ".new"), outputId + " " + startOffset + "\n");
@@ -78,7 +78,7 @@ final class OutputOffsets {
         return FileOrigin.read(originFile()).map(FileOrigin::startOffset).orElse(0L);
     }
 
-    /** Returns the current position, creating its file if necessary. */
+    /** Returns the origin of the current file. If none is saved, creates one with a new output ID. */
     FileOrigin origin() throws IOException {
         Optional<FileOrigin> saved = FileOrigin.read(originFile());
         if (saved.isPresent()) {

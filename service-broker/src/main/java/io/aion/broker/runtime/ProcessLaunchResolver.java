@@ -140,8 +140,8 @@ public final class ProcessLaunchResolver implements LaunchResolver {
     }
 
     /**
-     * Builds the launch with the first location at which the program exists. If it exists at none, the launch uses the
-     * first candidate, and lists all candidates for the error message.
+     * Builds the launch with the first candidate path at which the program exists. If there is no such path, the launch
+     * uses the first candidate, and lists all candidates for the error message.
      */
     private ProcessLaunch buildLaunch(
             List<String> configuredCommand, Path localDirectory, FetchedFolders fetchedFolders, Variables variables, String queue) {

@@ -124,7 +124,7 @@ final class ProcessTable {
 
     /**
      * Returns the live processes of a run: those with its marker, and those in a session that a marked process leads.
-     * The session finds programs that have cleared their environment.
+     * Checking the session also finds programs that have cleared their environment.
      */
     static List<ProcessInfo> processesOfRun(String runId) {
         return processesOfRun(runId, -1);

@@ -46,7 +46,7 @@ final class RunFolder {
     private static final String SECRETS_FILE = "secrets";
     /**
      * The maximum number of stored secrets, because every line that is shown is searched for each of them. Only the
-     * secrets of earlier runs are dropped to meet it.
+     * secrets of earlier runs are dropped to stay within this limit.
      */
     private static final int MAX_SECRETS = 100;
 

@@ -121,12 +121,11 @@ public record Variables(Map<String, String> values, Set<String> confidentialName
         if (service.has(Trait.LOADS_MODELS)
                 && service.nextService().values().stream().allMatch(List::isEmpty)) {
             // This model connector is the last in its chain. Without this variable, it would pass on payloads that
-            // nothing deletes. Other services don't get the variable, because they would be restarted whenever it
-            // changes.
+            // nothing deletes. Other services don't get the variable, because a change of it would restart them.
             env.put("AION_LAST_SERVICE", "true");
         }
-        // Tell a sender of payloads if a payload has several readers. Tell a model connector to attach a snapshot if an
-        // alarm is downstream.
+        // Tell a sender of payloads whether any payload has several readers. Tell a model connector to attach a
+        // snapshot if an alarm is downstream.
         if (service.has(Trait.SENDS_PAYLOADS)) {
             Map<String, Integer> readerCounts = InstanceRoutes.of(file).receiverCounts(service, instanceNumber);
             if (readerCounts.values().stream().anyMatch(count -> count > 1)) {

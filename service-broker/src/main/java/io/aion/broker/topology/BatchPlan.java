@@ -113,8 +113,8 @@ public final class BatchPlan {
      * Returns the next actions to add the missing shortcuts. A shortcut is added only after an earlier round has marked
      * all its queues.
      *
-     * @param consumersCanUnpack whether the current consumers of a queue unpack batches; during an upgrade, they may be older than
-     *     this AION
+     * @param consumersCanUnpack tests whether the current consumers of a queue can unpack batches; during an upgrade,
+     *     they may be older than this AION
      */
     public List<TopologyAction> planAdditions(Predicate<String> consumersCanUnpack) {
         List<TopologyAction> actions = new ArrayList<>();
@@ -138,7 +138,7 @@ public final class BatchPlan {
     /**
      * Returns the actions that declare the exchange for batches, start to unpack queues, and remove obsolete marks.
      *
-     * @param countedBefore RabbitMQ's message counts include all changes before this time
+     * @param countedBefore the time up to which RabbitMQ's message counts include all changes
      * @param lastRemovalAt when a shortcut was last removed
      */
     public List<TopologyAction> planMaintenance(Instant countedBefore, Instant lastRemovalAt) {
@@ -194,8 +194,8 @@ public final class BatchPlan {
     }
 
     /**
-     * Returns whether the queue's reader qualifies for batches, and the queue is as desired, without a second queue or
-     * a spill (a disk buffer).
+     * Returns whether the queue can take batches now. Its reader must qualify for them. The queue itself must be as
+     * desired, and have neither a second queue nor a spill (a disk buffer).
      */
     private boolean takesBatchesNow(String queue) {
         return readerMatches(
@@ -222,6 +222,7 @@ public final class BatchPlan {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns the gate: the binding from the exchange for batches to the given fanout exchange. */
     private static Binding gate(String fanout) {
         return Binding.exchange(Names.BATCH_EXCHANGE, fanout.substring(FANOUT_PREFIX.length()), fanout);
     }

@@ -90,7 +90,7 @@ final class BindingPlan {
     List<TopologyAction> actions() {
         List<Move> dueMoves = moves.stream().filter(move -> !isLeftToRule(move)).toList();
         Set<String> moveTargets = dueMoves.stream().map(Move::to).collect(Collectors.toUnmodifiableSet());
-        // The paths that will lead to the target of a move, and so must change right after that move.
+        // These paths will lead to the target of a move, so they must change right after that move.
         Set<String> handOverPaths = inactiveBindings()
                 .filter(binding -> binding.toQueue() && moveTargets.contains(binding.destination()))
                 .map(BindingPlan::pathOf)
@@ -158,8 +158,8 @@ final class BindingPlan {
         Set<Binding> switchedBindings = switches.stream()
                 .flatMap(routeSwitch -> Stream.concat(routeSwitch.additions().stream(), routeSwitch.removals().stream()))
                 .collect(Collectors.toSet());
-        // A routing key without bindings of its own takes the 'default' route. So switch the keys that will have
-        // bindings before 'default' changes, and the keys that lose their last binding afterwards.
+        // A routing key without bindings of its own takes the 'default' route. Keys that will have bindings are
+        // therefore switched before 'default' changes. Keys that lose their last binding are switched afterwards.
         List<TopologyAction> actions = new ArrayList<>();
         Predicate<RouteSwitch> runsFirst = routeSwitch -> !isDefaultRoute(routeSwitch.source().name()) && !routeSwitch.becomesUnbound();
         Predicate<RouteSwitch> runsLast = routeSwitch -> !isDefaultRoute(routeSwitch.source().name()) && routeSwitch.becomesUnbound();

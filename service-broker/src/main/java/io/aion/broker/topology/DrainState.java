@@ -44,8 +44,8 @@ record DrainState(
         Set<String> desiredSenders) {
 
     /**
-     * The minimum time for which a count of 0 must last to be trusted. RabbitMQ counts unacknowledged messages every 5
-     * s, so at least one new count falls into this period.
+     * How long a message count must stay 0 before it is trusted. RabbitMQ counts unacknowledged messages every 5 s, so
+     * at least one new count falls into this period.
      */
     private static final Duration MIN_IDLE_PERIOD = Duration.ofSeconds(10);
 
@@ -88,7 +88,7 @@ record DrainState(
             });
         }
         Set<String> reachableQueues = propagateActivity(active, removed, observed);
-        // A queue of wake-up signals ("activate") may be deleted even if it can still receive some.
+        // An activation queue holds only wake-up signals, so it may be deleted even if more signals can arrive.
         Set<String> deletable = quietQueues.stream()
                 .filter(name -> name.startsWith(Names.ACTIVATE_PREFIX) || !reachableQueues.contains(name))
                 .filter(name -> Ownership.instanceRefOf(name).filter(active::contains).isEmpty())

@@ -17,7 +17,7 @@ final class Policies {
 
     /**
      * A delivery limit that is in effect unlimited, because receivers count attempts themselves. By default RabbitMQ 4
-     * silently drops a message at its 21st delivery. The value -1 is no option, because it makes RabbitMQ 3.10 drop a
+     * silently drops a message at its 21st delivery. The value -1 can't be used, because it makes RabbitMQ 3.10 drop a
      * message immediately.
      */
     private static final long DELIVERY_LIMIT = 1_000_000;

@@ -19,8 +19,8 @@ public record Policy(String name, String pattern, Map<String, Object> definition
      */
     public static final int PRIORITY = 100;
     /**
-     * The name of the policy for the queues that services.yml names, in any virtual host. It is also the prefix of
-     * related policies.
+     * The name of the policy for the queues that users name in services.yml, in any virtual host. It is also the prefix
+     * of related policies.
      */
     public static final String NAMED = PREFIX + "named";
 

@@ -40,8 +40,8 @@ record QueueMigration(Topology topology, Set<String> replacedQueues, List<Move> 
             }
         }
         List<Move> moves = new ArrayList<>();
-        // 'true' (leaveToReader): a consumer of the old queue may finish the kanban there. The moves with 'false' below
-        // wait until their source has no consumer.
+        // Here leaveToReader is true: a consumer of the old queue may finish the kanban there. It is false for the
+        // moves below, which wait until their source has no consumer.
         secondQueues.forEach((from, to) -> moves.add(new Move(from, to, true)));
         for (ObservedQueue queue : observed.queues().values()) {
             moveTarget(desired, queue.queue())

@@ -124,8 +124,8 @@ public final class TopologyCompiler {
             addExchange(Names.routeExchange(service.name()), Exchange.TOPIC, Names.defaultRouteExchange(service.name()));
             addExchange(Names.defaultRouteExchange(service.name()), Exchange.TOPIC, Names.UNROUTED);
             service.nextService().keySet().forEach(key -> addEdges(service, key));
-            // Some outputs of built-in rules are delivered only if nextService lists their key. Bind these keys even
-            // without an entry, so that they never fall back to 'default'.
+            // Some outputs of built-in rules must be delivered only if nextService lists their key. Bind these keys
+            // even if they are not listed, so that they never fall back to 'default'.
             service.optInKeys().stream().sorted().forEach(key -> addEdges(service, key));
             routes.otherDevices().forEach(device -> addDeviceRoute(service, device));
             if (!service.nextService().containsKey(Kanban.DEFAULT_KEY)) {
@@ -137,7 +137,8 @@ public final class TopologyCompiler {
                             Names.routeExchange(service.name()), Names.afterKey(Kanban.DEFAULT_KEY, instanceNumber), Names.LOG_STREAM));
                 }
             }
-            // Keeps receipts and progress reports off the default route. The log stores each only once.
+            // This binding keeps receipts and progress reports off the default route. They reach the log on two paths,
+            // but are stored only once.
             bindings.add(Binding.queue(Names.routeExchange(service.name()), Names.NOTICES_BINDING_KEY, Names.LOG_STREAM));
             bindings.add(Binding.exchange(afterExchange, MATCH_ALL, Names.routeExchange(service.name())));
         }

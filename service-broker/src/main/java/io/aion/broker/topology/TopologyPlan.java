@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Plans the actions that bring RabbitMQ to the desired topology, in an order that loses no kanban. Missing objects are
- * added from the receiving end outwards, and new queues are bound only after a delay. Obsolete bindings are then
- * removed from the sending end inwards, and finally empty queues are deleted.
+ * added starting at the receiving end, and new queues are bound only after a delay. Obsolete bindings are then removed
+ * starting at the sending end, and finally empty queues are deleted.
  *
  * <p>The delay is needed because a crash of RabbitMQ can lose the messages of a queue that was just declared. Objects
  * that conflict with the desired ones are left alone, and are reported in the plan.
@@ -60,7 +60,8 @@ public final class TopologyPlan {
         plan.removeQueues();
         plan.removeExchanges();
         plan.removePolicies();
-        // If a route switch is half done, only clean it up: until then, the bindings do not show where kanban go.
+        // If a route switch is half done, the plan only cleans it up. Until then, the bindings do not show where kanban
+        // go.
         return new Plan(
                 RouteSwitch.cleanUp(observed).map(List::of).orElse(plan.actions),
                 List.copyOf(plan.drainState.drainingQueues()),

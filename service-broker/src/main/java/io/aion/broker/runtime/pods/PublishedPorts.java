@@ -15,7 +15,7 @@ public interface PublishedPorts extends AutoCloseable {
      */
     List<String> addresses();
 
-    /** Returns why Kubernetes last rejected the Service of a page, by page name. Does not block. */
+    /** Returns, by page name, the reason why Kubernetes last rejected the page's Service. Does not block. */
     default Map<String, String> refusedPages() {
         return Map.of();
     }
