@@ -31,7 +31,7 @@ public record StateHandover(Path dataFolder) {
         file.newNamesByOldName()
                 .forEach((oldName, newName) ->
                         desired.removeIf(instance -> instance.key().service().equals(newName)
-                                && !handOver(
+                                && !moveState(
                                         new InstanceNumber(oldName, instance.key().number()), instance.key(), runs)));
         return desired;
     }
@@ -40,7 +40,7 @@ public record StateHandover(Path dataFolder) {
      * Moves the state of one instance if necessary. Returns false if the new instance must wait, because the old one
      * still runs.
      */
-    private boolean handOver(InstanceNumber from, InstanceNumber to, List<Run> runs) {
+    private boolean moveState(InstanceNumber from, InstanceNumber to, List<Run> runs) {
         if (!Files.exists(statePath(from)) || Files.exists(statePath(to)) || isAlive(to, runs)) {
             return true;
         }

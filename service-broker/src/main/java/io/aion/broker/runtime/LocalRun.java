@@ -166,7 +166,7 @@ final class LocalRun {
     }
 
     /** Returns the program's process if it is alive. */
-    private Optional<ProcessInfo> main() {
+    private Optional<ProcessInfo> findProgram() {
         return programPid().flatMap(LocalRun::findAlive);
     }
 
@@ -181,7 +181,7 @@ final class LocalRun {
     /** Waits until the program and its wrapper have ended, terminates leftover children, and records the exit. */
     private void watch() {
         try {
-            while (main().isPresent() || isWrapperAlive()) {
+            while (findProgram().isPresent() || isWrapperAlive()) {
                 isOrphaned = !isWrapperAlive();
                 Thread.sleep(POLL_INTERVAL);
             }
