@@ -84,8 +84,8 @@ final class BrokerLease extends LeaseLock {
     }
 
     /**
-     * Runs a request and wraps any failure in a {@link KubernetesClientException}, because any other exception ends the
-     * elector.
+     * Runs a request and wraps any failure in a {@link KubernetesClientException}, because any other exception would
+     * end Fabric8's leader elector.
      */
     private <T> T execute(Supplier<T> request) {
         try {

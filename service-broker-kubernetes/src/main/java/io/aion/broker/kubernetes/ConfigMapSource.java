@@ -24,7 +24,7 @@ public final class ConfigMapSource implements ServicesSource {
     private static final List<String> FILE_NAMES = List.of("services.yml", "project.yml");
 
     /**
-     * The resync period. Work that failed after a change, such as saving a revision on a full disk, is retried then.
+     * The resync period. Each resync retries work that failed after a change, such as saving a revision on a full disk.
      */
     private static final Duration RESYNC_PERIOD = Duration.ofMinutes(1);
 

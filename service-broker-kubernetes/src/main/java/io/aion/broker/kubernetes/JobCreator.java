@@ -33,9 +33,9 @@ final class JobCreator {
      * Creates the Job for a request. Every retry uses the same name, because an attempt whose response was lost may
      * have succeeded.
      *
-     * <p>If a Job with that name exists, this method returns it, even if another service broker created it. The
-     * exception is a finished Job of another request. Such a Job is an earlier run that the informer has not reported
-     * yet, so this method tries the next run number.
+     * <p>If a Job with that name exists, this method returns it, even if another service broker created it. A finished
+     * Job of another request is treated differently. It is an earlier run that the informer has not reported yet, so
+     * this method tries the next run number.
      */
     Job create(PendingRequest request, PodLaunch launch) {
         String requestId = brokerId + "/" + request.epoch();

@@ -168,7 +168,7 @@ public final class KubernetesRuntime implements InstanceRuntime {
     @Override
     public void update(InstanceId id, String runId, Launch launch) {
         PodLaunch pod = asPod(launch);
-        // A Job cannot be changed in place. Stop it, and the next run gets the new definition.
+        // A Job cannot be changed in place, so stop it. The next run gets the new definition.
         if (!pod.isDeployment(id)) {
             stop(id, runId);
             return;

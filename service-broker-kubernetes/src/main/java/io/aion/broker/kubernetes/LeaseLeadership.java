@@ -23,8 +23,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Leader election with a Kubernetes Lease and Fabric8's elector. The elector notices a lost lease only at its next
- * poll, which a hanging request can delay. Therefore {@link HeldLease} decides whether this process is the leader
- * ("acts"), and the elector only acquires and renews the lease. A term numbers one period of leadership.
+ * poll, which a hanging request can delay. Therefore {@link HeldLease} decides whether this process is the leader (the
+ * log says that it "acts"), and the elector only acquires and renews the lease. A term is the number of one period of
+ * leadership.
  */
 public final class LeaseLeadership implements Leadership {
 

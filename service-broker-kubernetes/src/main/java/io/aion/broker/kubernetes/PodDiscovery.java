@@ -120,7 +120,9 @@ final class PodDiscovery implements PodFinder {
         }
     }
 
-    /** Starts an informer. It fails if the initial list fails, but retries after any later failure. */
+    /**
+     * Starts an informer. The result fails if the initial list fails. After any later failure, the informer retries.
+     */
     private static CompletableFuture<Void> start(SharedIndexInformer<?> informer) {
         return informer.exceptionHandler((started, _) -> started).start().toCompletableFuture();
     }

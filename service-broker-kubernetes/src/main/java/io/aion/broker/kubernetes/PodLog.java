@@ -22,11 +22,6 @@ final class PodLog implements InstanceLog {
     private final List<String> secrets;
     private final Duration timeout;
 
-    /**
-     * Creates the log of a pod.
-     *
-     * @param podName the name of the pod
-     */
     PodLog(String podName, PodResource pod, List<String> secrets, Duration timeout) {
         this.podName = podName;
         this.pod = pod;

@@ -34,10 +34,10 @@ final class PodOutputReader implements OutputReader {
     /**
      * Starts streaming the log.
      *
-     * @param podName the name of the pod
+     * @param podName the name of the pod, with which each position starts
      * @param timeout how long the stream blocks while the buffer is full
-     * @param position the position from {@link OutputChunk#endPosition}; if it belongs to another pod, the log is read from the
-     *     start
+     * @param position the position from {@link OutputChunk#endPosition}; if it belongs to another pod, the log is read
+     *     from the start
      */
     PodOutputReader(String podName, PodResource pod, List<String> secrets, Duration timeout, String position) {
         this.podName = podName;
@@ -73,6 +73,7 @@ final class PodOutputReader implements OutputReader {
         for (int begin = 0, end; begin < lines.length(); begin = end) {
             end = lines.indexOf('\n', begin) + 1;
             int space = lines.indexOf(' ', begin);
+            // A line without a timestamp gets the epoch, and is therefore skipped.
             Instant lineTime = space < 0 || space > end ? Instant.EPOCH : parseTime(lines.substring(begin, space));
             if (!lineTime.isAfter(lastLineTime)) {
                 continue;

@@ -137,6 +137,7 @@ final class ContainerCauses {
      * from the instance's queue whether that exit is a failure.
      */
     private Optional<Cause> diagnoseTerminated(ContainerStateTerminated termination) {
+        // The value -1 stands for an unknown exit code.
         int exitCode = termination.getExitCode() == null ? -1 : termination.getExitCode();
         String message = Objects.toString(termination.getMessage(), "");
         if ("StartError".equals(termination.getReason()) || "ContainerCannotRun".equals(termination.getReason())) {

@@ -21,7 +21,7 @@ final class ImageCauses {
             "ImageInspectError",
             "RegistryUnavailable",
             "SignatureValidationFailed");
-    /** Lower-case fragments of pull errors. They indicate that the registry denied access. */
+    /** Lower-case fragments of the pull errors that indicate that the registry denied access. */
     private static final List<String> ACCESS_DENIED_FRAGMENTS = List.of(
             "401 unauthorized",
             "403 forbidden",

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import java.util.Optional;
 
-/** Helpers for diagnosing problems with nodes. */
+/** Diagnoses problems with nodes. */
 final class NodeCauses {
 
     private NodeCauses() {}

@@ -39,7 +39,7 @@ final class Fingerprint {
             addField(mac, name);
             addField(mac, value);
         });
-        // The first 16 bytes of the HMAC.
+        // Use the first 16 bytes of the HMAC.
         return HexFormat.of().formatHex(mac.doFinal(), 0, 16);
     }
 

@@ -45,9 +45,9 @@ final class InstanceServices {
     }
 
     /**
-     * Returns the ports to expose, which are normally the declared {@code exposedPorts}. A built-in connector without any
-     * exposes its {@code listen} port, provided that it listens on all interfaces and its Service name is valid (at
-     * most 63 characters, starting with a letter).
+     * Returns the ports to expose, which are normally the declared {@code ports} of services.yml. A built-in connector
+     * without any exposes its {@code listen} port, provided that it listens on all interfaces and its Service name is
+     * valid (at most 63 characters, starting with a letter).
      */
     static List<Port> exposedPorts(Microservice service) {
         Map<String, Object> settings =
@@ -63,7 +63,7 @@ final class InstanceServices {
     }
 
     /**
-     * Returns whether the Service is of type NodePort. Only ports declared in {@code exposedPorts} are opened on the nodes.
+     * Returns whether the Service is of type NodePort. Only ports that services.yml declares are opened on the nodes.
      */
     static boolean isNodePort(Microservice service) {
         return service.network() == Network.NODE_PORT && !service.ports().isEmpty();

@@ -11,9 +11,9 @@ import java.util.OptionalInt;
  * @param kind the kind of request
  * @param id the instance
  * @param epoch an increasing sequence number; results of superseded requests are ignored
- * @param runId the planner's ID of the run to replace, change or stop
+ * @param runId the ID of the run to replace, change or stop
  * @param launch the desired pod; for a stop, present only if the object was created but is not visible yet
- * @param waitingAtStart the number of kanban that were waiting at a start
+ * @param waitingAtStart for a start, the number of kanban that were waiting in the instance's queue
  * @param uid the UID of the object; for a start or change, empty until the request is accepted
  * @param time when the request was made or, once accepted, when it was accepted
  * @param accepted whether Kubernetes has accepted the request

@@ -52,8 +52,8 @@ public final class PodCompiler {
     /**
      * Creates a compiler.
      *
-     * @param fingerprintKey the HMAC key for fingerprints. They need a key because they cover secrets, and anyone who can read a
-     *     Deployment can see them
+     * @param fingerprintKey the HMAC key for fingerprints. A fingerprint is a hash of a pod and its secrets. It needs a
+     *     key, because anyone who can read the Deployment can see the hash
      */
     public PodCompiler(PodSettings settings, byte[] fingerprintKey) {
         this.settings = settings;

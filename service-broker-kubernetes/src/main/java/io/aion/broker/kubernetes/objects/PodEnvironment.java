@@ -28,7 +28,7 @@ record PodEnvironment(List<EnvVar> variables, Map<String, String> secretData) {
     static PodEnvironment of(Microservice service, int instanceNumber, Variables source) {
         List<EnvVar> variables = new ArrayList<>();
         Map<String, String> secretData = new LinkedHashMap<>();
-        // Comes first, so that other variables can refer to it.
+        // This variable comes first, so that other variables can refer to it.
         variables.add(variableFromPodField("AION_INSTANCE", "metadata.uid"));
         if (service.readyMade()
                 .filter(connector -> connector.name().equals("opcua-server"))
@@ -36,7 +36,7 @@ record PodEnvironment(List<EnvVar> variables, Map<String, String> secretData) {
             // The server's certificate must contain the address that clients outside the cluster connect to.
             variables.add(variableFromPodField("AION_NODE_IP", "status.hostIP"));
         }
-        // Sorted, so that the same definition always yields the same pod.
+        // Sort the variables, so that the same definition always yields the same pod.
         new TreeMap<>(source.values()).forEach((name, value) -> {
             if (source.confidentialNames().contains(name)) {
                 // The RabbitMQ URL that AION provides uses the shared key. Any other value gets the key INSTANCE.NAME.
@@ -48,6 +48,7 @@ record PodEnvironment(List<EnvVar> variables, Map<String, String> secretData) {
                 variables.add(new EnvVarBuilder()
                         .withName(name)
                         .withNewValueFrom()
+                        // The 'false' means that the key is not optional.
                         .withNewSecretKeyRef(key, ObjectNames.SECRET, false)
                         .endValueFrom()
                         .build());

@@ -103,6 +103,7 @@ record PodStorage(PodSettings settings, Microservice service) {
         if (usesClaim()) {
             volumes.add(new VolumeBuilder()
                     .withName(DATA_VOLUME)
+                    // The 'false' means that the claim is not read-only.
                     .withNewPersistentVolumeClaim(settings.volumeClaim(), false)
                     .build());
         } else {
