@@ -67,7 +67,7 @@ public final class AlarmController {
      * @param service the name of the rule
      * @param state {@code raised}, {@code shelved}, or {@code cleared} if it cleared before it was acknowledged
      * @param priority {@code high}, {@code normal} or {@code low}
-     * @param since the value of {@code alarm.since}
+     * @param since when the condition began to hold, as in the field {@code alarm.since} of the output
      * @param by the rule's {@code by} field and its value; empty for a rule without {@code by}
      * @param seen the acknowledgement, or null if there is none yet
      * @param shelved the shelving details, or null if the alarm is not shelved
@@ -166,6 +166,7 @@ public final class AlarmController {
         long shelveMillis = kind == Kind.SHELVE ? shelveMillis(request) : 0;
         List<String> ids = new ArrayList<>();
         Set<String> alarmNames = new LinkedHashSet<>();
+        // Each target is an instance number (the key) and the alarm's 'by' map (the value).
         for (Map.Entry<Integer, Map<String, Object>> target : findTargets(rule, kind, request)) {
             OperatorAction command = new OperatorAction(
                     kind,

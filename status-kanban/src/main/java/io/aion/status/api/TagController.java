@@ -71,8 +71,8 @@ public final class TagController {
         Map<String, String> units = source.readyMade()
                 .map(connector -> TagList.readUnits(rules.servicesDir(), connector))
                 .orElse(Map.of());
-        // A rule is driven by its input, so it may be silent for as long as its senders. The exception is a window
-        // rule, which sends by the clock.
+        // A rule is driven by its input, so it may be silent for as long as its senders are. The exception is a window
+        // rule, which sends on a timer.
         long maxSilenceMillis = current.microservices().values().stream()
                 .filter(other -> other.equals(source)
                         || (source.isRule()
@@ -105,6 +105,7 @@ public final class TagController {
         String fullEvery = source.setting("fullEvery");
         return source.setting("deadband").isEmpty()
                 ? MAX_SILENCE.toMillis()
+                // Twice the interval, converted from seconds to milliseconds.
                 : 2_000 * (fullEvery.isEmpty() ? DEFAULT_FULL_EVERY_SECONDS : Long.parseLong(fullEvery));
     }
 

@@ -74,10 +74,11 @@ public final class Board {
     /** The instances in {@code services.yml} that receive or send kanban. */
     private Set<Instance> listedInstances = Set.of();
 
+    /** The instances in {@code services.yml} that have an input queue. */
     private Set<Instance> queuedInstances = Set.of();
     /**
-     * The rules, and the microservices with a next service. When one of them handles a kanban without sending an
-     * output, that does not count as an output.
+     * The rules, and the microservices with a next service. When one of them only reports a kanban as handled, that
+     * report does not count as an output.
      */
     private Set<String> forwarders = Set.of();
 
@@ -195,8 +196,8 @@ public final class Board {
     }
 
     /**
-     * Records that a {@link #recordFinished} kanban was sent in a batch, which RabbitMQ counts as one message. The kanban of
-     * a batch have the same offset in the log.
+     * Records that a kanban, already passed to {@link #recordFinished}, was sent in a batch. RabbitMQ counts a batch as
+     * one message. All kanban of a batch have the same offset in the log.
      */
     public void recordBatched(FinishedKanban kanban, long offset, long now) {
         for (Destination target : targetsByEdge.getOrDefault(new OutputEdge(kanban.instance(), kanban.key()), List.of())) {
@@ -228,7 +229,8 @@ public final class Board {
      * Records that an operator resent a parked kanban. Its hop is measured from now on, to exclude the time for which
      * it was parked.
      *
-     * @param instance the instance that dead-lettered the kanban and now receives it; unnamed for an unrouted kanban
+     * @param instance the instance that dead-lettered the kanban and now receives it; its name is empty for an unrouted
+     *     kanban
      */
     public void recordResend(Instance instance, String id, String flow, long resentAt) {
         if (recentKanban.find(id) != null) {

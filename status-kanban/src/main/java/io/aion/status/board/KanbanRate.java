@@ -8,6 +8,7 @@ final class KanbanRate {
 
     private static final int WINDOW_SECONDS = 5;
     private static final int SLOT_COUNT = 8;
+    /** A slot whose second lies further ahead than this shows that the clock was set back. */
     private static final int MAX_AHEAD_SECONDS = 60;
 
     // A ring buffer with one slot per second: the slot's epoch second, and its number of kanban.

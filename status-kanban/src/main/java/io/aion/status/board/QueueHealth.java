@@ -63,6 +63,7 @@ final class QueueHealth {
 
     /** Returns the flow of the oldest kanban known to be unfinished, even if the queue holds older, unknown ones. */
     Optional<String> oldestFlow() {
+        // A queue depth of 0 skips the check for older, untracked kanban.
         return unfinished.oldest(0).map(UnfinishedKanban.TrackedKanban::flow);
     }
 

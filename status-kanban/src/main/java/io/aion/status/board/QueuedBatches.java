@@ -41,9 +41,9 @@ final class QueuedBatches {
      * @param messages RabbitMQ's count, which may be up to {@link QueueHealth#COUNT_LAG_MICROS} old
      */
     long extraKanbanCount(long messages, long now) {
-        // More batches may be remembered than RabbitMQ counts. The surplus ones may be too new for its count. If they
-        // are older than that, the oldest batches must have left the queue without being reported as handled. Forget
-        // those.
+        // This class may remember more batches than RabbitMQ counts. That is normal while the surplus batches are too
+        // new to be in the count. Once they are old enough, the oldest batches must have left the queue without being
+        // reported as handled, so forget them.
         while (batches.stream()
                 .skip(messages)
                 .limit(1)

@@ -22,10 +22,10 @@ final class RecentKanbanIndex {
     private final long[] sendTimes;
     private final String[] flows = new String[MAX_FLOW_IDS];
 
-    /** For each kanban, the number of the previous kanban in the same hash bucket. */
+    /** For each kanban, the sequence number of the previous kanban in the same hash bucket. */
     private final long[] previousInBucket;
 
-    /** The number of the newest kanban in each hash bucket. */
+    /** The sequence number of the newest kanban in each hash bucket. */
     private final long[] newestInBucket;
 
     private long newestNumber;

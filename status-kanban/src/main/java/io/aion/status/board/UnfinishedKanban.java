@@ -21,6 +21,7 @@ final class UnfinishedKanban {
 
     private final LinkedHashMap<String, TrackedKanban> unfinished = new LinkedHashMap<>();
     private long sentCount;
+    /** Whether the instance has ever reported which input (the parent) it finished. */
     private boolean reportsParents;
 
     void recordSent(String id, String flow) {

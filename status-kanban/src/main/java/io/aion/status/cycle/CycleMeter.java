@@ -32,7 +32,10 @@ final class CycleMeter {
     private static final int MAX_OPEN_SECONDS = 120;
     /** The size of the ring buffer, which covers four seconds at 1,000 kanban a second. */
     private static final int RING_BUFFER_SIZE = 4_096;
-    /** The longest delay is stored with the completion times of the kanban this many cycles before and after it. */
+    /**
+     * The longest delay is stored together with the completion times of the kanban within this many cycles before and
+     * after it.
+     */
     private static final int NEARBY_CYCLES = 4;
 
     /** The maximum number of completion times stored on each side of the longest delay. */
@@ -59,7 +62,10 @@ final class CycleMeter {
     private CycleTally currentTally = new CycleTally();
     private CycleState state;
     private int ringIndex;
-    /** Kanban before this time are ignored, because the live status starts reading the log a minute in the past. */
+    /**
+     * Kanban from before this time are ignored. They occur because the board starts reading the log a minute in the
+     * past.
+     */
     private long measuringSince;
 
     private long lastCompletedAt;

@@ -85,8 +85,8 @@ final class CycleWindow {
         long measuredMicros = elapsedAtFirstCycle < 0 ? 0 : Math.min(elapsedMicros - elapsedAtFirstCycle + SECOND_MICROS, STEP_COUNT * stepMicros);
         // Extrapolate to a full minute. Otherwise a single late cycle during startup would miss the goal.
         double extrapolatedCycles = total.cycleCount * Math.max(1, (double) MINUTE_MICROS / Math.max(SECOND_MICROS, measuredMicros));
-        // The goal is the percentage of cycles that must be on time. The argument belowGoal compares in thousandths of
-        // a percent, so that floating-point error can't tip the result.
+        // The goal is the percentage of cycles that must be on time. The check whether it is missed compares
+        // thousandths of a percent, so that floating-point error can't change the result.
         return new CycleState(
                 instance.service(),
                 instance.number(),

@@ -56,6 +56,9 @@ final class ReceiverCycles implements CycleCounter {
     /** Why the last kanban was late; null if it was on time. */
     private @Nullable DelayCause lastCause;
 
+    /**
+     * False once the instance has handled a kanban without logging it. A missing log entry then proves no late cycle.
+     */
     private boolean logsEveryKanban = true;
 
     ReceiverCycles(long cycleMicros, LongFunction<CycleTally> tallyAt) {
