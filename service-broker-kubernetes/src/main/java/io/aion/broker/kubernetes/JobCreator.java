@@ -52,7 +52,7 @@ final class JobCreator {
             if (job == null) {
                 job = cluster.fetchExisting(desired);
             }
-            if (!Jobs.ended(job)
+            if (!Jobs.isFinished(job)
                     || requestId.equals(job.getMetadata().getAnnotations().get(Labels.REQUEST_ID))) {
                 runByEpoch.remove(request.epoch());
                 return job;

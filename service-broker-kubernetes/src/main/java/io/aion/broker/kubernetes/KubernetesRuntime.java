@@ -92,21 +92,21 @@ public final class KubernetesRuntime implements InstanceRuntime {
         if (!cluster.hasSynced()) {
             return List.of();
         }
-        PendingRequestOverlay overlay = PendingRequestOverlay.of(findObserved(), pendingRequests.values(), clock.get(), settings.seenWithin());
+        PendingRequestOverlay overlay = PendingRequestOverlay.of(observedRuns(), pendingRequests.values(), clock.get(), settings.seenWithin());
         overlay.completedRequests().forEach(request -> pendingRequests.remove(request.id(), request));
         return overlay.runs().stream()
                 .map(run -> RunMasker.mask(run, secrets(run.id())))
                 .toList();
     }
 
-    private List<ObservedRun> findObserved() {
+    private List<ObservedRun> observedRuns() {
         return RunObservation.of(cluster.deployments(), cluster.jobs(), cluster.pods()).stream()
                 .map(observedRun -> HostAliasCheck.markIfOutdated(observedRun, podSettings.hostAliases()))
                 .toList();
     }
 
     private Optional<ObservedRun> findObserved(InstanceId id) {
-        return findObserved().stream().filter(observedRun -> observedRun.run().id().equals(id)).findFirst();
+        return observedRuns().stream().filter(observedRun -> observedRun.run().id().equals(id)).findFirst();
     }
 
     /**
@@ -115,7 +115,7 @@ public final class KubernetesRuntime implements InstanceRuntime {
      */
     private Set<InstanceNumber> instancesInUse() {
         Set<InstanceNumber> instances = new HashSet<>();
-        findObserved().stream()
+        observedRuns().stream()
                 .filter(observedRun -> observedRun.run().isAlive())
                 .forEach(observedRun -> instances.add(observedRun.run().id().withoutCopy()));
         cluster.deployments()

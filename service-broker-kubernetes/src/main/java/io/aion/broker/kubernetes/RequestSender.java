@@ -258,7 +258,7 @@ final class RequestSender implements AutoCloseable {
 
     /** Deletes the finished Jobs of an instance in the background. */
     void deleteFinishedJobs(InstanceId id) {
-        List<Job> finishedJobs = Jobs.ended(cluster.jobs(), id);
+        List<Job> finishedJobs = Jobs.finished(cluster.jobs(), id);
         if (finishedJobs.isEmpty()) {
             return;
         }

@@ -80,7 +80,7 @@ final class ImageCauses {
         String error = message.contains(": ")
                 ? message
                 : pullErrors(events).reduce((earlier, later) -> later).orElse(message);
-        return Optional.of(diagnose(instanceName, image, error, events));
+        return Optional.of(diagnosePullError(instanceName, image, error, events));
     }
 
     private static Stream<String> pullErrors(List<Event> events) {
@@ -90,7 +90,7 @@ final class ImageCauses {
                 .map(Event::getMessage);
     }
 
-    private static Cause diagnose(String instanceName, String image, String error, List<Event> events) {
+    private static Cause diagnosePullError(String instanceName, String image, String error, List<Event> events) {
         String lowerCase = error.toLowerCase(Locale.ROOT);
         if (ACCESS_DENIED_FRAGMENTS.stream().anyMatch(lowerCase::contains)) {
             return diagnoseAccessDenied(instanceName, image, error, events);

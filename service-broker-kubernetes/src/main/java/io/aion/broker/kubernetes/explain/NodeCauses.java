@@ -11,7 +11,7 @@ final class NodeCauses {
 
     private NodeCauses() {}
 
-    static boolean offline(Node node) {
+    static boolean isOffline(Node node) {
         return readyCondition(node)
                 .filter(condition -> condition.getStatus().equals("True"))
                 .isEmpty();
@@ -50,7 +50,7 @@ final class NodeCauses {
     }
 
     /** Returns the cause for an instance whose node is offline. */
-    static Cause offline(String instanceName, String node, Optional<Node> details) {
+    static Cause offlineCause(String instanceName, String node, Optional<Node> details) {
         String since = details.flatMap(NodeCauses::readyCondition)
                 .map(condition -> " since " + condition.getLastTransitionTime() + ": "
                         + KubernetesMessages.oneLine(condition.getMessage()))

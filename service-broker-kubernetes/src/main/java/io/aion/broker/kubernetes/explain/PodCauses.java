@@ -127,11 +127,11 @@ public final class PodCauses {
             return Optional.empty();
         }
         boolean isOffline = facts.nodes().isPresent()
-                ? findNode(nodeName).map(NodeCauses::offline).orElse(true)
+                ? findNode(nodeName).map(NodeCauses::isOffline).orElse(true)
                 : hasCondition(pod, "Ready", "False")
                         && (hasCondition(pod, "ContainersReady", "True") && !hasReadinessGates(pod)
                                 || eventsWithReason("NodeNotReady").findAny().isPresent());
-        return isOffline ? Optional.of(NodeCauses.offline(instanceName, nodeName, findNode(nodeName))) : Optional.empty();
+        return isOffline ? Optional.of(NodeCauses.offlineCause(instanceName, nodeName, findNode(nodeName))) : Optional.empty();
     }
 
     private static boolean hasReadinessGates(Pod pod) {

@@ -85,8 +85,8 @@ final class SchedulingCauses {
 
     /** Returns a cause if the target node is offline or has a taint that the pod does not tolerate. */
     private Optional<Cause> diagnoseTarget(Node node) {
-        if (NodeCauses.offline(node)) {
-            return Optional.of(NodeCauses.offline(instanceName, targetName, Optional.of(node)));
+        if (NodeCauses.isOffline(node)) {
+            return Optional.of(NodeCauses.offlineCause(instanceName, targetName, Optional.of(node)));
         }
         return node.getSpec().getTaints().stream()
                 .filter(taint -> !Objects.equals(taint.getEffect(), "PreferNoSchedule") && !isTolerated(taint))
@@ -110,7 +110,7 @@ final class SchedulingCauses {
 
     private Cause diagnoseTaint(String taint, String nodeDescription) {
         if (taint.matches(OFFLINE_TAINT + ".*")) {
-            return NodeCauses.offline(instanceName, targetName.isEmpty() ? "(any)" : targetName, Optional.empty());
+            return NodeCauses.offlineCause(instanceName, targetName.isEmpty() ? "(any)" : targetName, Optional.empty());
         }
         if (taint.matches(PRESSURE_TAINT + ".*")) {
             return new Cause(

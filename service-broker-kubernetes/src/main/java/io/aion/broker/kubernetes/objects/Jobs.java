@@ -42,7 +42,7 @@ public final class Jobs {
     /** Returns the finished Jobs of an instance, except the newest {@code keepCount}. */
     public static List<Job> finishedExceptNewest(Collection<Job> jobs, InstanceNumber instance, int keepCount) {
         return jobs.stream()
-                .filter(job -> belongsTo(job, instance) && ended(job))
+                .filter(job -> belongsTo(job, instance) && isFinished(job))
                 .sorted(Comparator.comparing((Job job) -> runNumber(job, instance), Jobs::compareRunNumbers)
                         .reversed())
                 .skip(Math.max(0, keepCount))
@@ -50,9 +50,9 @@ public final class Jobs {
     }
 
     /** Returns the finished Jobs of an instance. */
-    public static List<Job> ended(Collection<Job> jobs, InstanceId id) {
+    public static List<Job> finished(Collection<Job> jobs, InstanceId id) {
         return jobs.stream()
-                .filter(job -> Labels.instanceIdOf(job.getMetadata().getLabels()).equals(Optional.of(id)) && ended(job))
+                .filter(job -> Labels.instanceIdOf(job.getMetadata().getLabels()).equals(Optional.of(id)) && isFinished(job))
                 .toList();
     }
 
@@ -68,7 +68,7 @@ public final class Jobs {
      * Returns whether the Job is marked Complete or Failed. The Job's pod terminates earlier, but must not be deleted
      * until the Job has that mark.
      */
-    public static boolean ended(Job job) {
+    public static boolean isFinished(Job job) {
         return finalCondition(job).isPresent();
     }
 

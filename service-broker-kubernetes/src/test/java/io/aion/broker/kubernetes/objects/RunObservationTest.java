@@ -180,7 +180,7 @@ class RunObservationTest {
         assertThat(Jobs.nextRunNumber(all, key)).isEqualTo(5);
         assertThat(Jobs.finishedExceptNewest(all, key, 2)).containsExactly(one);
         assertThat(Jobs.finishedExceptNewest(all, key, 0)).containsExactly(three, two, one);
-        assertThat(Jobs.ended(all, CAMERA)).containsExactlyInAnyOrder(one, two, three);
+        assertThat(Jobs.finished(all, CAMERA)).containsExactlyInAnyOrder(one, two, three);
         Job last = new JobBuilder(living)
                 .editMetadata()
                 .withName("camera-001-" + ObjectNames.MAX_RUN_NUMBER)
