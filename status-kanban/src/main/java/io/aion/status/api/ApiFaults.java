@@ -17,33 +17,33 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 public final class ApiFaults {
 
     @ExceptionHandler
-    public ErrorResponse problem(ErrorResponseException problem) {
-        return problem;
+    public ErrorResponse problem(ErrorResponseException e) {
+        return e;
     }
 
     @ExceptionHandler
-    public ErrorResponse bad(InvalidKanbanException bad) {
-        return ProblemException.badRequest(bad.reason());
+    public ErrorResponse bad(InvalidKanbanException e) {
+        return ProblemException.badRequest(e.reason());
     }
 
     @ExceptionHandler
-    public ErrorResponse refused(KanbanRefused refused) {
-        return ProblemException.badRequest(String.valueOf(refused.getMessage()));
+    public ErrorResponse refused(KanbanRefused e) {
+        return ProblemException.badRequest(String.valueOf(e.getMessage()));
     }
 
     @ExceptionHandler
-    public ErrorResponse full(StaticsFullException full) {
-        return ProblemException.conflict(String.valueOf(full.getMessage()));
+    public ErrorResponse full(StaticsFullException e) {
+        return ProblemException.conflict(String.valueOf(e.getMessage()));
     }
 
     @ExceptionHandler
-    public ErrorResponse redis(DataAccessException failure) {
+    public ErrorResponse redis(DataAccessException e) {
         return ProblemException.unavailable("this call needs Redis, which does not answer: "
-                + failure.getMostSpecificCause().getMessage());
+                + e.getMostSpecificCause().getMessage());
     }
 
     @ExceptionHandler({StaticsUnavailableException.class, KanbanRejectedException.class})
-    public ErrorResponse away(RuntimeException away) {
-        return ProblemException.unavailable(String.valueOf(away.getMessage()));
+    public ErrorResponse away(RuntimeException e) {
+        return ProblemException.unavailable(String.valueOf(e.getMessage()));
     }
 }

@@ -78,7 +78,7 @@ final class QueueHealth {
         if (Math.abs(now - checkpointAt) >= COUNT_LAG_MICROS) {
             // There can't be more unfinished kanban than the queue holds. The others were dead-lettered or moved.
             unfinished.forgetBefore(sentCountAtCheckpoint - newest.waiting());
-            sentCountAtCheckpoint = unfinished.recordSent();
+            sentCountAtCheckpoint = unfinished.sentCount();
             checkpointAt = now;
         }
         growth.record(newest.waiting(), now);

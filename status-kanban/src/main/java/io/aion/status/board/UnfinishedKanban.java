@@ -53,7 +53,7 @@ final class UnfinishedKanban {
     }
 
     /** Returns the number of kanban sent so far. */
-    long recordSent() {
+    long sentCount() {
         return sentCount;
     }
 
