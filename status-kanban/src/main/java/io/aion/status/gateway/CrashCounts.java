@@ -55,8 +55,8 @@ final class CrashCounts {
     /**
      * Records a disconnect.
      *
-     * @param unhandled the kanban that were delivered but not handled. A kanban uses up its last attempt only if it is alone
-     *     in this list
+     * @param unhandled the kanban that were delivered but not handled. A kanban uses up its last attempt only if the
+     *     list contains no other
      */
     synchronized void recordDisconnect(Instance instance, List<Delivery> unhandled) {
         int maxCount = unhandled.size() == 1 ? maxAttempts : maxAttempts - 1;
@@ -78,7 +78,8 @@ final class CrashCounts {
 
     /**
      * Returns whether the kanban has used up its attempts and must be dead-lettered. If so, also resets all counts of
-     * the instance. That clears the other suspects, and lets an operator resend this kanban.
+     * the instance. The other kanban are then no longer suspects, and this kanban starts from zero if an operator
+     * resends it.
      */
     synchronized boolean shouldDeadLetter(Instance instance, Delivery delivery) {
         if (crashCount(instance, delivery) < maxAttempts) {

@@ -38,7 +38,7 @@ public final class DirectSender implements AutoCloseable {
     private static final Duration TOTAL_TIMEOUT = Duration.ofMillis(9_500);
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(200);
-    /** Parts of the error messages that mean that the exchange or its binding is still being created. */
+    /** Fragments of the error messages that occur while the exchange or its binding is still being created. */
     private static final List<String> RETRYABLE_ERRORS = List.of("no exchange", "no queue takes it");
 
     private final GatewayConnections connections;
@@ -59,8 +59,8 @@ public final class DirectSender implements AutoCloseable {
     /**
      * Sends a kanban that starts a new flow, waits for RabbitMQ's confirm, and returns the flow ID.
      *
-     * @throws KanbanRejectedException if RabbitMQ does not accept it in time; a retry may succeed
-     * @throws KanbanRefused if it can't be delivered, for example because the instance has no queue
+     * @throws KanbanRejectedException if RabbitMQ does not accept the kanban in time; a retry may succeed
+     * @throws KanbanRefused if the kanban can't be delivered, for example because the instance has no queue
      */
     public String send(String service, int instanceNumber, Kanban kanban) throws InterruptedException {
         String id = KanbanId.newFlowId(connections.clock());
@@ -68,8 +68,8 @@ public final class DirectSender implements AutoCloseable {
     }
 
     /**
-     * Sends a kanban as part of an earlier flow, which preserves its event time, and returns its new ID. The log marks
-     * it as replayed.
+     * Sends a kanban as part of an earlier flow, and returns the kanban's new ID. Reusing the flow ID preserves the
+     * event time. The log marks the kanban as replayed.
      */
     public String replay(String service, int instanceNumber, Kanban kanban, String flowId) throws InterruptedException {
         return send(

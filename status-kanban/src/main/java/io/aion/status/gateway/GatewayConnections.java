@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
 public final class GatewayConnections implements AutoCloseable {
 
     /**
-     * How long closing waits for outstanding confirms. It is short because the senders have already been told that the
-     * outcome is uncertain.
+     * How long closing waits for outstanding confirms. The wait is short because the clients have already been told
+     * that the outcome is uncertain.
      */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class GatewayInstances implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(GatewayInstances.class);
-    /** Precise enough for timeouts measured in seconds, at negligible cost. */
+    /** The interval of the tick. It is precise enough for timeouts measured in seconds, at negligible cost. */
     private static final long TICK_MILLIS = 200;
 
     private final GatewayConnections connections;
@@ -96,8 +96,8 @@ public final class GatewayInstances implements AutoCloseable {
     }
 
     /**
-     * Ends the streams of an instance that has reported a failure and is waiting for them to end. Its kanban are
-     * requeued as after a disconnect.
+     * Ends the streams of an instance that has reported a failure and is waiting for them to end. The unhandled kanban
+     * are requeued as after a disconnect.
      */
     void endAfterFailure(Instance instance) {
         findSession(instance)

@@ -36,8 +36,9 @@ import org.slf4j.LoggerFactory;
  * acknowledged after releasing it.
  *
  * <p>A stream's <em>window</em> limits the kanban that are delivered but not yet handled. A kanban is a
- * <em>suspect</em> if the microservice has disconnected several times while holding it, and is not delivered together
- * with normal kanban. A <em>start kanban</em> is an initial kanban that a microservice can request when it starts.
+ * <em>suspect</em> if the microservice has repeatedly disconnected while holding it. Suspects are not delivered
+ * together with normal kanban. A <em>start kanban</em> is an initial kanban that a microservice can request when it
+ * starts.
  */
 final class InstanceSession {
 
@@ -215,6 +216,7 @@ final class InstanceSession {
     private void deliverStartKanban(ReceiveStream stream) {
         Kanban kanban =
                 StartKanban.of(instance, settings.dataDir(), connections.clock().instant());
+        // The last argument is the time of sending, where 0 means "absent".
         Trail trail = Trail.first(KanbanId.newFlowId(connections.clock()), instance.service(), instance.number(), 0);
         StatusKanban message = KanbanCodec.toProto(kanban);
         ledger.recordStartKanban(stream.id, Optional.empty(), message.getSerializedSize(), trail, nowMicros());
@@ -247,8 +249,8 @@ final class InstanceSession {
     /**
      * Records the outcome of an output. If it was confirmed, acknowledges the input that it answers.
      *
-     * @param isLoggedForOther whether the log attributes the output to another instance. The live status then can't see in the
-     *     log that the input was handled, and is notified directly
+     * @param isLoggedForOther whether the log attributes the output to another instance. The log then does not show
+     *     that this instance handled the input, so the {@link HandledListener} is notified instead
      */
     private void onConfirm(PendingOutput<Optional<Delivery>> output, boolean isConfirmed, boolean isLoggedForOther) {
         List<OutstandingKanban<Optional<Delivery>>> answeredInputs = List.of();
@@ -274,6 +276,7 @@ final class InstanceSession {
         synchronized (this) {
             task.accept(handled);
         }
+        // The log has no record of a kanban without an output, so pass true to notify the listener.
         outcomes.acknowledge(instance, handled, true);
     }
 

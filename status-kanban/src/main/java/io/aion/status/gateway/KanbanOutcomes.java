@@ -13,8 +13,8 @@ import java.util.Optional;
 
 /**
  * Decides whether a kanban is delivered to a gRPC client or moved to the dead-letter queue. A delivered kanban is
- * acknowledged once it is handled. If the client disconnects first, the disconnect is counted as a crash against the
- * kanban.
+ * acknowledged once it is handled. If the client disconnects first, the kanban is suspected of having crashed the
+ * client.
  */
 final class KanbanOutcomes {
 
@@ -76,8 +76,8 @@ final class KanbanOutcomes {
     }
 
     /**
-     * Counts a disconnect against the given kanban. A kanban counts even if gRPC has not yet reported it as sent,
-     * because the client may have read it and crashed before that report.
+     * Increments the crash count of each requeued kanban. A kanban is counted even if gRPC has not yet reported it as
+     * sent, because the client may have read it and crashed before that report.
      */
     void recordDisconnect(Instance instance, List<OutstandingKanban<Optional<Delivery>>> requeued) {
         crashes.recordDisconnect(

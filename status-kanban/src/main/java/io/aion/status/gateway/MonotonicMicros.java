@@ -31,7 +31,8 @@ final class MonotonicMicros {
 
     /**
      * Returns the trail (a kanban's identity and timing) with the start and end of its handler converted to wall-clock
-     * time. A start of 0 means that the trail has no such times.
+     * time. These are {@link Trail#entered} and {@link Trail#left}. A start of 0 means that the trail has no such
+     * times.
      */
     Trail withWallTimes(Trail trail) {
         if (trail.entered() == 0) {

@@ -100,8 +100,9 @@ public final class OutputDispatcher {
     }
 
     /**
-     * Returns whether the sender is a known microservice. Throws if its instance number exceeds the microservice's
-     * {@code scale}, because the kanban of such an instance would match only the default route.
+     * Returns whether the sender has received kanban, or {@code services.yml} lists it as a microservice that sends. In
+     * the second case, throws if its instance number exceeds the microservice's {@code scale}, because the kanban of
+     * such an instance would match only the default route.
      */
     private boolean isKnownSender(Instance sender) {
         // An instance that gets kanban from its queue is known, even if services.yml no longer lists it.

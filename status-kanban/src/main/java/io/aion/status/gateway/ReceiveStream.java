@@ -12,8 +12,8 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gRPC stream on which a microservice (the client) receives its kanban, and the kanban waiting to be written to it.
- * Guarded by the lock of its {@link InstanceSession}.
+ * Holds the gRPC stream on which a microservice (the client) receives its kanban, and the kanban waiting to be written
+ * to that stream. Guarded by the lock of its {@link InstanceSession}.
  */
 final class ReceiveStream {
 

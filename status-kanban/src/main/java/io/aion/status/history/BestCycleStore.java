@@ -62,6 +62,7 @@ public final class BestCycleStore {
             if (state.onTime() == null || state.seconds() < MIN_SECONDS || state.cycles() < MIN_CYCLES) {
                 continue;
             }
+            // The field name is, for example, "true 10.0" for a source with a cycle of 10 ms.
             String field = state.source() + " " + state.cycleMs();
             String stored = redis.get(key, field);
             // Store a new cycle length if there is space, and a known one if its result has improved.

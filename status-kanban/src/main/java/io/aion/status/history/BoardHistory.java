@@ -18,8 +18,9 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Records the last 24 hours of the board (the live status) in Redis, so that they survive a restart. A hash has one
- * field per five-minute period of the day, which is overwritten the next day, so the history is bounded.
+ * Records the last 24 hours of the board (the live status) in Redis, so that the history survives a restart. A Redis
+ * hash has one field per five-minute period of the day. Each field is overwritten the next day, which bounds the
+ * history.
  */
 public final class BoardHistory implements AutoCloseable {
 
@@ -57,7 +58,7 @@ public final class BoardHistory implements AutoCloseable {
 
     /**
      * Starts sampling. The first sample is delayed, because the board rereads the most recent kanban from the log at
-     * startup, and they must not be counted twice.
+     * startup, and those kanban must not be counted twice.
      */
     public void start() {
         timer.scheduleWithFixedDelay(
@@ -114,6 +115,7 @@ public final class BoardHistory implements AutoCloseable {
         unwrittenPeriod = null;
         String field = Integer.toString(Math.floorMod(part.index(), HistoryPeriod.PERIODS_PER_DAY));
         String stored = redis.get(key, field);
+        // The stored value may be from an earlier day, in which case followedBy() discards it.
         HistoryPeriod merged = stored == null ? part : parse(stored).followedBy(part);
         redis.put(key, field, JsonMapper.shared().writeValueAsString(merged));
     }

@@ -93,6 +93,7 @@ public final class CoverageWatch {
             boolean hasUpstreamOutage = !stuckServices.isEmpty()
                     && RuleGroupPlanner.upstreamOf(services.current(), rule).stream().anyMatch(stuckServices::contains);
             String summary = coverage.blind().stream()
+                    // A gap is a "trouble" if it deserves a health alert. Name at most three such gaps.
                     .filter(gap -> gap.trouble() && !(hasUpstreamOutage && gap.tag().isEmpty()))
                     .limit(3)
                     .map(Coverage.Blind::text)

@@ -64,7 +64,7 @@ final class LeftoverWatch {
     /** The {@link System#nanoTime()} deadline of each detour that has not appeared yet. */
     private final Map<String, Long> expectedDetours = new HashMap<>();
 
-    /** The {@link System#nanoTime()} since which each non-empty detour has held kanban. */
+    /** The {@link System#nanoTime()} since which each detour has been non-empty. */
     private final Map<String, Long> nonEmptySince = new ConcurrentHashMap<>();
 
     // Both map the name of a queue to the microservice that will receive its kanban.
@@ -91,14 +91,15 @@ final class LeftoverWatch {
         history.readNew().forEach(leftovers::apply);
         leftovers.apply(newFile);
         drainedInstances.retainAll(leftovers.removedRules().keySet());
-        // After a change, the new detours may not exist yet, so wait for them to appear (expectHold() does that for
-        // HELD). At startup, check instead which removed rules still have a queue.
+        // After a change, the new detours may not exist yet, so wait for them to appear. For the hold queue,
+        // expectHold() does that. At startup, check instead which removed rules still have a queue.
         if (started) {
             leftovers.detours().keySet().stream()
                     .filter(queue -> !detours.containsKey(queue) && !queue.equals(Names.HOLD_QUEUE))
                     .forEach(queue -> expectedDetours.put(queue, System.nanoTime() + DETOUR_CREATE_TIMEOUT.toNanos()));
         } else if (!leftovers.removedRules().isEmpty()) {
             queueProber.get().awaitChannel(CONNECT_TIMEOUT);
+            // No rule is running yet, so none counts as idle.
             poll(_ -> false);
         }
         detours = leftovers.detours();
@@ -171,7 +172,11 @@ final class LeftoverWatch {
         spillQueues = receiverByQueue;
     }
 
-    /** Checks the queues and returns whether {@link #leavingRules} has changed. */
+    /**
+     * Checks the queues and returns whether {@link #leavingRules} has changed.
+     *
+     * @param isIdle tests whether an instance has been idle for a few seconds
+     */
     boolean poll(Predicate<Instance> isIdle) {
         Set<Instance> leavingBefore = leavingRules().keySet();
         for (Instance instance : leftovers.removedRules().keySet()) {
@@ -193,7 +198,7 @@ final class LeftoverWatch {
         return !leavingBefore.equals(leavingRules().keySet());
     }
 
-    /** Forgets the detours that are gone or never appeared, and tracks since when the others have held kanban. */
+    /** Forgets the detours that are gone or never appeared, and tracks since when the others have been non-empty. */
     private void pollDetours() {
         expectedDetours.values().removeIf(deadline -> deadline - System.nanoTime() < 0);
         for (String queue : leftovers.detours().keySet()) {

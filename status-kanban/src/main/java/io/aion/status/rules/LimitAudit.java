@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records each change of an alarm limit in the audit log. Limits come from files that list them. Each file is compared
- * with a saved copy, because it may change while AION is stopped.
+ * Records each change of an alarm limit in the audit log. The limits come from the {@code limits} files of alarm rules.
+ * Each file is compared with a saved copy, because it may change while AION is stopped.
  */
 final class LimitAudit {
 

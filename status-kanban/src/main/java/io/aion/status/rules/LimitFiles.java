@@ -104,6 +104,7 @@ final class LimitFiles {
         return new LoadedLimits(fingerprint, keepsPrevious ? previous : file.limits(), completeLines, error);
     }
 
+    /** Returns a string that changes whenever the file does, or an empty string if the file can't be accessed. */
     private String fingerprint(String fileName) {
         try {
             Path path = servicesDir.resolve(fileName);

@@ -114,8 +114,8 @@ public final class RuleHost implements AutoCloseable {
     /**
      * Creates the host, which does nothing until {@link #start}.
      *
-     * @param oldestUnfinishedFlowStart given an instance, returns the start of the flow of its oldest unfinished kanban, in
-     *     epoch milliseconds, or {@link Long#MAX_VALUE} if no such kanban is known
+     * @param oldestUnfinishedFlowStart looks up an instance's oldest unfinished kanban and returns when that kanban's
+     *     flow started, in epoch milliseconds. Returns {@link Long#MAX_VALUE} if no such kanban is known
      */
     public RuleHost(
             Settings settings,
@@ -173,8 +173,8 @@ public final class RuleHost implements AutoCloseable {
     }
 
     /**
-     * Returns the name of the revision by which the rules route their output, or empty before the first one. Once a
-     * revision is returned, no group of an earlier one is running.
+     * Returns the name of the revision by which the rules route their output, or empty before the first one. By the
+     * time this method returns a new name, all outdated groups have stopped.
      */
     public String revision() {
         return revision;
@@ -320,9 +320,11 @@ public final class RuleHost implements AutoCloseable {
                     folder -> new Payloads(folder, settings.home().root(), cache, settings.cache(), clock),
                     new UpstreamTracker(connections.queueProber, oldestUnfinishedFlowStart, leftovers::detours),
                     new ResentOutputs(),
+                    // Tests whether an instance is upstream of a rule that keeps state.
                     sender -> rules.stream()
                             .anyMatch(rule -> rule.upstream().contains(sender)
                                     && rule.createRule().keepsState()),
+                    // Tests whether the groups still match services.yml.
                     () -> services.current(MAX_FILE_AGE) == groupedFile,
                     clock);
         }

@@ -108,8 +108,8 @@ public final class SnapshotScheduler implements AutoCloseable {
 
     /**
      * Returns a rule's snapshot without the erased data. Only the rule itself can interpret its entries. So if the rule
-     * has been removed or has changed its kind, all entries are dropped. Otherwise the rule also drops the entries that
-     * it no longer uses.
+     * has been removed or has changed its kind, all entries are dropped. Otherwise the rule is started on the stored
+     * entries, which drops those that no longer fit its settings, and then erases the data.
      */
     private static RuleSnapshot withoutErasedData(RuleSnapshot stored, long takenAt, ServicesFile currentFile, StateErasure erasure) {
         String name = stored.instance().service();

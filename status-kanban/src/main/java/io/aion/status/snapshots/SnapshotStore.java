@@ -112,6 +112,7 @@ public final class SnapshotStore {
 
     /** Encodes the summary in the hash field's name, so that listing the snapshots reads none of their content. */
     private static String fieldName(SnapshotSummary summary) {
+        // The name is, for example, "1760000000000 false true".
         return summary.at() + " " + summary.blank() + " " + summary.idle();
     }
 

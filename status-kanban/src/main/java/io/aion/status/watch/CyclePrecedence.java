@@ -14,8 +14,8 @@ import java.util.function.Predicate;
  *
  * <p>Linux lets a thread with a short time slice preempt one with a longer slice (see {@link TimeSlices}). So those
  * microservices get short slices, this process and the embedded database get long ones, and RabbitMQ keeps the default
- * in between. While such a microservice has a real-time priority, RabbitMQ gets one too, because every kanban passes
- * through it.
+ * in between. While a microservice with a short cycle has a real-time priority, RabbitMQ gets one too, because every
+ * kanban passes through RabbitMQ.
  *
  * <p>Giving the background work a higher nice value or {@code SCHED_IDLE} would not work. With Linux autogrouping, both
  * have an effect only among the processes of one session. Where they do have an effect, the kanban log falls behind.
@@ -25,7 +25,10 @@ public final class CyclePrecedence {
 
     /** The shortest slice that Linux allows. */
     static final long CYCLE_SLICE_NANOS = 100_000;
-    /** The slice for background work, 20 ms. With only 5 ms, twice as many waking threads have to wait. */
+    /**
+     * The slice for background work, 20 ms. With 5 ms instead, twice as many waking threads would have to wait for the
+     * CPU.
+     */
     static final long BACKGROUND_SLICE_NANOS = 20_000_000;
 
     /** The lowest real-time priority. If RabbitMQ has any other, the user has set it and it is left unchanged. */
@@ -68,10 +71,12 @@ public final class CyclePrecedence {
     }
 
     /**
-     * Sets or clears the real-time priority of RabbitMQ's Erlang VM, which is a child of the script in the PID file.
+     * Sets or clears the real-time priority of RabbitMQ's Erlang VM, which is a child of the process that the PID file
+     * names.
      */
     private void prioritizeRabbitmq(boolean isRealTime) {
         pidIn(rabbitmqPidFile).map(ProcFs::children).orElse(List.of()).stream()
+                // Select only the processes whose priority must change. Priority 0 means normal scheduling.
                 .filter(pid -> ProcFs.realTimePriority(pid) == (isRealTime ? 0 : RABBITMQ_PRIORITY))
                 .flatMap(pid -> ProcFs.threadIds(pid).stream())
                 .forEach(thread -> TimeSlices.setPriority(thread, isRealTime ? RABBITMQ_PRIORITY : 0));
@@ -81,6 +86,10 @@ public final class CyclePrecedence {
         return file.isEmpty() ? Optional.empty() : ProcFs.livePidIn(Path.of(file));
     }
 
+    /**
+     * Sets the slice of a process's matching threads unless they already have it, and adds them to
+     * {@code currentThreads}.
+     */
     private void setSlices(String pid, long sliceNanos, Predicate<String> threadFilter, Set<String> currentThreads) {
         for (String thread : ProcFs.threadIds(pid)) {
             if (adjustedThreads.contains(thread)) {

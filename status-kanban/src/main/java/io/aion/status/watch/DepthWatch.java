@@ -158,7 +158,7 @@ public final class DepthWatch implements AutoCloseable {
      * {@code services.yml}.
      */
     private ReportedDepths depths(Map<Instance, Long> readyCounts) {
-        // The first map prefers the exact ready counts. The second uses only the last poll of the management API.
+        // waitingCounts prefers the exact ready counts. polledCounts uses only the last poll of the management API.
         Map<Instance, Long> waitingCounts = new HashMap<>();
         Map<Instance, ReportedDepths.ApiCounts> polledCounts = new HashMap<>();
         queueStats.forEach((name, queue) -> {

@@ -26,7 +26,8 @@ final class GcPauses {
     private static final int BYTE_ORDER_OFFSET = 4;
     private static final int FIRST_ENTRY_OFFSET = 24;
     private static final int ENTRY_COUNT_OFFSET = 28;
-    // Offsets in an entry, which begins with its length. Both fields hold a position relative to the entry.
+    // Offsets within an entry, which begins with its own length. The fields at these offsets hold the positions of the
+    // name and the value, relative to the entry's start.
     private static final int NAME_OFFSET = 4;
     private static final int VALUE_OFFSET = 16;
 

@@ -137,7 +137,9 @@ public final class LiveBoard {
                 current -> board.updateDepths(current.withoutProcessed(countUnprocessed), nowMicros()), board::markDepthsUnknown);
     }
 
-    /** Suspends the detection of lost kanban while some wait in a temporary queue, where they would look lost. */
+    /**
+     * Suspends the detection of lost kanban. Called while kanban wait in a temporary queue, where they would look lost.
+     */
     synchronized void suspendLossDetection() {
         board.suspendLossDetection();
     }

@@ -24,7 +24,8 @@ public final class LogWatch implements AutoCloseable {
 
     private static final int MAX_BATCH_BYTES = 1 << 20;
     /**
-     * How long to wait for the entry at the last position when resuming. If it exists, it arrives within milliseconds.
+     * How long to wait, when resuming, for the entry at the last position. If that entry exists, it arrives within
+     * milliseconds.
      */
     private static final Duration RESUME_TIMEOUT = Duration.ofSeconds(20);
 

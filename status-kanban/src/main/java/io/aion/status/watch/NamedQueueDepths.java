@@ -60,7 +60,7 @@ record NamedQueueDepths(Map<QueueReader, QueueStats> queues, Optional<Instant> l
             waitingCounts.merge(reader.instance(), namedCount.waiting(), Long::sum);
             rates.put(reader.instance(), queue.consumeRate());
             // If the instance does not read its input queue, AION forwards those kanban to the named queue. Then only
-            // the named queue shows how many are unacknowledged (held) or done (left).
+            // the named queue shows how many are unacknowledged or dequeued.
             polledCounts.merge(
                     reader.instance(),
                     namedCount,

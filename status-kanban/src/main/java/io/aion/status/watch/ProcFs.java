@@ -47,6 +47,7 @@ final class ProcFs {
      * still running.
      */
     static Optional<String> livePidIn(Path file) {
+        // The file holds the process ID and the start time, separated by a space.
         String[] parts = readOrEmpty(file).strip().split(" ", -1);
         String stat = parts.length == 2 ? readOrEmpty(PROC.resolve(parts[0], "stat")) : "";
         return stat.isEmpty() || !statFields(stat)[START_TIME_INDEX].equals(parts[1]) ? Optional.empty() : Optional.of(parts[0]);

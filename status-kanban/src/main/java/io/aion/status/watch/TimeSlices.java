@@ -71,6 +71,7 @@ final class TimeSlices {
     static void setSlice(String threadId, long sliceNanos, boolean isInherited) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment attributes = readAttributes(arena, threadId);
+            // The first field, the size, is 0 if the attributes could not be read.
             if (attributes.get(JAVA_INT, 0) > 0
                     && attributes.get(JAVA_INT, POLICY_OFFSET) == SCHED_OTHER
                     && attributes.get(JAVA_INT, NICE_OFFSET) >= 0) {

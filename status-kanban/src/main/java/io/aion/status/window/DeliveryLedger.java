@@ -111,8 +111,8 @@ public final class DeliveryLedger<T> {
 
     /**
      * Tries to make room for a waiting kanban in a full window. The oldest kanban counts as handled if the transport
-     * has sent it, and the microservice evidently omits outputs. That is assumed if it has omitted them before, or if
-     * the output timeout has passed since the last delivery and the last output.
+     * has sent it, and the microservice evidently omits outputs. The ledger assumes omitted outputs if the microservice
+     * has omitted them before, or if the output timeout has passed since the last delivery and the last output.
      */
     public List<OutstandingKanban<T>> makeRoom(long streamId, int bytes, long now) {
         Optional<OutstandingKanban<T>> oldest = oldest(streamId);
@@ -259,6 +259,7 @@ public final class DeliveryLedger<T> {
 
     private PendingOutput<T> newOutput(String contentHash, Supplier<String> newFlowId, long now) {
         OutstandingKanban<T> parent = findParent();
+        // The output continues the flow of its parent, or else that of the last handled kanban.
         OutstandingKanban<T> origin = parent == null ? lastHandled : parent;
         if (origin == null || origin.outputCount >= limits.maxOutputsPerKanban()) {
             return new PendingOutput<>(Trail.first(newFlowId.get(), service, instanceNumber, 0), parent, contentHash, now);

@@ -3,9 +3,9 @@ package io.aion.status.window;
 import java.util.List;
 
 /**
- * Throttles redelivery to a microservice that has disconnected. After an ordinary restart, it immediately gets the
- * usual number of kanban (messages) at a time. If a kanban may be crashing it, it gets fewer at a time, so that the
- * next crash narrows down the cause.
+ * Throttles redelivery to a microservice that has disconnected. After an ordinary restart, the microservice immediately
+ * gets the usual number of kanban (messages) at a time. If a kanban may be causing crashes, the microservice gets fewer
+ * at a time, so that the next crash narrows down the cause.
  *
  * <p>A kanban is <em>outstanding</em> from its delivery on one of the microservice's gRPC streams until it is handled.
  */
@@ -46,7 +46,7 @@ final class RedeliveryThrottle {
 
     /**
      * Records an output, and stops delivering one kanban at a time. That precaution is not needed for a microservice
-     * that sends outputs, because it is always working on its oldest outstanding kanban.
+     * that sends outputs: its outputs show how far it got, so a crash points to the oldest outstanding kanban.
      */
     void recordOutput() {
         deliversOneAtATime = false;

@@ -68,8 +68,9 @@ final class AlarmPictures {
     }
 
     /**
-     * Saves the pictures of the step's outputs and returns the outputs with those files attached. {@code received} is
-     * null if a timer caused the step.
+     * Saves the pictures of the step's outputs and returns the outputs with those files attached.
+     *
+     * @param received the kanban that caused the step, or {@code null} if a timer did
      */
     List<RuleOutput> saveAndAttach(@Nullable Kanban received, Step step) {
         List<RuleOutput> outputs =
@@ -114,17 +115,17 @@ final class AlarmPictures {
     }
 
     /**
-     * Returns the path for the kanban's picture, or {@code null} if it has none or the picture is too large. The path
-     * is in a microservice's directory, so that the microservice's {@code personalData} settings apply to the file. It
-     * is in the subdirectory {@code received}, which data-sweeper clears when the disk fills.
+     * Returns the path for the kanban's picture, or {@code null} if the kanban has no picture or the picture is too
+     * large. The path is in a microservice's directory, so that the microservice's {@code personalData} settings apply
+     * to the file. The file goes into the subdirectory {@code received}, which data-sweeper clears when the disk fills.
      */
     private @Nullable String picturePath(Kanban kanban) {
-        // The first test avoids parsing for a kanban without payloads.
+        // handedOn() returns null for a kanban without payloads. Testing that first avoids parsing.
         if (Payloads.handedOn(kanban) == null
                 || !(Payloads.usable(kanban).get(payloadName(kanban)) instanceof PayloadReference picture)) {
             return null;
         }
-        // Prefer the directory of the instance that produced the frame.
+        // Prefer the directory of the instance that produced the frame, which the reference's of() names.
         String producerDir = Payloads.usable(kanban).getOrDefault("frame", picture).of();
         String folder = rule.pictureFolders().contains(producerDir)
                 ? producerDir

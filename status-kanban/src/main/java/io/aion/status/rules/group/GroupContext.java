@@ -52,8 +52,8 @@ public record GroupContext(
      *
      * <p>A group can start without Redis only if it neither keeps state nor feeds a stateful rule. A group that feeds a
      * stateful rule must know which kanban it has handled, or it could send one twice. The stateful rule can't always
-     * detect that duplicate. Before the rules were regrouped, it may have received the original in memory, and it
-     * records only the IDs of kanban from its queue.
+     * detect that duplicate, because it records only the IDs of kanban from its queue. If both rules were formerly in
+     * one group, the original arrived in memory and left no record.
      */
     List<RuleJournal> loadJournals(List<RuleDefinition> rules) {
         List<Map<String, String>> storedFields;

@@ -90,8 +90,8 @@ final class GroupMember implements LinkedRule.RuleRuntime, AutoCloseable {
     private boolean stalled;
     private boolean ready;
     /**
-     * Whether the last check found the rule's former queues empty. It has those after a rename or a change of queue
-     * type.
+     * Whether the last check found the rule's former queues empty. A rule has former queues after a rename or a change
+     * of queue type.
      */
     private boolean isMoveComplete;
 
@@ -139,8 +139,8 @@ final class GroupMember implements LinkedRule.RuleRuntime, AutoCloseable {
         nextMembers = definition.nextRules().stream().map(memberLookup).toList();
         for (GroupMember nextMember : nextMembers) {
             nextMember.previousMembers.add(this);
-            // The next rule starts out behind, unless this rule was removed. A removed rule's backlog is older than the
-            // kanban in the next rule's queue, so it must not wait for them.
+            // The next rule starts out behind, unless this rule was removed. A removed rule must not wait for the next
+            // rule's queue, because its own backlog is older than the kanban in that queue.
             nextMember.behind |= !definition.isLeaving();
         }
     }
@@ -368,6 +368,7 @@ final class GroupMember implements LinkedRule.RuleRuntime, AutoCloseable {
         List<RuleOutput> outputs = step.outputs();
         if (pictures != null) {
             outputs = pictures.saveAndAttach(received, step);
+        // handedOn() returns null for a kanban without payloads.
         } else if (received != null && Payloads.handedOn(received) != null) {
             outputs = outputs.stream()
                     .map(output -> PayloadReaderCounts.adjust(output, definition, payloads))
@@ -378,6 +379,7 @@ final class GroupMember implements LinkedRule.RuleRuntime, AutoCloseable {
 
     @Override
     public void onHandled(Kanban kanban, List<RuleOutput> outputs) {
+        // An empty reason means that the kanban was not rejected.
         health.recordEnd("", Uptime.millis());
         if (Payloads.handedOn(kanban) != null) {
             List<@Nullable Object> forwardedPayloads = new ArrayList<>();

@@ -31,8 +31,9 @@ import org.jspecify.annotations.Nullable;
  * fail each time.
  *
  * <p>Each rule records its state changes and outputs in a journal, and a commit stores all journals in Redis. A
- * stateful group writes the log, commits, sends the outputs and acknowledges the inputs in that order, so after a crash
- * each kanban is either stored or redelivered. Confined to the group's thread. Times are in milliseconds.
+ * stateful group works in this order: it writes the log, commits, sends the outputs, and acknowledges the inputs. After
+ * a crash, each kanban is therefore either stored or redelivered. Confined to the group's thread. Times are in
+ * milliseconds.
  */
 final class GroupRun implements AutoCloseable {
 
@@ -69,7 +70,7 @@ final class GroupRun implements AutoCloseable {
      */
     private final boolean usesStore;
 
-    /** Whether the group's kanban reach a stateful rule, which would count a duplicate twice. */
+    /** Whether the group's kanban reach a stateful rule, whose result a duplicate would distort. */
     private final boolean feedsStatefulRule;
 
     private final boolean inMemory;
@@ -198,9 +199,9 @@ final class GroupRun implements AutoCloseable {
     }
 
     /**
-     * Stores a stateless group's unconfirmed outputs and handled IDs when it ends. Otherwise a changed name or route
-     * would give the same outputs new IDs. A group that feeds a stateful rule always stores them, because
-     * {@code services.yml} may also change while AION is stopped.
+     * Stores a stateless group's unconfirmed outputs and handled IDs if the group is being replaced. Otherwise a
+     * changed name or route would give the same outputs new IDs. A group that feeds a stateful rule always stores them,
+     * because {@code services.yml} may also change while AION is stopped.
      *
      * @param isReplaced whether the group ends because {@code services.yml} has changed
      */
@@ -335,6 +336,7 @@ final class GroupRun implements AutoCloseable {
             for (UnsentOutput output : eachMember.journal.takeOutputs()) {
                 long sequence = output.sequence();
                 outputConfirms.add(eachMember.outbox.send(output, eachMember.journal));
+                // A refused output is not resent, so mark it as confirmed too. Its input is dead-lettered below.
                 confirms.track(
                         outputConfirms.getLast(), () -> eachMember.journal.markConfirmed(sequence), _ -> eachMember.journal.markConfirmed(sequence));
             }
@@ -350,7 +352,8 @@ final class GroupRun implements AutoCloseable {
 
     private void onOutputConfirmed(GroupMember member, long sequence) {
         member.journal.markConfirmed(sequence);
-        // Commit soon, so that a crash does not repeat the output. With inMemory, only alarms get this extra write.
+        // Commit soon, so that a crash does not repeat the output. With the setting inMemory, only alarms get this
+        // extra write.
         if (!inMemory || member.definition.has(Trait.RAISES_ALARMS)) {
             commitWithin(SHORT_COMMIT_DELAY_MILLIS);
         }

@@ -62,7 +62,10 @@ final class GroupTimers {
         this.context = context;
     }
 
-    /** Advances the rules' clocks. The step is capped, because a long gap means that this process was suspended. */
+    /**
+     * Advances the rules' clocks by the elapsed time. That time is capped at slightly more than one tick, because a
+     * longer gap means that this process was suspended.
+     */
     void advanceClocks(long now) {
         long elapsed = Math.min(now - lastAdvanceAt, TICK_MILLIS + 2 * RETRY_MILLIS);
         lastAdvanceAt = now;
@@ -108,6 +111,7 @@ final class GroupTimers {
                 }
                 nextCheckAt = now + RETRY_MILLIS;
             } else {
+                // A timer is due, but older kanban may still arrive.
                 nextCheckAt = now + RETRY_MILLIS;
             }
             // A rule that passes on each kanban, such as compute, uses timers only to expire its state.

@@ -14,8 +14,8 @@ import java.util.Map;
  * Adjusts the reader counts of the payloads that a rule (a built-in microservice) forwards.
  *
  * <p>A payload is binary data, such as a camera frame, that is stored outside its kanban. The kanban's reference to it
- * says how many microservices will read it, and the last of them deletes it. If a rule sends one kanban to several
- * microservices, the count must rise, or the first would delete the payload too early.
+ * says how many microservices will read the payload, and the last reader deletes it. If a rule sends one kanban to
+ * several microservices, the count must rise, or the first reader would delete the payload too early.
  */
 final class PayloadReaderCounts {
 
@@ -27,6 +27,7 @@ final class PayloadReaderCounts {
         if (rule.targetsInGroup(output.key()).filter(List::isEmpty).isPresent()) {
             return new RuleOutput(Payloads.without(kanban), output.time());
         }
+        // The reader count is the number of microservices to which the output's connection key leads.
         int readerCount = rule.targetCountByKey().getOrDefault(output.key(), rule.targetCountByKey().getOrDefault(Kanban.DEFAULT_KEY, 1));
         if (readerCount <= 1) {
             return output;
@@ -34,6 +35,7 @@ final class PayloadReaderCounts {
         Map<String, Payload> forwarded = new HashMap<>();
         try {
             Payloads.usable(kanban).forEach((name, ref) -> {
+                // This rule is the only reader, so the count can simply be replaced.
                 if (ref.readers() == 1) {
                     forwarded.put(name, new PayloadReference(ref.place(), ref.of(), ref.key(), ref.bytes(), readerCount));
                 } else if (kanban.metadata().containsKey("camera")) {

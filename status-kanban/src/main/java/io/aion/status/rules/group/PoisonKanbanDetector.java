@@ -45,7 +45,7 @@ final class PoisonKanbanDetector {
         return enabled && delivery.isRedelivered() && earlierDeliveries(delivery) != 1;
     }
 
-    /** Records the start of an attempt on a suspect. Returns {@code false} if it has no attempts left. */
+    /** Records the start of an attempt on a suspect. Returns {@code false} if the suspect has no attempts left. */
     boolean beginAttempt(Instance rule, QueueDelivery delivery) {
         // The deliveries before the kanban became a suspect: two, or one if the queue keeps no delivery count.
         long uncountedAttempts = earlierDeliveries(delivery) > 1 ? 2 : 1;

@@ -48,6 +48,7 @@ public final class QueueProber implements ChannelRecovery.ChannelUser, AutoClose
     private volatile long sendersCaughtUpAt = Long.MIN_VALUE;
 
     QueueProber(BrokerConnection connection) {
+        // Retry after 100 ms, and double the delay up to 1 s.
         Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(1), 2);
         recovery = ChannelRecovery.start("rule-queues", connection, backoff, this);
     }

@@ -15,7 +15,7 @@ public final class RuleConnections implements AutoCloseable {
 
     final BrokerConnection sendConnection;
     final BrokerConnection receiveConnection;
-    // The total size of the messages that all rules have buffered until RabbitMQ confirms them.
+    // The total size of all rules' messages that RabbitMQ has not confirmed yet.
     final AtomicLong unconfirmedBytes = new AtomicLong();
     private @Nullable BrokerConnection logConnection;
 

@@ -63,8 +63,8 @@ public final class RuleGroup implements AutoCloseable {
     private final Semaphore wakeUpSignal = new Semaphore(0);
 
     /**
-     * The most recently started run. It is kept during a failure, because its alarms are still the best information
-     * available.
+     * The most recently started run. It is kept during a failure, so that callers can still read the last known state,
+     * such as the active alarms.
      */
     private volatile @Nullable GroupRun latestRun;
 
@@ -107,8 +107,8 @@ public final class RuleGroup implements AutoCloseable {
      * Returns how many kanban wait inside an instance, either to be handled or for room in a queue. Returns empty in
      * the same cases as {@link #readState}, and during a failure.
      *
-     * @param unackedCount the number of unacknowledged kanban of its queue. Most of them have been handled, and only wait for
-     *     the commit
+     * @param unackedCount the number of unacknowledged kanban in the instance's queue. Most of them have been handled,
+     *     and only wait for the commit
      */
     public Optional<Long> waitingCount(Instance instance, long unackedCount) {
         return member(instance)

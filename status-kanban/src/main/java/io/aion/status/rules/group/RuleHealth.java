@@ -22,7 +22,7 @@ final class RuleHealth {
      * a long list into one kanban per element.
      */
     private static final long MAX_TURN_MILLIS = 2_000;
-    /** Shorter waits are not reported. */
+    /** How long a delay must last before it is reported as a problem. */
     static final long REPORT_AFTER_MILLIS = 5_000;
 
     private final RuleDefinition definition;
@@ -59,6 +59,7 @@ final class RuleHealth {
         timeUsedInTurn += Math.min(lastDuration, SLOW_MILLIS);
         startedAt = Long.MAX_VALUE;
         slowStreak = lastDuration > SLOW_MILLIS ? slowStreak + 1 : 0;
+        // A repeatedly slow rule pauses for as long as its last kanban took.
         pausedUntil = slowStreak >= STREAK_THRESHOLD ? now + lastDuration : 0;
         rejectedStreak = rejection.isEmpty() ? 0 : rejectedStreak + 1;
         hasSucceeded |= rejection.isEmpty();

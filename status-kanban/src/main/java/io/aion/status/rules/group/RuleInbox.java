@@ -20,7 +20,7 @@ import java.util.concurrent.Semaphore;
  * takes the kanban from there.
  *
  * <p>An empty buffer does not prove that the queue is empty, because RabbitMQ may still be delivering. The inbox
- * therefore counts as drained only {@link #TRANSIT_MILLIS} milliseconds after the last sign of a backlog.
+ * therefore counts as drained only {@link #TRANSIT_MILLIS} milliseconds after a backlog was last seen.
  */
 final class RuleInbox implements AutoCloseable {
 
@@ -64,6 +64,7 @@ final class RuleInbox implements AutoCloseable {
                 .withMaxPrefetch(PREFETCH)
                 .withStopWait(Duration.ZERO);
         KanbanReader.DeferringConsumer consumer = this::add;
+        // With null as its dead-letter sender, the reader opens its own on demand.
         reader = KanbanReader.open(
                 context.connections().receiveConnection, null, definition.queueName(), settings, consumer, context.clock());
     }
@@ -72,6 +73,7 @@ final class RuleInbox implements AutoCloseable {
      * Returns the send time of the first kanban in epoch microseconds, or {@link Long#MAX_VALUE} if the inbox is empty.
      */
     long firstSentAt() {
+        // Cap the send time, because Long.MAX_VALUE is reserved for an empty inbox.
         return buffer.peek() instanceof BufferedKanban first
                 ? Math.min(first.delivery().trail().sent(), Long.MAX_VALUE - 1)
                 : Long.MAX_VALUE;

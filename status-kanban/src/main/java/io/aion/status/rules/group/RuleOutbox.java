@@ -69,8 +69,8 @@ final class RuleOutbox implements AutoCloseable {
     }
 
     /**
-     * Sends a stored output. If RabbitMQ refuses it, it is dead-lettered through the inbox, which can also handle an
-     * oversized body.
+     * Sends a stored output. If RabbitMQ refuses the output, it is dead-lettered through the inbox, which can also
+     * handle an oversized body.
      */
     CompletableFuture<Void> sendOrDeadLetter(UnsentOutput output, RuleInbox inbox) {
         byte[] body = KanbanSender.encode(output.kanban(), KanbanLimits.GRPC);

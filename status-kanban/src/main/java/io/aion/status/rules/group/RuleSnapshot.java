@@ -9,7 +9,7 @@ import java.util.Map;
  * copied together, at a moment when no kanban is in transit between them.
  *
  * @param kind the type of rule, such as {@code alarm}
- * @param entries the state entries by name; the time at which an entry's timer is due is on the wall clock
+ * @param entries the state entries by name. The due times of their timers are wall-clock times
  * @param taken maps each sender ({@code service.number}) to the send time of its last kanban that this instance has
  *     consumed, in epoch microseconds. It covers only the time since the instance started
  */

@@ -44,8 +44,8 @@ public final class RuleStore {
 
     /**
      * Commits several hashes atomically, in memory and in the append-only file. The version check rejects a commit that
-     * arrives after its caller has timed out. Redis checks its memory limit only before a script's first write, so the
-     * writes that can fail come first.
+     * arrives after its caller has timed out. Redis checks its memory limit only before a script's first write. All
+     * HSET calls therefore precede the HDEL calls, so that a full Redis rejects the whole commit.
      */
     private static final RedisScript<Long> COMMIT_SCRIPT = RedisScript.of("""
             local commits = cjson.decode(ARGV[1])
@@ -62,7 +62,8 @@ public final class RuleStore {
 
     /**
      * Assigns a stored hash to a configured rule. KEYS are the hashes for the rule's current and former names. ARGV are
-     * the rule's kind, its form (see {@link RuleDefinition#form}), the key prefix of set-aside hashes, and its name.
+     * the rule's kind, its form (how it keys the values that it remembers; see {@link RuleDefinition#form}), the key
+     * prefix of set-aside hashes, and its name.
      *
      * <p>The script picks the most recently used of those hashes, and renames it to the current name. A hash's field
      * "unused" counts the hours since its last use, and is absent while it is in use.
@@ -211,6 +212,7 @@ public final class RuleStore {
             changes.add(Map.of(
                     "version", Long.toString(commit.version()), "written", written, "removed", commit.removedFields()));
         });
+        // The script returns 1 on success, and 0 if a version does not match.
         if (!Long.valueOf(1)
                 .equals(redis.execute(COMMIT_SCRIPT, keys, JsonMapper.shared().writeValueAsString(changes)))) {
             throw new OptimisticLockingFailureException("it has another version of the state than status-kanban");
@@ -264,8 +266,8 @@ public final class RuleStore {
         int changedCount = 0;
         for (String key : unusedKeys(usedInstances)) {
             Map<String, String> stored = redis.<String, String>opsForHash().entries(key);
-            // A hash that was set aside stores its rule's name. Any other has it in its key, before the instance
-            // number.
+            // A hash that was set aside stores its rule's name in a field. Any other hash has the name in its key,
+            // before the instance number.
             String service = stored.getOrDefault(
                     "service", key.substring(prefix.length()).replaceFirst("-[0-9]+$", ""));
             JournalCommit commit = RuleJournal.erasureCommit(stored, erasures.apply(service));

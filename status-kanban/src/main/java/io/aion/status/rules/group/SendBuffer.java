@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class SendBuffer implements AutoCloseable {
 
     /**
-     * The capacity in messages. It must hold two of the batches in which RabbitMQ confirms the messages to a
-     * microservice with {@code inMemory: yes}.
+     * The capacity in messages. Messages to a microservice with {@code inMemory: yes} are confirmed in batches, and the
+     * buffer must hold two such batches.
      *
      * <p>It must also stay below {@link RuleInbox#PREFETCH}, the limit on unacknowledged inputs. A stateless rule
      * acknowledges an input only when its outputs are confirmed. With a larger buffer, one blocked destination could
@@ -113,6 +113,7 @@ final class SendBuffer implements AutoCloseable {
         executor.shutdownNow();
         addBytes(-bytes.get());
         if (sender != null) {
+            // OutputSender does not close the KanbanSender that it wraps.
             sender.close();
             sender.sender().close();
         }

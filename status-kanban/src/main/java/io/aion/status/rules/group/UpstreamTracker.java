@@ -23,7 +23,7 @@ public final class UpstreamTracker {
 
     private final Map<Instance, GroupMember> runningMembers = new ConcurrentHashMap<>();
     /**
-     * The time windows whose results each rule has yet to deliver. {@link #remove} keeps this entry, because the
+     * The time windows whose results each rule has yet to deliver. {@link #remove} keeps a rule's entry, because the
      * windows stay open while the rule's group restarts.
      */
     private final Map<Instance, OutstandingWindows> windows = new ConcurrentHashMap<>();
@@ -35,8 +35,9 @@ public final class UpstreamTracker {
     /**
      * Creates the tracker.
      *
-     * @param oldestUnfinishedFlowStart given an instance, returns when the flow (the chain of kanban) of its oldest unfinished
-     *     kanban began, in epoch milliseconds, or {@link Long#MAX_VALUE} if no such kanban is known
+     * @param oldestUnfinishedFlowStart looks up an instance's oldest unfinished kanban and returns when that kanban's
+     *     flow (chain of kanban) started, in epoch milliseconds. Returns {@link Long#MAX_VALUE} if no such kanban is
+     *     known
      * @param detours supplies a map from each detour's queue name to the receiving microservice
      */
     public UpstreamTracker(
@@ -71,7 +72,10 @@ public final class UpstreamTracker {
                 && rule.upstream().stream().allMatch(this::isQueueDrained);
     }
 
-    /** Returns whether the service broker has finished moving kanban to these microservices. May query RabbitMQ. */
+    /**
+     * Returns whether the service broker has finished moving kanban to the microservices that match the filter. May
+     * query RabbitMQ.
+     */
     boolean isMoveComplete(Predicate<String> receivers) {
         return detours.get().entrySet().stream()
                 .filter(detour -> receivers.test(detour.getValue()))

@@ -22,6 +22,7 @@ final class HandledIds {
     private static final int ORDINAL_OFFSET = ID_LENGTH - 2;
     private static final String BATCH_PREFIX = "batch ";
 
+    /** A slot of the ring. {@code ordinalBits} marks the handled kanban of a batch, and is 0 for a single kanban. */
     private record Entry(long slot, long ordinalBits) {}
 
     private final Map<Long, String> keyBySlot = new HashMap<>();
@@ -47,7 +48,7 @@ final class HandledIds {
                 : entry.ordinalBits() == 0 ? key : key + "=" + HexFormat.of().toHexDigits(entry.ordinalBits());
     }
 
-    /** Returns whether the kanban was handled. It may have come in a batch then and alone now, or the other way round. */
+    /** Returns whether the kanban was handled. It is recognized whether it arrives alone or in a batch. */
     boolean contains(String id) {
         return entryByKey.containsKey(id)
                 || (ordinalMask(id) != 0 && entryByKey.get(batchKey(id)) instanceof Entry batch && (batch.ordinalBits() & ordinalMask(id)) != 0);
@@ -60,6 +61,7 @@ final class HandledIds {
         Entry entry = entryByKey.get(key);
         if (entry == null) {
             entry = new Entry(filledSlotCount++ % SLOT_COUNT, 0);
+            // Evict the key that occupied this slot before.
             entryByKey.remove(keyBySlot.put(entry.slot(), key));
         }
         entryByKey.put(key, new Entry(entry.slot(), entry.ordinalBits() | mask));

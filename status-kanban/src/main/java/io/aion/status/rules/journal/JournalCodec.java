@@ -88,6 +88,7 @@ public final class JournalCodec {
                         .stream().map(Object::toString).toList(),
                 sender.service(),
                 sender.number(),
+                // The send time is not stored. The handler's start also stands in for its end.
                 0,
                 entered,
                 entered,

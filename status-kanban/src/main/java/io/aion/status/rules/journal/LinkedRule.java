@@ -108,10 +108,16 @@ public final class LinkedRule {
     private final Function<Instance, LinkedRule> ruleLookup;
     private final RuleRuntime runtime;
 
-    /** The variant of the rule that fires timers. It asks the runtime whether upstream windows are still pending. */
+    /**
+     * The variant of the rule that fires timers. Before it closes a window, it asks the runtime whether upstream
+     * windows are still pending.
+     */
     private final Rule timerRule;
 
-    /** The variant of the rule for kanban that may arrive out of order. It leaves closing windows to the timers. */
+    /**
+     * The variant of the rule for kanban that may arrive out of order. It never closes a window on input; only a timer
+     * does.
+     */
     private final Rule outOfOrderRule;
 
     private final FlowIds flowIds;
@@ -209,7 +215,7 @@ public final class LinkedRule {
         List<EncodedOutput> encoded = new ArrayList<>(1);
         Step step;
         try {
-            // Strip the payloads, unless the rule forwards each input at once. They are freed when the input is
+            // Strip the payloads, unless the rule forwards each input at once. The payloads are freed when the input is
             // acknowledged, and an alarm may forward the kanban long after that.
             Kanban stripped = forwardsEachInput ? kanban : Payloads.without(runtime.annotatePayloads(kanban));
             RuleInput input = new RuleInput(stripped, trail.service(), flowStart, handlerStart / 1_000, isRerouted);
@@ -287,7 +293,10 @@ public final class LinkedRule {
         }
     }
 
-    /** Encodes an output. If it can't be sent, dead-letters its small fields and returns empty. */
+    /**
+     * Encodes an output. If the output can't be sent, dead-letters a copy that has only its small fields, and returns
+     * empty.
+     */
     private Optional<EncodedOutput> encodeOrDeadLetter(RuleOutput output, Trail trail) {
         try {
             return Optional.of(encode(output, trail));
@@ -339,6 +348,7 @@ public final class LinkedRule {
                 List.of(parent.id()),
                 instance.service(),
                 instance.number(),
+                // The send time is filled in later.
                 0,
                 handlerStart,
                 runtime.nowMicros(),

@@ -121,8 +121,8 @@ public final class RuleJournal {
         waitingOutputs.sort(Comparator.comparingLong(UnsentOutput::sequence));
         needsStore = rule.keepsState() || !waitingOutputs.isEmpty() || !pendingRemovals.isEmpty();
         // RuleStore compares the kind and the form at the next start, to tell whether the stored entries still fit the
-        // rule. The kind is its type, such as alarm. The form says how it keys its remembered values, such as "by
-        // line".
+        // rule. The kind is the type of rule, such as alarm. The form names the field by which the rule keys the values
+        // that it remembers, such as "by line".
         pendingWrites.put(KIND_FIELD, definition::kind);
         pendingWrites.put(FORM_FIELD, definition::form);
         pendingWrites.put(SEED_FIELD, () -> seed);

@@ -28,14 +28,15 @@ import java.util.Set;
  * @param targetCountByKey the number of targets of each {@code nextService} entry
  * @param sources the sources, such as cameras, whose data reaches the rule. The rule can't evaluate its input while one
  *     of them reports an outage
- * @param pictureFolders the directories in {@code Data} that may hold its alarm pictures, preferred first
+ * @param pictureFolders the directories in {@code Data} that may hold the rule's alarm pictures, preferred first
  * @param internalRoutes the {@code nextService} entries whose kanban stay in the group, with their targets
  * @param upstream the instances whose queued kanban may still reach the rule
- * @param awaitedPrograms the upstream programs for which the rule's timers wait even while a kanban is in their handler
+ * @param awaitedPrograms upstream microservices that are not rules. The rule's timers wait until these have finished
+ *     the kanban that they are handling
  * @param upstreamRules the upstream instances that are rules and don't form a loop with this one
  * @param sendingRules the rules that have a direct route to this one
- * @param closesByTimerOnly whether the rule is a window that only its timer may close. That is the case if it is fed over
- *     several routes or by other windows, because a late kanban can then follow a newer one
+ * @param closesByTimerOnly whether the rule is a window that only its timer may close. That is the case if it is fed
+ *     over several routes or by other windows, because a late kanban can then follow a newer one
  */
 public record RuleDefinition(
         Instance instance,
@@ -57,7 +58,7 @@ public record RuleDefinition(
         Set<Instance> sendingRules,
         boolean closesByTimerOnly) {
 
-    /** Why an instance runs. */
+    /** The reason why an instance runs. */
     public enum Role {
         /** The instance is in services.yml. */
         WANTED,

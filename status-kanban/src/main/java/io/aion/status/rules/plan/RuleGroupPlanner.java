@@ -86,7 +86,7 @@ public final class RuleGroupPlanner {
     }
 
     private Set<List<RuleDefinition>> buildGroups(String deviceName) {
-        // This sorts topologically: outside a loop, a rule has more upstream rules than any of its senders.
+        // This sorts topologically: outside a loop, a rule always has more upstream rules than any of its senders has.
         List<RuleDefinition> rules = serviceByInstance.keySet().stream()
                 .filter(this::isRule)
                 .sorted(Comparator.comparingInt(
@@ -113,7 +113,7 @@ public final class RuleGroupPlanner {
         Set<Instance> upstream = reachable(rule, sendersOf, this::forwardsQueuedKanban);
         upstream.remove(rule);
         // The rule's timers wait for the kanban that upstream programs are handling. An alarm waits only for built-in
-        // programs. With a user's program, AION may learn only seconds later that a kanban is finished.
+        // programs, because with a user's program, AION may learn only seconds later that a kanban is finished.
         Set<Instance> awaitedPrograms = upstream.stream()
                 .filter(other -> !isRule(other)
                         && (service(other).readyMade().isPresent()
@@ -162,8 +162,8 @@ public final class RuleGroupPlanner {
 
     /**
      * Returns the directories for a rule's pictures, normally just the rule's own. An alarm without
-     * {@code personalData} instead uses those of the upstream microservices that declare it, if there are any. Their
-     * retention period and erasure then cover the pictures.
+     * {@code personalData} instead uses those of the upstream microservices that declare it, if there are any. The
+     * pictures are then expired and erased together with the data of those microservices.
      */
     private List<String> pictureFolders(Instance rule) {
         boolean usesUpstreamFolders = service(rule).has(Trait.RAISES_ALARMS)
@@ -228,7 +228,7 @@ public final class RuleGroupPlanner {
                 List<Destination> entry = routes.destinationsOfEntry(service, key, rule.number());
                 List<Instance> targets = localTargets(entry);
                 // An entry is internal if all its targets are local rules that need no queue. An entry without targets
-                // is internal if it ends the flow, and the rule passes on each input.
+                // is internal only if it ends the flow and the rule passes on each input.
                 boolean isInternal = entry.isEmpty()
                         ? service(rule).has(Trait.HANDS_ON_EACH) && routes.endsFlow(rule.service(), key)
                         : targets.size() == entry.size()
