@@ -44,7 +44,7 @@ public final class SnapshotStore {
 
         static StoredRule of(RuleSnapshot rule) {
             List<String> entries = new ArrayList<>();
-            rule.entries().forEach((name, entry) -> entries.add(JournalCodec.entry(name, entry)));
+            rule.entries().forEach((name, entry) -> entries.add(JournalCodec.encodeEntry(name, entry)));
             return new StoredRule(
                     rule.instance().service(), rule.instance().number(), rule.kind(), entries, rule.taken());
         }
@@ -54,7 +54,7 @@ public final class SnapshotStore {
                     new Instance(service, number),
                     kind,
                     entries.stream()
-                            .map(JournalCodec::entry)
+                            .map(JournalCodec::decodeEntry)
                             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)),
                     taken);
         }

@@ -99,43 +99,43 @@ final class RuleHealth {
      */
     synchronized Optional<RuleTrouble> findTrouble(RuleInbox inbox, RuleOutbox outbox, boolean isUnrouted, long now) {
         if (!inbox.isReading()) {
-            return findTrouble(RuleTrouble.Cause.NO_QUEUE, "it can't read its queue; if this lasts, check RabbitMQ");
+            return troubleOf(RuleTrouble.Cause.NO_QUEUE, "it can't read its queue; if this lasts, check RabbitMQ");
         }
         if (isUnrouted) {
-            return findTrouble(
+            return troubleOf(
                     RuleTrouble.Cause.NO_QUEUE,
                     "it waits until the service broker has set up its routes; see: aionctl get services");
         }
         if (outbox.toDeadLetters.oldestAgeMillis() > REPORT_AFTER_MILLIS) {
-            return findTrouble(
+            return troubleOf(
                     RuleTrouble.Cause.DEAD_FULL,
                     "the queue dead is full, and does not take what it gives up; empty it with: aionctl dead drop --all");
         }
         if (outbox.toNext.oldestAgeMillis() > REPORT_AFTER_MILLIS) {
-            return findTrouble(
+            return troubleOf(
                     RuleTrouble.Cause.NEXT_FULL,
                     StuckQueue.NEXT_QUEUE_FULL + "; see: aionctl explain "
                             + definition.instance().service());
         }
         // An alarm that has never accepted a kanban is reported at its first rejection.
         if (rejectedStreak >= (hasSucceeded || !definition.has(Trait.RAISES_ALARMS) ? STREAK_THRESHOLD : 1)) {
-            return findTrouble(RuleTrouble.Cause.GIVES_UP, "it gives up each kanban (aionctl dead list): " + lastRejection);
+            return troubleOf(RuleTrouble.Cause.GIVES_UP, "it gives up each kanban (aionctl dead list): " + lastRejection);
         }
         if (now - startedAt > REPORT_AFTER_MILLIS || (slowStreak >= STREAK_THRESHOLD && inbox.unhandledCount() >= STREAK_THRESHOLD)) {
-            return findTrouble(
+            return troubleOf(
                     RuleTrouble.Cause.SLOW,
                     "it takes " + Math.max(lastDuration, now - startedAt)
                             + " ms for one kanban; simplify its expressions and patterns");
         }
         if (now - overdueSince > REPORT_AFTER_MILLIS) {
-            return findTrouble(
+            return troubleOf(
                     RuleTrouble.Cause.UPSTREAM,
                     "its outputs are over a minute late, because older kanban still wait; see: aionctl get services");
         }
         return Optional.empty();
     }
 
-    private Optional<RuleTrouble> findTrouble(RuleTrouble.Cause cause, String text) {
+    private Optional<RuleTrouble> troubleOf(RuleTrouble.Cause cause, String text) {
         return Optional.of(RuleTrouble.of(definition.instance(), cause, text));
     }
 }

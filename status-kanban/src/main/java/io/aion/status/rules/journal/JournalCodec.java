@@ -28,13 +28,13 @@ public final class JournalCodec {
     private JournalCodec() {}
 
     /** Serializes an entry with its name. */
-    public static String entry(String name, StateEntry entry) {
+    public static String encodeEntry(String name, StateEntry entry) {
         return toJson(Kanban.of(
                 Map.of("name", name, "value", entry.value(), "due", entry.due(), "evictable", entry.evictable())));
     }
 
     /** Deserializes an entry and its name. */
-    public static Map.Entry<String, StateEntry> entry(String stored) {
+    public static Map.Entry<String, StateEntry> decodeEntry(String stored) {
         Map<String, @Nullable Object> fields = fromJson(stored).metadata();
         return Map.entry(
                 (String) requiredField(fields, "name"),
@@ -42,7 +42,7 @@ public final class JournalCodec {
     }
 
     /** Serializes an output. */
-    static String output(UnsentOutput output) {
+    static String encodeOutput(UnsentOutput output) {
         Trail trail = output.trail();
         return toJson(output.kanban()
                 .withMetadata(Map.of(
@@ -69,7 +69,7 @@ public final class JournalCodec {
     }
 
     /** Deserializes an output. {@code instance} is the rule that stored it, which may since have been renamed. */
-    static UnsentOutput output(long sequence, String stored, Instance instance) {
+    static UnsentOutput decodeOutput(long sequence, String stored, Instance instance) {
         Kanban kanban = fromJson(stored);
         Map<String, @Nullable Object> fields = kanban.metadata();
         long entered = (Long) requiredField(fields, "entered");

@@ -110,9 +110,9 @@ public final class RuleJournal {
 
             } else if (field.startsWith(OUTPUT_PREFIX)) {
                 long sequence = Long.parseLong(field.substring(OUTPUT_PREFIX.length()));
-                waitingOutputs.add(JournalCodec.output(sequence, value, definition.instance()));
+                waitingOutputs.add(JournalCodec.decodeOutput(sequence, value, definition.instance()));
             } else if (field.startsWith(ENTRY_PREFIX) && canReuseState) {
-                Map.Entry<String, StateEntry> entry = JournalCodec.entry(value);
+                Map.Entry<String, StateEntry> entry = JournalCodec.decodeEntry(value);
                 state.put(entry.getKey(), entry.getValue());
             } else if (field.startsWith(ENTRY_PREFIX)) {
                 pendingRemovals.add(field);
@@ -137,11 +137,11 @@ public final class RuleJournal {
         Set<String> removed = new HashSet<>();
         stored.forEach((field, value) -> {
             if (field.startsWith(ENTRY_PREFIX)) {
-                Map.Entry<String, StateEntry> entry = JournalCodec.entry(value);
+                Map.Entry<String, StateEntry> entry = JournalCodec.decodeEntry(value);
                 state.put(entry.getKey(), entry.getValue());
             } else if (field.startsWith(OUTPUT_PREFIX)) {
                 // Only the content matters here, so the sequence and the instance are dummies.
-                UnsentOutput output = JournalCodec.output(0, value, new Instance("", 0));
+                UnsentOutput output = JournalCodec.decodeOutput(0, value, new Instance("", 0));
                 if (erasure.matches(
                         output.kanban().metadata(),
                         KanbanId.timestampMillis(output.trail().flow()).orElse(0))) {
@@ -153,7 +153,7 @@ public final class RuleJournal {
         if (stored.get(KIND_FIELD) instanceof String kind) {
             Step step = Rule.eraseStateOfRemoved(kind, state, erasure);
             step.removed().forEach(name -> removed.add(ENTRY_PREFIX + name));
-            step.written().forEach((name, entry) -> written.put(ENTRY_PREFIX + name, JournalCodec.entry(name, entry)));
+            step.written().forEach((name, entry) -> written.put(ENTRY_PREFIX + name, JournalCodec.encodeEntry(name, entry)));
         }
         return new JournalCommit(longField(stored, VERSION_FIELD), written, removed);
     }
@@ -209,7 +209,7 @@ public final class RuleJournal {
         step.removed().forEach(name -> removeField(ENTRY_PREFIX + name));
         step.written().forEach((name, entry) -> {
             pendingRemovals.remove(ENTRY_PREFIX + name);
-            pendingWrites.put(ENTRY_PREFIX + name, () -> JournalCodec.entry(name, entry));
+            pendingWrites.put(ENTRY_PREFIX + name, () -> JournalCodec.encodeEntry(name, entry));
         });
     }
 
@@ -239,7 +239,7 @@ public final class RuleJournal {
         outputBytes += bytes;
         UnsentOutput unsent = new UnsentOutput(++lastOutputSequence, kanban, trail, destination, reason);
         waitingOutputs.add(unsent);
-        pendingWrites.put(OUTPUT_PREFIX + lastOutputSequence, () -> JournalCodec.output(unsent));
+        pendingWrites.put(OUTPUT_PREFIX + lastOutputSequence, () -> JournalCodec.encodeOutput(unsent));
         pendingWrites.put(OUTPUT_COUNT_FIELD, () -> Long.toString(lastOutputSequence));
     }
 
@@ -283,7 +283,7 @@ public final class RuleJournal {
         String reason = output.reason();
         pendingWrites.put(
                 OUTPUT_PREFIX + sequence,
-                () -> JournalCodec.output(new UnsentOutput(sequence, JournalCodec.fromJson(body), trail, destination, reason)));
+                () -> JournalCodec.encodeOutput(new UnsentOutput(sequence, JournalCodec.fromJson(body), trail, destination, reason)));
     }
 
     /** Records that RabbitMQ has confirmed an output, so that the next commit removes it. */
