@@ -368,8 +368,8 @@ final class GroupMember implements LinkedRule.RuleRuntime, AutoCloseable {
         List<RuleOutput> outputs = step.outputs();
         if (pictures != null) {
             outputs = pictures.saveAndAttach(received, step);
-        // handedOn() returns null for a kanban without payloads.
         } else if (received != null && Payloads.handedOn(received) != null) {
+            // The input carries payloads, which the outputs may forward.
             outputs = outputs.stream()
                     .map(output -> PayloadReaderCounts.adjust(output, definition, payloads))
                     .toList();
