@@ -75,16 +75,16 @@ final class WorkerList {
     /** Replaces the joined workers. The aion-core workers stay, unless a joined worker has the same name. */
     synchronized void replaceJoined(Collection<Worker> joinedWorkers, Set<String> joinedNames) throws IOException {
         joinedDevices = Set.copyOf(joinedNames);
-        replaceJoined(joinedWorkers, whereRunsOriginal(true));
+        mergeAndStore(joinedWorkers, whereRunsOriginal(true));
     }
 
     /** Replaces the aion-core workers. */
     synchronized void replaceOriginal(Collection<Worker> originalWorkers) throws IOException {
-        replaceJoined(originalWorkers, whereRunsOriginal(false));
+        mergeAndStore(originalWorkers, whereRunsOriginal(false));
     }
 
     /** Merges the two lists and stores the result if it is new. If both lists have a name, {@code changed} wins. */
-    private void replaceJoined(Collection<Worker> changed, List<Worker> others) throws IOException {
+    private void mergeAndStore(Collection<Worker> changed, List<Worker> others) throws IOException {
         Map<String, Worker> byName = new TreeMap<>();
         Stream.concat(others.stream(), changed.stream()).forEach(worker -> byName.put(worker.name(), worker));
         Collection<Worker> merged = byName.values();

@@ -110,7 +110,7 @@ final class BridgePlan {
         QueueInfo existingCopyQueue = isOwnHost ? null : host.queues().get(copyQueue);
         if (existingCopyQueue != null
                 && (!existingCopyQueue.isPlain()
-                        || !(existingCopyQueue.policy().isEmpty() || existingCopyQueue.policy().equals(NamedPolicies.logCopies(copyQueue))))) {
+                        || !(existingCopyQueue.policy().isEmpty() || existingCopyQueue.policy().equals(NamedPolicies.logCopiesPolicyName(copyQueue))))) {
             return "the queue '" + copyQueue + "' exists with other properties or another policy; nothing was changed. "
                     + "Delete it, or remove 'traced'";
         }
@@ -174,7 +174,7 @@ final class BridgePlan {
     private void routeCopies(List<NamedQueueAction> actions) {
         if (!isOwnHost) {
             QueueInfo existing = host.queues().get(copyQueue);
-            putPolicyIfChanged(NamedPolicies.logCopies(copyQueue, limits), actions);
+            putPolicyIfChanged(NamedPolicies.logCopiesPolicy(copyQueue, limits), actions);
             if (existing == null) {
                 actions.add(new NamedQueueAction.MakeQueue(new QueueId(hostName, copyQueue)));
             }

@@ -109,7 +109,7 @@ public record ObservedNamedTopology(
 
         /** Returns whether the given queue for copies of traced messages exists and is managed by AION. */
         public boolean hasCopyQueue(String queue) {
-            return hasPolicy(queue, NamedPolicies.logCopies(queue));
+            return hasPolicy(queue, NamedPolicies.logCopiesPolicyName(queue));
         }
 
         /**

@@ -58,7 +58,7 @@ public final class NamedPolicies {
     }
 
     /** Returns the name of the policy for the given queue, in which copies wait for the log. */
-    public static String logCopies(String queue) {
+    public static String logCopiesPolicyName(String queue) {
         return Policy.NAMED + "." + queue;
     }
 
@@ -67,10 +67,10 @@ public final class NamedPolicies {
      * oldest copies. It must not reject them: at-least-once dead-lettering waits for every target queue, so logging
      * would block the messages themselves.
      */
-    public static Policy logCopies(String queue, TopologyLimits limits) {
+    public static Policy logCopiesPolicy(String queue, TopologyLimits limits) {
         Map<String, Object> definition = new HashMap<>(Policies.parkedQueue(limits));
         definition.put("overflow", "drop-head");
-        return new Policy(logCopies(queue), "^" + Policy.escapeRegex(queue) + "$", definition);
+        return new Policy(logCopiesPolicyName(queue), "^" + Policy.escapeRegex(queue) + "$", definition);
     }
 
     /** Returns the policy for {@code dead}. */

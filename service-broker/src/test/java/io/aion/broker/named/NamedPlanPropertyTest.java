@@ -144,7 +144,7 @@ class NamedPlanPropertyTest {
             String log = id.virtualHost().equals("aion") ? Names.LOG_STREAM : NamedWorld.COPIES;
             assertThat(host.traced).anyMatch(tie -> tie.queue().equals(log));
             if (!id.virtualHost().equals("aion")) {
-                assertThat(host.inForce(log)).as("never holds up a bridge").isEqualTo(NamedPolicies.logCopies(log));
+                assertThat(host.inForce(log)).as("never holds up a bridge").isEqualTo(NamedPolicies.logCopiesPolicyName(log));
             }
         }
     }

@@ -31,7 +31,7 @@ final class NamedWorld {
     static final String COPIES = TracedRoute.logCopyQueue("aion");
 
     private static final Set<String> AIONS =
-            Set.of(Policy.NAMED, NamedPolicies.DEAD_LETTER_POLICY, NamedPolicies.BRIDGE_POLICY, NamedPolicies.logCopies(COPIES));
+            Set.of(Policy.NAMED, NamedPolicies.DEAD_LETTER_POLICY, NamedPolicies.BRIDGE_POLICY, NamedPolicies.logCopiesPolicyName(COPIES));
 
     /** A policy with its priority. */
     record Ranked(Policy policy, int priority) {}
@@ -230,7 +230,7 @@ final class NamedWorld {
             return NamedPolicies.DEAD_LETTER_POLICY;
         }
         if (queue.equals(COPIES)) {
-            return NamedPolicies.logCopies(COPIES);
+            return NamedPolicies.logCopiesPolicyName(COPIES);
         }
         return TracedRoute.parse(queue).isPresent() ? NamedPolicies.BRIDGE_POLICY : Policy.NAMED;
     }
