@@ -179,8 +179,8 @@ public final class AionApi {
     }
 
     /** Percent-encodes a path segment or query value. */
-    public static String urlEncode(String segment) {
-        return UriText.encode(segment);
+    public static String urlEncode(String text) {
+        return UriText.encode(text);
     }
 
     /** Parses a response as JSON. Throws {@link CommandFailedException} if it has an error status. */

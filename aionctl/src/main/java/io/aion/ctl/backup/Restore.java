@@ -37,7 +37,7 @@ public final class Restore {
     static final FileAttribute<?> PRIVATE_FOLDER_MODE =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
-    private final Path file;
+    private final Path backupFile;
     private final String passphrase;
     private final DeviceFolders device;
     /** The files and folders that the backup contains. Each is replaced as a whole. */
@@ -51,8 +51,8 @@ public final class Restore {
         void read(String name, InputStream content) throws IOException;
     }
 
-    private Restore(Path file, String passphrase, DeviceFolders device) {
-        this.file = file;
+    private Restore(Path backupFile, String passphrase, DeviceFolders device) {
+        this.backupFile = backupFile;
         this.passphrase = passphrase;
         this.device = device;
     }
@@ -127,7 +127,7 @@ public final class Restore {
     }
 
     private void readEntries(EntryReader reader) throws IOException {
-        try (InputStream in = Files.newInputStream(file);
+        try (InputStream in = Files.newInputStream(backupFile);
                 InputStream decrypted = BackupFormat.decryptingStream(in, passphrase);
                 ZipInputStream zip = new ZipInputStream(decrypted)) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
@@ -213,7 +213,7 @@ public final class Restore {
      * parts of this home that the backup lacks, so that this machine's own key and state do not mix with the restored
      * ones.
      */
-    private List<Path> moveExistingAside(String suffix) throws IOException {
+    private List<Path> moveExistingAside(String replacedSuffix) throws IOException {
         Set<Path> oldParts = new TreeSet<>(parts);
         oldParts.addAll(BackupParts.partsInHome(device.home()));
         List<Path> renamed = new ArrayList<>();
@@ -221,7 +221,7 @@ public final class Restore {
             for (String fileSuffix :
                     Stream.concat(Stream.of(""), SqliteCopy.AUXILIARY_SUFFIXES.stream()).toList()) {
                 if (Files.exists(Path.of(part + fileSuffix), NOFOLLOW_LINKS)) {
-                    renamed.add(Files.move(Path.of(part + fileSuffix), Path.of(part + suffix + fileSuffix)));
+                    renamed.add(Files.move(Path.of(part + fileSuffix), Path.of(part + replacedSuffix + fileSuffix)));
                 }
             }
         }

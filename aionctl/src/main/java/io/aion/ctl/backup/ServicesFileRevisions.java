@@ -57,9 +57,9 @@ record ServicesFileRevisions(DeviceFolders device) {
             }
         }
         Set<Path> realPaths = new HashSet<>();
-        for (Path copy : candidates) {
-            if (Files.exists(copy)) {
-                realPaths.add(copy.toRealPath());
+        for (Path candidate : candidates) {
+            if (Files.exists(candidate)) {
+                realPaths.add(candidate.toRealPath());
             }
         }
         return realPaths;

@@ -56,7 +56,7 @@ public final class InputFile {
     /** Describes an I/O error. Two exceptions get their own text, because their messages contain only the file name. */
     private static String describe(IOException e) {
         return switch (e) {
-            case NoSuchFileException none -> "there is no such file";
+            case NoSuchFileException notFound -> "there is no such file";
             case AccessDeniedException denied -> "you have no permission to read it";
             default -> String.valueOf(e.getMessage());
         };

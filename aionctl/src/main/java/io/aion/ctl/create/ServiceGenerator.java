@@ -52,14 +52,14 @@ public final class ServiceGenerator {
             errors.addAll(conflictErrors(parent, name, editor));
         }
         errors.addAll(editor.validate(name));
-        Optional<ClientLibrary> client = language.flatMap(selected -> findClient(clientsDir, selected, errors));
+        Optional<ClientLibrary> existingLibrary = language.flatMap(selected -> findClient(clientsDir, selected, errors));
         Optional<Path> aionDir = starter.flatMap(selected -> selected.findInstallDir(clientsDir));
         if (starter.isPresent() && aionDir.isEmpty() && !clientsDir.isEmpty()) {
             errors.add("the template '" + templateOption + "' needs " + starter.get().exampleFolder()
                     + ", which a clone of AION and its package have; there is none beside " + clientsDir);
         }
         failOnErrors(errors, isUsageError);
-        ClientLibrary library = client.isPresent() ? client.get() : ClientLibraryBuild.run(Path.of(clientsDir), language.orElseThrow());
+        ClientLibrary library = existingLibrary.isPresent() ? existingLibrary.get() : ClientLibraryBuild.run(Path.of(clientsDir), language.orElseThrow());
         String templateLabel = starter.map(StarterTemplate::label).orElse(languageOption);
         Map<String, String> values = placeholders(
                 name, library, starter.map(StarterTemplate::setupLines).orElse(""));
@@ -89,14 +89,14 @@ public final class ServiceGenerator {
         if (!isAlreadyListed) {
             errors.addAll(editor.validate(name));
         }
-        Optional<ClientLibrary> client = findClient(clientsDir, Language.PYTHON, errors);
+        Optional<ClientLibrary> existingLibrary = findClient(clientsDir, Language.PYTHON, errors);
         Optional<Path> aionDir = StarterTemplate.findInstallDir(clientsDir, ReadyMadeCopy.READY_MADE_FOLDER);
         if (aionDir.isEmpty() && !clientsDir.isEmpty()) {
             errors.add("--from needs the folder " + ReadyMadeCopy.READY_MADE_FOLDER
                     + ", which a clone of AION and its package have; there is none beside " + clientsDir);
         }
         failOnErrors(errors, isUsageError);
-        ClientLibrary library = client.isPresent() ? client.get() : ClientLibraryBuild.run(Path.of(clientsDir), Language.PYTHON);
+        ClientLibrary library = existingLibrary.isPresent() ? existingLibrary.get() : ClientLibraryBuild.run(Path.of(clientsDir), Language.PYTHON);
         Path folder = createFolder(
                 parent,
                 name,

@@ -43,10 +43,10 @@ public final class TopSummary {
     }
 
     /** Merges two instances. Adds the counts, and takes the maximum of percentiles, which can't be added. */
-    private static Json merge(Json a, Json b) {
+    private static Json merge(Json first, Json second) {
         Map<String, Json> merged = new LinkedHashMap<>();
-        a.fields().forEach((key, value) -> {
-            Json other = b.at(key);
+        first.fields().forEach((key, value) -> {
+            Json other = second.at(key);
             boolean isPercentile = key.startsWith("hop_");
             // If only one instance has a number, keep that number.
             merged.put(

@@ -68,9 +68,9 @@ final class CsvListValidator {
         ignoredColumns.values().removeIf(List::isEmpty);
         ignoredColumns.forEach((name, columns) ->
                 messages.add(name + ": warning: AION ignores these columns: " + String.join(", ", columns)));
-        splitFile.masterFile().ifPresent(ownFile -> messages.addAll(new ScreenWarnings(folder, ownFile).list()));
+        splitFile.masterFile().ifPresent(masterFile -> messages.addAll(new ScreenWarnings(folder, masterFile).list()));
         splitFile.workerParts().values().forEach(part -> messages.addAll(new ScreenWarnings(folder, part.file()).list()));
-        messages.forEach(fault -> env.printErr(Table.printable(fault)));
+        messages.forEach(message -> env.printErr(Table.printable(message)));
         if (!firstInvalidList.isEmpty()) {
             throw new CommandFailedException(ExitCode.WRONG_FILE, firstInvalidList + " has errors");
         }

@@ -28,15 +28,15 @@ final class FileReplacement {
      * @param successMessage the message to print once the file is in effect
      */
     void run(Env env, AionApi api, FileChange change, boolean rollback, String successMessage) {
-        String path = rollback ? "/api/file?rollback=true&dryRun=" : "/api/file?dryRun=";
+        String pathPrefix = rollback ? "/api/file?rollback=true&dryRun=" : "/api/file?dryRun=";
         if (!dryRun && !skipConfirmation && env.inIsTerminal() && env.errIsTerminal()) {
             // Do a dry run first, to learn what needs confirmation.
-            confirmRisks(env, change.submit(api, "PUT", path + true), change);
+            confirmRisks(env, change.submit(api, "PUT", pathPrefix + true), change);
         }
         if (!dryRun) {
             change.uploadFiles(api);
         }
-        FileResponse response = change.submitAndPrint(api, "PUT", path + dryRun, "no microservice changes");
+        FileResponse response = change.submitAndPrint(api, "PUT", pathPrefix + dryRun, "no microservice changes");
         if (response.hasChanges() || response.hasTextChanged()) {
             env.printErr(dryRun ? "nothing was changed (--dry-run)" : successMessage);
         }

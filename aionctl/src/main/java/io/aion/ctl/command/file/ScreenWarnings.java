@@ -24,13 +24,13 @@ record ScreenWarnings(Path folder, ServicesFile file) {
 
     List<String> list() {
         List<String> warnings = new ArrayList<>();
-        long curveCount = file.pages().values().stream()
+        long curvesPerMachine = file.pages().values().stream()
                 .flatMap(ScreenWarnings::repeatedCurves)
                 .distinct()
                 .count();
         for (UserPage page : file.pages().values()) {
             String prefix = "page " + page.name() + ": warning: ";
-            long maxMachines = ShowItem.Repeat.MAX_CURVES / Math.max(1, curveCount);
+            long maxMachines = ShowItem.Repeat.MAX_CURVES / Math.max(1, curvesPerMachine);
             repeatedCurves(page)
                     .map(ShowItem.FieldPath::service)
                     .distinct()

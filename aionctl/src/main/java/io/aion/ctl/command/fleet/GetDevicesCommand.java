@@ -76,15 +76,15 @@ public final class GetDevicesCommand extends ShowCommand {
     }
 
     /** Adds to each device the state of sending to it, such as "paused", and the reason for that state. */
-    private static Json withSendingState(Json devices, Json transfers) {
+    private static Json withSendingState(Json devices, Json transferStates) {
         return new Json.Arr(devices.items().stream()
                 .<Json>map(device -> {
                     Map<String, Json> fields = new LinkedHashMap<>(device.fields());
-                    transfers.items().stream()
+                    transferStates.items().stream()
                             .filter(transferState -> transferState.text("device").equals(device.text("name")))
-                            .forEach(sending -> {
-                                fields.put("sending", sending.at("state"));
-                                fields.put("why", sending.at("why"));
+                            .forEach(transferState -> {
+                                fields.put("sending", transferState.at("state"));
+                                fields.put("why", transferState.at("why"));
                             });
                     return new Json.Obj(fields);
                 })

@@ -43,8 +43,8 @@ public final class TransferCancelCommand extends AionCommand {
      * Returns the devices to which the kanban may be on its way. AION lists only the transfers that have started. If
      * the kanban is in none of them, every waiting or paused device is a candidate.
      */
-    private List<String> candidateDevices(Json devices) {
-        List<String> activeTargets = devices.items().stream()
+    private List<String> candidateDevices(Json transferStates) {
+        List<String> activeTargets = transferStates.items().stream()
                 .filter(device -> device.items("transfers").stream()
                         .anyMatch(transfer -> transfer.text("kanban").equals(kanbanId)
                                 && transfer.text("direction").equals("out")))
@@ -52,7 +52,7 @@ public final class TransferCancelCommand extends AionCommand {
                 .toList();
         return !activeTargets.isEmpty()
                 ? activeTargets
-                : devices.items().stream()
+                : transferStates.items().stream()
                         .filter(device -> List.of("waiting", "paused").contains(device.text("state")))
                         .map(device -> device.text("device"))
                         .toList();

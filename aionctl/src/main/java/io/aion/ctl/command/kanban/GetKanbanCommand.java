@@ -103,13 +103,13 @@ public final class GetKanbanCommand extends ShowCommand {
         // Omit the time range, because the reader takes it as separate arguments.
         Map<String, String> query = filterParameters(null, null);
         Instant now = env().clock().instant();
-        LogRangeReader span = new LogRangeReader(
+        LogRangeReader reader = new LogRangeReader(
                 deviceOption.targetApi(api),
                 query.isEmpty() ? "" : "&" + queryString(query),
                 from == null ? Instant.EPOCH : TimeArguments.parse("--from", from, now),
                 to == null ? now : TimeArguments.parse("--to", to, now));
         byte[] servicesYml = api.getText("/api/file", false).getBytes(StandardCharsets.UTF_8);
-        RecordingWriter writer = new RecordingWriter(span, file, withFiles);
+        RecordingWriter writer = new RecordingWriter(reader, file, withFiles);
         writer.write();
         env().printErr("saved " + FindingsCollector.formatCount(writer.writtenCount()) + " kanban to " + file);
         if (writer.skippedCount() > 0) {

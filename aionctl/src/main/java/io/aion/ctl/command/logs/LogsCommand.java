@@ -172,10 +172,10 @@ public final class LogsCommand extends AionCommand {
      * {@code --follow}, an unknown name is an error only if there are no lines for it.
      */
     private void printSince(AionApi api, String from, InterleavedOutput output) {
-        List<Integer> numbers = List.of();
+        List<Integer> instanceNumbers = List.of();
         Optional<CommandFailedException> notFound = Optional.empty();
         try {
-            numbers = resolveInstanceNumbers(api);
+            instanceNumbers = resolveInstanceNumbers(api);
         } catch (CommandFailedException e) {
             if (e.exitCode() != ExitCode.REFUSED || follow) {
                 throw e;
@@ -191,26 +191,26 @@ public final class LogsCommand extends AionCommand {
             env().printErr("aionctl: these are the last " + MAX_LINES + " lines; the page Logs (aionctl web) has all");
         }
         for (Json line : storedLines) {
-            String prefix = numbers.size() > 1 ? serviceName + "-" + line.text("number") + " | " : "";
+            String prefix = instanceNumbers.size() > 1 ? serviceName + "-" + line.text("number") + " | " : "";
             output.createSource(prefix).write(line.text("text") + "\n");
         }
         if (follow) {
             env().out().flush();
             // Stream only new lines, because the earlier ones were just printed.
             lineCount = 0;
-            print(api, numbers, output);
+            print(api, instanceNumbers, output);
         }
     }
 
     /** Prints the output of the given instances: one after the other, or concurrently with {@code --follow}. */
-    private void print(AionApi api, List<Integer> numbers, InterleavedOutput output) {
-        if (numbers.size() == 1) {
-            print(api, numbers.getFirst(), output.createSource(""));
+    private void print(AionApi api, List<Integer> instanceNumbers, InterleavedOutput output) {
+        if (instanceNumbers.size() == 1) {
+            print(api, instanceNumbers.getFirst(), output.createSource(""));
             return;
         }
         List<Thread> readers = new ArrayList<>();
         List<CommandFailedException> failures = new CopyOnWriteArrayList<>();
-        for (int instance : numbers) {
+        for (int instance : instanceNumbers) {
             InterleavedOutput.Source source = output.createSource(serviceName + "-" + instance + " | ");
             Runnable printTask = () -> {
                 try {
@@ -258,16 +258,16 @@ public final class LogsCommand extends AionCommand {
     }
 
     private static List<Integer> fetchInstanceNumbers(AionApi api, String name) {
-        List<Integer> numbers = api.get("/api/services/" + AionApi.urlEncode(name)).items("instances").stream()
+        List<Integer> instanceNumbers = api.get("/api/services/" + AionApi.urlEncode(name)).items("instances").stream()
                 .map(instance -> (int) instance.at("number").number(0))
-                .filter(value -> value > 0)
+                .filter(number -> number > 0)
                 .distinct()
                 .sorted()
                 .toList();
-        if (numbers.isEmpty()) {
+        if (instanceNumbers.isEmpty()) {
             throw CommandFailedException.refused("'" + name + "' has no instance");
         }
-        return numbers;
+        return instanceNumbers;
     }
 
     /** Prints the output of one instance and, with {@code --follow}, reconnects whenever the stream ends. */

@@ -123,8 +123,8 @@ public final class TopCommand extends AionCommand {
         // the view continues without the states.
         if (!env().errIsTerminal()) {
             if (pollCount % POLLS_PER_PLAIN_LINE == 0) {
-                String brokerAlarm = api.getOrNull("/api/topology").text("alarm");
-                env().printErr(BoardView.totalsLine(board) + (brokerAlarm.isEmpty() ? "" : "  " + brokerAlarm));
+                String rabbitAlarm = api.getOrNull("/api/topology").text("alarm");
+                env().printErr(BoardView.totalsLine(board) + (rabbitAlarm.isEmpty() ? "" : "  " + rabbitAlarm));
                 services = api.getOrNull("/api/services");
                 // Print a problem only once per instance. Compare instance names, because the figures in the lines keep
                 // changing.

@@ -92,7 +92,7 @@ public final class ReplayCommand extends AionCommand {
         // This request changes nothing. Its response names AION's services folder, which holds the programs.
         Path servicesDir = Path.of(
                 api.send("POST", "/api/file/diff", "application/yaml", yamlText).text("servicesDir", "folder"));
-        try (ProgramManager programs = waitOption.createPrograms(env(), wiring, servicesDir.toAbsolutePath())) {
+        try (ProgramManager programs = waitOption.createProgramManager(env(), wiring, servicesDir.toAbsolutePath())) {
             TargetForwarder forwarder = new TargetForwarder(api, wiring, servicesToRun, programs, from, start.isStateKnown());
             Pipeline pipeline = new Pipeline(wiring, servicesToRun, start.state(), programs::createStage, forwarder);
             Playback playback = new Playback(wiring, servicesToRun, programs);

@@ -61,7 +61,7 @@ public final class TestCommand extends Subcommand {
         List<TestCase> tests = TestFile.read(content, file.folder(), wiring, faults);
         LocalServicesFile.reportFaults(env(), testFileName, faults.sorted());
         List<Result> results = new ArrayList<>();
-        try (ProgramManager programs = waitOption.createPrograms(env(), wiring, file.folder())) {
+        try (ProgramManager programs = waitOption.createProgramManager(env(), wiring, file.folder())) {
             for (TestCase test : tests) {
                 results.add(run(test, wiring, programs));
                 printResult(results.getLast(), testFileName);

@@ -152,14 +152,14 @@ public final class TryCommand extends AionCommand {
         Recording recording = recordingFile == null
                 ? new LogRangeReader(deviceOption.targetApi(api), "", start.readFrom(), to)
                 : new RecordingFile(recordingFile, newWiring.file().timeZone()).between(from, to);
-        FindingsCollector report = new FindingsCollector(oldWiring, newWiring, scope, new Tolerance(ignoredFields, tolerance.abs()), start, from);
-        try (ProgramManager programs = waitOption.createPrograms(env(), newWiring, changedFile.folder())) {
+        FindingsCollector collector = new FindingsCollector(oldWiring, newWiring, scope, new Tolerance(ignoredFields, tolerance.abs()), start, from);
+        try (ProgramManager programs = waitOption.createProgramManager(env(), newWiring, changedFile.folder())) {
             TrialOutcome outcome = compare(
                     recording,
                     from,
-                    new Pipeline(newWiring, scope.executed(), start.state(), programs::createStage, report),
+                    new Pipeline(newWiring, scope.executed(), start.state(), programs::createStage, collector),
                     new Playback(newWiring, scope.executed(), programs),
-                    report);
+                    collector);
             timeRange.warnOfLateStart(env(), outcome.from());
             outcome.print(env(), jsonEvents);
             programs.stop();
@@ -225,29 +225,29 @@ public final class TryCommand extends AionCommand {
 
     /** Plays the recording through the changed pipeline, and compares the new output with the recorded output. */
     private TrialOutcome compare(
-            Recording recording, Instant from, Pipeline pipeline, Playback playback, FindingsCollector report) {
+            Recording recording, Instant from, Pipeline pipeline, Playback playback, FindingsCollector collector) {
         long startNanos = System.nanoTime();
         Instant end;
         try (ProgressBar bar = new ProgressBar(env(), recording, jsonEvents)) {
             end = playback.play(recording, from, pipeline, kanban -> {
-                report.addRecorded(kanban);
+                collector.addRecorded(kanban);
                 bar.show(playback.deliveredCount());
             });
-            if (report.firstTime().isEmpty() && playback.skippedCount() == 0) {
+            if (collector.firstTime().isEmpty() && playback.skippedCount() == 0) {
                 throw TimeRangeOptions.noKanbanFailure();
             }
             // A live rule's timers fire one second late, so the log lacks the output of timers that were due in its
             // last second. Stop one second early, so that this output is not reported as a difference.
             pipeline.finish(recordingFile == null ? end.minusSeconds(1) : end);
         }
-        Findings findings = report.finish(end, playback.unknownSenders());
+        Findings findings = collector.finish(end, playback.unknownSenders());
         Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
         long kanbanCount = findings.executed().isEmpty()
                 ? findings.observed().stream()
                         .mapToLong(Findings.ObservedService::simulatedInputs)
                         .sum()
                 : playback.deliveredCount();
-        return new TrialOutcome(kanbanCount, playback.skippedCount(), report.firstTime().orElse(end), end, elapsed, findings);
+        return new TrialOutcome(kanbanCount, playback.skippedCount(), collector.firstTime().orElse(end), end, elapsed, findings);
     }
 
     /**

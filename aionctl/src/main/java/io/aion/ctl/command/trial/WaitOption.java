@@ -19,7 +19,7 @@ final class WaitOption {
                     "Timeout for one of your programs to start, or to handle one kanban. Default: ${DEFAULT-VALUE}.")
     private Duration timeout = Duration.ofMinutes(2);
 
-    ProgramManager createPrograms(Env env, Wiring wiring, Path servicesDir) {
+    ProgramManager createProgramManager(Env env, Wiring wiring, Path servicesDir) {
         return new ProgramManager(env, wiring.file(), servicesDir, timeout);
     }
 }

@@ -49,8 +49,8 @@ public final class TestFile {
     }
 
     /** Returns the path of the {@code services.test.yml} that belongs to a {@code services.yml}. */
-    public static Path pathFor(Path services) {
-        return services.resolveSibling(services.getFileName().toString().replaceFirst("(?i)(\\.ya?ml)?$", ".test.yml"));
+    public static Path pathFor(Path servicesFile) {
+        return servicesFile.resolveSibling(servicesFile.getFileName().toString().replaceFirst("(?i)(\\.ya?ml)?$", ".test.yml"));
     }
 
     /**

@@ -25,40 +25,40 @@ public final class FindingsJson {
                 .with("untried", toArray(findings.untried(), FindingsJson::untriedToJson));
     }
 
-    private static Json executedToJson(ExecutedService ran) {
-        OutputSummary outputs = ran.outputs();
+    private static Json executedToJson(ExecutedService service) {
+        OutputSummary outputs = service.outputs();
         return Json.NULL
-                .with("name", Json.of(ran.name()))
+                .with("name", Json.of(service.name()))
                 .with("summary", Json.of(FindingsText.summary(outputs)))
-                .with("received", Json.of(ran.inputCount()))
+                .with("received", Json.of(service.inputCount()))
                 .with("finished", Json.of(outputs.recordedCount()))
                 .with("wouldFinish", Json.of(outputs.simulatedCount()))
                 .with("differences", toArray(outputs.differences(), FindingsJson::differenceToJson))
                 .with("givenUp", toArray(outputs.deadLetters(), FindingsJson::differenceToJson))
-                .with("gaveUpBefore", Json.of(ran.deadLetteredBefore()))
+                .with("gaveUpBefore", Json.of(service.deadLetteredBefore()))
                 .with("notCompared", Json.of(outputs.skippedCount()))
                 .with("tookMicros", Json.of(outputs.recordedMeanTime().toNanos() / 1_000))
                 .with("wouldTakeMicros", Json.of(outputs.simulatedMeanTime().toNanos() / 1_000))
                 .with("timeline", toArray(outputs.timeline(), FindingsJson::bucketToJson));
     }
 
-    private static Json differenceToJson(Difference group) {
+    private static Json differenceToJson(Difference difference) {
         return Json.NULL
-                .with("type", Json.of(group.kind().type().name()))
-                .with("subject", Json.of(group.kind().subject()))
-                .with("earlier", Json.of(group.kind().previousKey()))
-                .with("count", Json.of(group.count()))
-                .with("first", Json.of(group.firstTime().toString()))
-                .with("example", Json.of(group.example()));
+                .with("type", Json.of(difference.kind().type().name()))
+                .with("subject", Json.of(difference.kind().subject()))
+                .with("earlier", Json.of(difference.kind().previousKey()))
+                .with("count", Json.of(difference.count()))
+                .with("first", Json.of(difference.firstTime().toString()))
+                .with("example", Json.of(difference.example()));
     }
 
-    private static Json bucketToJson(Timeline.TimeBucket mark) {
+    private static Json bucketToJson(Timeline.TimeBucket bucket) {
         return Json.NULL
-                .with("first", Json.of(mark.firstTime().toString()))
-                .with("last", Json.of(mark.lastTime().toString()))
-                .with("same", Json.of(mark.unchanged()))
-                .with("gone", Json.of(mark.removed()))
-                .with("added", Json.of(mark.added()));
+                .with("first", Json.of(bucket.firstTime().toString()))
+                .with("last", Json.of(bucket.lastTime().toString()))
+                .with("same", Json.of(bucket.unchanged()))
+                .with("gone", Json.of(bucket.removed()))
+                .with("added", Json.of(bucket.added()));
     }
 
     private static Json observedToJson(ObservedService service) {

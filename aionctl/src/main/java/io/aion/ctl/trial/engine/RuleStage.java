@@ -41,7 +41,7 @@ final class RuleStage implements Stage {
      */
     private final NavigableMap<Long, NavigableSet<Long>> windowEndHistory = new TreeMap<>();
 
-    private @Nullable RuleRunner ruleRun;
+    private @Nullable RuleRunner runner;
     private long nowMillis;
 
     /**
@@ -59,9 +59,9 @@ final class RuleStage implements Stage {
 
     @Override
     public void handle(List<OutputKanban> batch, Instant until, boolean isLast, OutputListener listener) {
-        if (ruleRun == null) {
+        if (runner == null) {
             nowMillis = until.toEpochMilli();
-            ruleRun = new RuleRunner(rule, initialState, nowMillis);
+            runner = new RuleRunner(rule, initialState, nowMillis);
         }
         // Drop the history of earlier batches, except for the last entry before now.
         windowEndHistory
@@ -69,10 +69,10 @@ final class RuleStage implements Stage {
                 .clear();
         recordWindowEnds();
         for (OutputKanban input : batch) {
-            advance(ruleRun, input.sentAt(), TIMER_GRACE_MILLIS, listener);
+            advance(runner, input.sentAt(), TIMER_GRACE_MILLIS, listener);
             try {
                 emit(
-                        ruleRun.receive(
+                        runner.receive(
                                 new RuleInput(
                                         input.kanban(),
                                         input.sender().service(),
@@ -85,17 +85,17 @@ final class RuleStage implements Stage {
                 listener.onRejected(input, e.reason());
             }
         }
-        advance(ruleRun, until, isLast ? 0 : TIMER_GRACE_MILLIS, listener);
+        advance(runner, until, isLast ? 0 : TIMER_GRACE_MILLIS, listener);
     }
 
     /**
      * Advances the clock from timer to timer, because a {@code schedule} rule would treat one large jump as downtime.
      */
-    private void advance(RuleRunner activeRun, Instant until, long graceMillis, OutputListener listener) {
+    private void advance(RuleRunner activeRunner, Instant until, long graceMillis, OutputListener listener) {
         long untilMillis = until.toEpochMilli();
-        while (activeRun.nextDueTime().orElse(Long.MAX_VALUE) <= untilMillis - graceMillis) {
-            nowMillis = Math.max(nowMillis, activeRun.nextDueTime().orElseThrow());
-            emit(activeRun.advance(nowMillis), null, listener);
+        while (activeRunner.nextDueTime().orElse(Long.MAX_VALUE) <= untilMillis - graceMillis) {
+            nowMillis = Math.max(nowMillis, activeRunner.nextDueTime().orElseThrow());
+            emit(activeRunner.advance(nowMillis), null, listener);
         }
         nowMillis = Math.max(nowMillis, untilMillis);
     }
@@ -107,7 +107,7 @@ final class RuleStage implements Stage {
     }
 
     private void recordWindowEnds() {
-        NavigableSet<Long> ends = Objects.requireNonNull(ruleRun).windowEnds();
+        NavigableSet<Long> ends = Objects.requireNonNull(runner).windowEnds();
         if (windowEndHistory.isEmpty() || !windowEndHistory.sequencedValues().getLast().equals(ends)) {
             windowEndHistory.put(nowMillis, new TreeSet<>(ends));
         }
