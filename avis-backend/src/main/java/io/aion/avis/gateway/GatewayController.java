@@ -164,7 +164,7 @@ public final class GatewayController {
 
     /** Interrupts the open requests before the graceful shutdown starts to wait for them. */
     @EventListener
-    public void closing(ContextClosedEvent event) {
+    public void onContextClosed(ContextClosedEvent event) {
         activeRequests.close();
     }
 }

@@ -27,12 +27,12 @@ record PageFileHandler(PageFile file) implements HttpRequestHandler {
         if (!isHead && !request.getMethod().equals("GET")) {
             throw new HttpRequestMethodNotSupportedException(request.getMethod(), List.of("GET", "HEAD"));
         }
-        boolean hasGzip = file.packed().length > 0;
+        boolean hasGzip = file.gzipped().length > 0;
         boolean useGzip = hasGzip && acceptsGzip(request.getHeader("Accept-Encoding"));
-        byte[] content = useGzip ? file.packed() : file.content();
-        response.setContentType(file.type());
+        byte[] content = useGzip ? file.gzipped() : file.content();
+        response.setContentType(file.contentType());
         response.setContentLength(content.length);
-        response.setHeader("Cache-Control", file.lasting() ? CACHE_ONE_YEAR : "no-store");
+        response.setHeader("Cache-Control", file.isImmutable() ? CACHE_ONE_YEAR : "no-store");
         response.setHeader("Content-Security-Policy", CONTENT_SECURITY_POLICY);
         response.setHeader("X-Content-Type-Options", "nosniff");
         response.setHeader("Referrer-Policy", "no-referrer");

@@ -18,7 +18,7 @@ public final class PickRules {
 
     private final Path configFolder;
     private final AtomicFile file;
-    private final ReloadableFile<List<PickRule>> followedFile;
+    private final ReloadableFile<List<PickRule>> reloadableFile;
     private final Picker picker;
     private List<PickRule> activeRules = List.of();
 
@@ -40,7 +40,7 @@ public final class PickRules {
         this.configFolder = home.config();
         this.file = new AtomicFile(configFolder.resolve(PickRulesFile.FILE_NAME));
         this.picker = picker;
-        this.followedFile = new ReloadableFile<>(
+        this.reloadableFile = new ReloadableFile<>(
                 home.config().resolve(PickRulesFile.FILE_NAME),
                 // The copy of the last valid file.
                 new AtomicFile(home.root().resolve("avis").resolve("rules.yml")),
@@ -58,10 +58,10 @@ public final class PickRules {
      * effect while the file has errors.
      */
     synchronized void reload() {
-        followedFile.reload();
-        followedFile.save();
-        if (!followedFile.value().equals(activeRules)) {
-            activeRules = followedFile.value();
+        reloadableFile.reload();
+        reloadableFile.save();
+        if (!reloadableFile.value().equals(activeRules)) {
+            activeRules = reloadableFile.value();
             picker.setRules(activeRules);
         }
     }
@@ -73,7 +73,7 @@ public final class PickRules {
      */
     synchronized Content content() throws IOException {
         reload();
-        List<Line> faults = new ArrayList<>(Line.of(followedFile.faults()));
+        List<Line> faults = new ArrayList<>(Line.of(reloadableFile.faults()));
         // The picker skips log lines when the rules exceed their CPU budget. Report that at the file's first line.
         if (picker.skippedLineCount() > 0) {
             faults.add(new Line(
@@ -81,7 +81,7 @@ public final class PickRules {
                     "the rules need too much time: " + picker.skippedLineCount()
                             + " lines were not compared (say with 'from' whose lines a rule is for)"));
         }
-        return new Content(new String(followedFile.readContent(), StandardCharsets.UTF_8), faults);
+        return new Content(new String(reloadableFile.readContent(), StandardCharsets.UTF_8), faults);
     }
 
     /**

@@ -22,7 +22,7 @@ public final class PickScheduler implements AutoCloseable {
     private final Picker picker;
     private final PickRules rules;
     private final CrashPoller crashPoller;
-    private final TroublePoller troubles;
+    private final TroublePoller troublePoller;
     private final PickNotifier notifier;
     private final Thread thread = Thread.ofVirtual().name("picks-rounds").unstarted(this::run);
 
@@ -34,11 +34,11 @@ public final class PickScheduler implements AutoCloseable {
 
     private long lastVersion = -1;
 
-    PickScheduler(Picker picker, PickRules rules, CrashPoller crashPoller, TroublePoller troubles, PickNotifier notifier) {
+    PickScheduler(Picker picker, PickRules rules, CrashPoller crashPoller, TroublePoller troublePoller, PickNotifier notifier) {
         this.picker = picker;
         this.rules = rules;
         this.crashPoller = crashPoller;
-        this.troubles = troubles;
+        this.troublePoller = troublePoller;
         this.notifier = notifier;
     }
 
@@ -75,7 +75,7 @@ public final class PickScheduler implements AutoCloseable {
             }
             lastLineCount = lineCount;
             if (round % ROUNDS_PER_SLOW_POLL == 0) {
-                troubles.poll();
+                troublePoller.poll();
             }
             long version = picker.version();
             if (version != lastVersion || notifier.hasDueNotifications()) {

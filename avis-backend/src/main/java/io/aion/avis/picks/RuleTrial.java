@@ -50,7 +50,7 @@ public final class RuleTrial {
      * @param since the start of the tested time range
      * @param lines the number of tested lines
      */
-    record Answer(List<PickRules.Line> faults, String since, int lines, List<PickView> picks) {}
+    record Result(List<PickRules.Line> faults, String since, int lines, List<PickView> picks) {}
 
     public RuleTrial(LogWriter writer, BlockIndex index, LogStore store, Clock clock) {
         this.history = new LineHistory(writer, index, store);
@@ -58,12 +58,12 @@ public final class RuleTrial {
     }
 
     /** Tests the rules in the given file content. Runs one test at a time, to limit CPU use. */
-    synchronized Answer run(byte[] content) throws InterruptedException {
+    synchronized Result run(byte[] content) throws InterruptedException {
         PickRulesFile.ParseResult parsed = PickRulesFile.parse(content);
         List<PickRules.Line> faults = new ArrayList<>(PickRules.Line.of(parsed.faults()));
         long now = clock.millis();
         if (parsed.rules().isEmpty()) {
-            return new Answer(faults, formatTimestamp(now - DAY_MILLIS), 0, List.of());
+            return new Result(faults, formatTimestamp(now - DAY_MILLIS), 0, List.of());
         }
         List<PickRule> rules = parsed.rules().get();
         history.awaitStored();
@@ -75,7 +75,7 @@ public final class RuleTrial {
         }
     }
 
-    private Answer run(List<PickRule> rules, long now, List<PickRules.Line> faults) {
+    private Result run(List<PickRule> rules, long now, List<PickRules.Line> faults) {
         List<Block> blocks = history.newestBlocks(
                 block -> block.arrivedAt() >= now - DAY_MILLIS && rules.stream().anyMatch(rule -> rule.appliesTo(block.service())),
                 MAX_LINES);
@@ -111,7 +111,7 @@ public final class RuleTrial {
                     trial.page(new PickView.Period(since, now + 1, now), true).picks());
         }
         picks.sort(Comparator.comparing(PickView::last).reversed());
-        return new Answer(faults, formatTimestamp(since), lineCount, picks.subList(0, Math.min(MAX_PICKS, picks.size())));
+        return new Result(faults, formatTimestamp(since), lineCount, picks.subList(0, Math.min(MAX_PICKS, picks.size())));
     }
 
     /** Replays a block's lines from the time {@code since} on, and returns their number. */

@@ -59,7 +59,7 @@ public final class RulesController {
 
     /** Returns the picks that the given rules would have produced in the last 24 hours. */
     @PostMapping("/try")
-    RuleTrial.Answer tryOut(@RequestBody(required = false) byte @Nullable [] content) throws InterruptedException {
+    RuleTrial.Result tryOut(@RequestBody(required = false) byte @Nullable [] content) throws InterruptedException {
         return trial.run(content == null ? new byte[0] : content);
     }
 }

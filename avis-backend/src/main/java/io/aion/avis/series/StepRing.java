@@ -69,8 +69,8 @@ final class StepRing {
         long maxDistance = maxDistanceWithoutGap(slots);
         List<Curve.Point> points = new ArrayList<>();
         for (int slot : slots) {
-            boolean gap = !points.isEmpty() && startTimes[slot] - points.getLast().at() > maxDistance;
-            points.add(new Curve.Point(startTimes[slot], mins[slot], means[slot], maxes[slot], gap));
+            boolean hasGap = !points.isEmpty() && startTimes[slot] - points.getLast().at() > maxDistance;
+            points.add(new Curve.Point(startTimes[slot], mins[slot], means[slot], maxes[slot], hasGap));
         }
         return new Curve(now - spanMillis, now, stepMillis, points);
     }

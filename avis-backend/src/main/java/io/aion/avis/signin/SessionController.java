@@ -100,16 +100,16 @@ public final class SessionController {
     /** Signs in. Always creates a new session. */
     @PostMapping
     public ResponseEntity<SessionView> signIn(
-            @RequestBody Credentials shown, HttpServletRequest request, HttpServletResponse response) {
+            @RequestBody Credentials credentials, HttpServletRequest request, HttpServletResponse response) {
         Caller caller = callers.resolve(request);
         if (!caller.remote()) {
             throw ProblemException.conflict(
                     "nobody signs in on the machine itself; 'aionctl web' prints an address that allows" + " changes");
         }
         requireEncryption(caller, settings);
-        SignedInPerson person = shown.code().isEmpty()
-                ? audit.runAudited(shown.name(), caller, "password", () -> authenticateByPassword(shown, caller))
-                : audit.runAudited("", caller, "code", () -> authenticateByCode(shown.code()));
+        SignedInPerson person = credentials.code().isEmpty()
+                ? audit.runAudited(credentials.name(), caller, "password", () -> authenticateByPassword(credentials, caller))
+                : audit.runAudited("", caller, "code", () -> authenticateByCode(credentials.code()));
         SessionAuthentication.currentSession().ifPresent(sessions::end);
         Sessions.OpenedSession opened = sessions.open(person);
         SessionCookie.SESSION.set(response, opened.id(), caller.encrypted());

@@ -97,7 +97,7 @@ public final class SignInFilter extends OncePerRequestFilter {
                         && !OpenPath.isAmbiguous(path)
                         && (pageFiles.contains(path) || path.startsWith(ACTUATOR_PREFIX))
                 || isStaticKanban(path) && !caller.proxied()
-                || isLegacyOpen(request, path) && !providers.hasAny() && !users.everHadUsers();
+                || isLegacyOpen(request, path) && !providers.hasAny() && !users.hasEverHadUsers();
     }
 
     /** Returns whether the request needed no token before AION had sign-in. */

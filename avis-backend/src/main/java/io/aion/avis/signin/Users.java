@@ -61,7 +61,7 @@ public final class Users {
     }
 
     /** Returns whether a user was ever created. Removing the last user must not reopen anonymous access. */
-    boolean everHadUsers() {
+    boolean hasEverHadUsers() {
         return mainFile.lastModified().isPresent();
     }
 

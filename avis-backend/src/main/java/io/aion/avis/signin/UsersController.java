@@ -61,15 +61,15 @@ public final class UsersController {
 
     /** Adds a user, or changes a user's role and password. Ends that user's sessions. */
     @PutMapping("/{name}")
-    public UserView put(@PathVariable String name, @RequestBody NewUser asked) {
+    public UserView put(@PathVariable String name, @RequestBody NewUser newUser) {
         String userName = User.name(name)
                 .orElseThrow(() -> ProblemException.badRequest(
                         "a name has up to 64 letters and figures, and may have . _ - and @ among them"));
-        Role role = Role.fromName(asked.role())
+        Role role = Role.fromName(newUser.role())
                 .orElseThrow(() -> ProblemException.badRequest(
                         "the role must be screen, who only uses your pages, viewer, who reads, or"
-                                + " operator, who may change everything; it is '" + asked.role() + "'"));
-        User user = new User(userName, role, passwords.hash(asked.password()));
+                                + " operator, who may change everything; it is '" + newUser.role() + "'"));
+        User user = new User(userName, role, passwords.hash(newUser.password()));
         users.put(user);
         sessions.endSessionsOf(userName);
         pageSignIn.endSessionsOf(userName);

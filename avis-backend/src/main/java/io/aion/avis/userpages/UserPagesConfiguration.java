@@ -32,7 +32,7 @@ public class UserPagesConfiguration {
             ServiceLocations services,
             TroubleReader troubles,
             PageSignIn signIn,
-            PageFiles built,
+            PageFiles frontendFiles,
             AuditLog audit,
             Clock clock) {
         AionHome home = new AionHome(properties.home());
@@ -47,14 +47,14 @@ public class UserPagesConfiguration {
                 services,
                 troubles,
                 signIn,
-                built,
+                frontendFiles,
                 audit,
                 clock);
     }
 
     @Bean
-    SeriesStore pageSeries(PageDependencies surroundings) {
-        return new SeriesStore(surroundings.stateFolder().resolve("curves"), surroundings.clock());
+    SeriesStore pageSeries(PageDependencies dependencies) {
+        return new SeriesStore(dependencies.stateFolder().resolve("curves"), dependencies.clock());
     }
 
     @Bean

@@ -67,17 +67,17 @@ final class ForwardHandshake {
         } else if (!settings.passwordsByUser().isEmpty() && !isValidUser(ping[4], ping[5])) {
             rejectionReason = "username/password mismatch";
         }
-        String reason = rejectionReason;
+        String finalReason = rejectionReason;
         String name = new String(ping[1], StandardCharsets.UTF_8).equals(SERVER_NAME) ? ALTERNATE_SERVER_NAME : SERVER_NAME;
         byte[] serverName = name.getBytes(StandardCharsets.UTF_8);
         send(
                 out,
                 packer -> packer.packArrayHeader(5)
                         .packString("PONG")
-                        .packBoolean(reason.isEmpty())
-                        .packString(reason)
-                        .packString(reason.isEmpty() ? name : "")
-                        .packString(reason.isEmpty() ? digest(ping[2], serverName, nonce, key) : ""));
+                        .packBoolean(finalReason.isEmpty())
+                        .packString(finalReason)
+                        .packString(finalReason.isEmpty() ? name : "")
+                        .packString(finalReason.isEmpty() ? digest(ping[2], serverName, nonce, key) : ""));
         return rejectionReason;
     }
 

@@ -59,17 +59,17 @@ public record LogRetention(long maxAgeMillis, long maxBytes) {
         Map<String, List<Block>> blocksByService = index.snapshot();
         List<Block> removed = new ArrayList<>();
         PriorityQueue<BlockQueue> bySize = new PriorityQueue<>(
-                Comparator.<BlockQueue>comparingLong(service -> service.bytes).reversed());
+                Comparator.<BlockQueue>comparingLong(queue -> queue.bytes).reversed());
         Map<Long, Long> arrivalById = arrivalTimes(blocksByService, now);
         long bytes = 0;
         for (List<Block> blocks : blocksByService.values()) {
-            BlockQueue service = new BlockQueue(blocks);
-            while (!service.blocks.isEmpty()
-                    && arrivalById.getOrDefault(service.blocks.getFirst().id(), now) < now - maxAgeMillis) {
-                removed.add(service.removeOldest());
+            BlockQueue queue = new BlockQueue(blocks);
+            while (!queue.blocks.isEmpty()
+                    && arrivalById.getOrDefault(queue.blocks.getFirst().id(), now) < now - maxAgeMillis) {
+                removed.add(queue.removeOldest());
             }
-            bytes += service.bytes;
-            bySize.add(service);
+            bytes += queue.bytes;
+            bySize.add(queue);
         }
         // Free a little extra space, so that not every write triggers a deletion.
         long targetBytes = bytes > maxBytes ? maxBytes - maxBytes / MARGIN_DIVISOR : maxBytes;

@@ -42,7 +42,7 @@ public final class LineContextSearch {
      * @return the lines, or empty if the requested line is no longer stored
      * @throws DataAccessException if the store is unreachable
      */
-    Optional<LineView.Around> findContext(LineId hit, int limit, boolean allServices) {
+    Optional<LineView.LineContext> findContext(LineId hit, int limit, boolean allServices) {
         Optional<StoredLine> line = readBlock(hit.blockId()).stream()
                 .filter(stored -> stored.sequence() == hit.sequence())
                 .findFirst();
@@ -58,7 +58,7 @@ public final class LineContextSearch {
     }
 
     /** Returns the next page of context in one direction, or empty if {@code pageToken} is invalid. */
-    Optional<LineView.Around> nextPage(LineId hit, String pageToken, int limit, boolean allServices) {
+    Optional<LineView.LineContext> nextPage(LineId hit, String pageToken, int limit, boolean allServices) {
         Matcher parts = PAGE_TOKEN.matcher(pageToken);
         return parts.matches()
                 ? LineId.parse(parts.group(2)).map(from -> {
@@ -71,9 +71,9 @@ public final class LineContextSearch {
     }
 
     /** Builds the response, with the page tokens for older and newer lines unless they are omitted. */
-    private static LineView.Around toResponse(LineId hit, List<StoredLine> lines, boolean omitOlderToken, boolean omitNewerToken) {
+    private static LineView.LineContext toResponse(LineId hit, List<StoredLine> lines, boolean omitOlderToken, boolean omitNewerToken) {
         List<LineView> views = LineView.of(lines);
-        return new LineView.Around(
+        return new LineView.LineContext(
                 views,
                 hit.format(),
                 omitOlderToken || views.isEmpty() ? null : "older-" + views.getFirst().id(),

@@ -42,7 +42,7 @@ record LineView(String id, String at, String service, int number, String stream,
      * @param older the value of the parameter {@code page} for earlier lines, or {@code null} if there are none
      * @param newer the value of the parameter {@code page} for later lines, or {@code null} if there are none
      */
-    record Around(
+    record LineContext(
             List<LineView> lines,
             String hit,
             @Nullable String older,
@@ -53,12 +53,12 @@ record LineView(String id, String at, String service, int number, String stream,
      *
      * @param left the number of lines that were skipped because they arrived too fast
      */
-    record News(List<LineView> lines, long left) {}
+    record LineBatch(List<LineView> lines, long left) {}
 
     /** The number, size and time range of a service's stored lines. */
-    record Share(String service, long lines, long bytes, String oldest, String newest) {
-        static Share of(BlockIndex.ServiceUsage share) {
-            return new Share(share.service(), share.lines(), share.bytes(), formatTimestamp(share.oldestTimestamp()), formatTimestamp(share.newestArrival()));
+    record ServiceUsage(String service, long lines, long bytes, String oldest, String newest) {
+        static ServiceUsage of(BlockIndex.ServiceUsage usage) {
+            return new ServiceUsage(usage.service(), usage.lines(), usage.bytes(), formatTimestamp(usage.oldestTimestamp()), formatTimestamp(usage.newestArrival()));
         }
     }
 

@@ -55,7 +55,7 @@ public final class LiveLineBroadcaster implements LineListener {
         }
 
         /** Returns the lines since the previous call. If there are none, waits up to {@code timeoutMillis} for some. */
-        LineView.News poll(long timeoutMillis) throws InterruptedException {
+        LineView.LineBatch poll(long timeoutMillis) throws InterruptedException {
             List<StoredLine> lines;
             long skippedCount;
             synchronized (this) {
@@ -66,7 +66,7 @@ public final class LiveLineBroadcaster implements LineListener {
                 droppedCount = 0;
             }
             // Convert outside the lock, so that writers are not blocked.
-            return new LineView.News(LineView.of(lines), skippedCount);
+            return new LineView.LineBatch(LineView.of(lines), skippedCount);
         }
 
         @Override

@@ -82,7 +82,7 @@ public final class LogController {
 
     /** Returns a log line with the lines before and after it, from the same service or from all services. */
     @GetMapping("/{id}")
-    LineView.Around around(
+    LineView.LineContext around(
             @PathVariable String id,
             @RequestParam(defaultValue = "50") int lines,
             @RequestParam(defaultValue = "") String page,
@@ -106,8 +106,8 @@ public final class LogController {
 
     /** Lists the services that have stored lines, including those that no longer run. */
     @GetMapping("/services")
-    List<LineView.Share> services() throws InterruptedException {
-        return readStore(() -> index.usage().stream().map(LineView.Share::of).toList());
+    List<LineView.ServiceUsage> services() throws InterruptedException {
+        return readStore(() -> index.usage().stream().map(LineView.ServiceUsage::of).toList());
     }
 
     private <T> T readStore(Supplier<T> query) throws InterruptedException {
@@ -130,7 +130,7 @@ public final class LogController {
 
     /** Streams new log lines as server-sent events. */
     @GetMapping("/events")
-    @ResponseType(value = LineView.News.class, mediaType = "text/event-stream")
+    @ResponseType(value = LineView.LineBatch.class, mediaType = "text/event-stream")
     void events(
             @QueryParameterNames({"text", "service", "number", "level"}) @RequestParam MultiValueMap<String, String> parameters,
             HttpServletResponse response)
@@ -139,7 +139,7 @@ public final class LogController {
         try (LiveLineBroadcaster.LineSubscription subscription = broadcaster.subscribe(query)) {
             awaitWrites();
             eventStreams.serve(response, events -> {
-                LineView.News batch = subscription.poll(POLL_TIMEOUT_MILLIS);
+                LineView.LineBatch batch = subscription.poll(POLL_TIMEOUT_MILLIS);
                 if (!batch.lines().isEmpty()) {
                     events.sendNamed("lines", json.writeValueAsBytes(batch));
                     Thread.sleep(MIN_EVENT_INTERVAL_MILLIS);

@@ -121,9 +121,9 @@ public final class PickChanges {
     public void split(String id, int position) throws InvalidPickChangeException {
         GroupRef ref = find(id).orElseThrow(() -> new InvalidPickChangeException("there is no group " + id));
         ServicePicks service = ref.service();
-        int shownGroupId = ref.group().displayId();
-        if (service.groups().displayedUnder(shownGroupId).size() > 1) {
-            service.groups().unmerge(shownGroupId);
+        int displayId = ref.group().displayId();
+        if (service.groups().displayedUnder(displayId).size() > 1) {
+            service.groups().unmerge(displayId);
         } else {
             String[] words = ref.group().pattern().split(" ", -1);
             if (position < 0 || position >= words.length || !words[position].contains(LineTokenizer.WILDCARD)) {

@@ -39,10 +39,10 @@ final class PickReasons {
      *
      * @param firstSeenAt when the service was first seen, in epoch milliseconds
      */
-    static @Nullable RatedReason forEntry(LogicalEntry entry, MessageGroup group, BurstCounter rate, long now, long firstSeenAt) {
+    static @Nullable RatedReason forEntry(LogicalEntry entry, MessageGroup group, BurstCounter burstCounter, long now, long firstSeenAt) {
         PickSeverity severity = entry.level() == LineLevel.WARNING || !entry.isError() ? PickSeverity.WARNING : PickSeverity.ERROR;
         // The group's current count as a multiple of its earlier peak, or 0 if there is no burst.
-        int factor = rate.burstFactor(MIN_BURST_ENTRIES);
+        int factor = burstCounter.burstFactor(MIN_BURST_ENTRIES);
         if (factor > 0) {
             return new RatedReason(new PickReason(ReasonCode.OFTEN, Map.of(FACTOR_KEY, factor)), severity);
         }

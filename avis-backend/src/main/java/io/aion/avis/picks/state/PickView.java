@@ -43,7 +43,7 @@ public record PickView(
         int count,
         String first,
         String last,
-        Why reason,
+        ReasonView reason,
         String pattern,
         String text,
         List<Line> context,
@@ -69,9 +69,9 @@ public record PickView(
                     .reversed());
 
     /** The reason for a pick. */
-    public record Why(String code, Map<String, Object> values) {
-        static Why of(PickReason reason) {
-            return new Why(reason.code().apiName(), reason.values());
+    public record ReasonView(String code, Map<String, Object> values) {
+        static ReasonView of(PickReason reason) {
+            return new ReasonView(reason.code().apiName(), reason.values());
         }
     }
 
@@ -176,7 +176,7 @@ public record PickView(
                 Arrays.stream(counts).sum(),
                 toIsoTime(picks.stream().mapToLong(Pick::first).min().orElseThrow()),
                 toIsoTime(latest.last()),
-                Why.of(worst.reason()),
+                ReasonView.of(worst.reason()),
                 pattern(shownGroup),
                 latest.text(),
                 latest.context().stream().map(Line::of).toList(),

@@ -227,12 +227,12 @@ public final class Picks {
 
     /** Returns a service's picks in the period. Merged groups have the same display id, and share one view. */
     private static List<PickView> views(ServicePicks service, PickView.Period period) {
-        Map<Integer, List<MessageGroup>> groupsByShownId = new HashMap<>();
+        Map<Integer, List<MessageGroup>> groupsByDisplayId = new HashMap<>();
         for (MessageGroup group : service.groups().all()) {
-            groupsByShownId.computeIfAbsent(group.displayId(), id -> new ArrayList<>()).add(group);
+            groupsByDisplayId.computeIfAbsent(group.displayId(), id -> new ArrayList<>()).add(group);
         }
         List<PickView> views = new ArrayList<>();
-        groupsByShownId.forEach((id, groups) -> {
+        groupsByDisplayId.forEach((id, groups) -> {
             PickView view = PickView.of(service, service.groups().get(id).orElse(groups.getFirst()), groups, period);
             if (view != null) {
                 views.add(view);

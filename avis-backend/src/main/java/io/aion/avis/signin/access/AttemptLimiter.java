@@ -48,9 +48,9 @@ public final class AttemptLimiter {
             return false;
         }
         if (!address.isEmpty()) {
-            add(addressKey(address));
+            recordAttempt(addressKey(address));
         }
-        add(userKey(user));
+        recordAttempt(userKey(user));
         return true;
     }
 
@@ -75,7 +75,7 @@ public final class AttemptLimiter {
         return times.size();
     }
 
-    private void add(String key) {
+    private void recordAttempt(String key) {
         // Remove and insert the key again, so that it moves to the end of the map.
         Deque<Instant> times = attemptTimes.remove(key);
         while (attemptTimes.size() >= limits.maxTracked()) {

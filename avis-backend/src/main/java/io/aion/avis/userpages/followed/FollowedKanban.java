@@ -102,15 +102,15 @@ public final class FollowedKanban {
     }
 
     /** Adapts the retained data to the pages of a services.yml. Returns whether the pages need any data. */
-    public synchronized boolean configure(ServicesFile config) {
-        followedServices = collect(config, UserPage::followedServices);
+    public synchronized boolean configure(ServicesFile servicesFile) {
+        followedServices = collect(servicesFile, UserPage::followedServices);
         fields = collect(
-                config,
+                servicesFile,
                 page -> page.readings().stream().map(ShowItem.Reading::field).toList());
         latestData.keepOnly(followedServices, fields);
-        curveFields = collect(config, UserPage::curveFields);
-        thingFields = collectRepeated(config, ThingField::of);
-        thingCurveFields = collectRepeated(config, ThingField::curvesOf);
+        curveFields = collect(servicesFile, UserPage::curveFields);
+        thingFields = collectRepeated(servicesFile, ThingField::of);
+        thingCurveFields = collectRepeated(servicesFile, ThingField::curvesOf);
         latestData.things().keepOnly(thingFields);
         updateCurves();
         sourceServices = new HashSet<>(followedServices);

@@ -61,7 +61,7 @@ public final class ThingValues {
         Map<String, Entry> entries = entries(field);
         Entry existing = entries.get(thing.name());
         // A new thing needs a free slot. A known thing takes the value only if the value is not outdated.
-        if (existing == null ? !tryFreeSlot(entries, now) : !existing.value().isReplacedBy(at, now)) {
+        if (existing == null ? !ensureFreeSlot(entries, now) : !existing.value().isReplacedBy(at, now)) {
             return false;
         }
         FieldValue previousValue = existing == null ? null : existing.value();
@@ -111,7 +111,7 @@ public final class ThingValues {
     }
 
     /** Evicts a long-silent thing if the limit is reached, and returns whether another thing fits. */
-    private static boolean tryFreeSlot(Map<String, Entry> entries, long now) {
+    private static boolean ensureFreeSlot(Map<String, Entry> entries, long now) {
         if (entries.size() >= MAX_THINGS) {
             Entry oldest = Collections.min(
                     entries.values(),

@@ -196,15 +196,15 @@ public final class KanbanFeed implements AutoCloseable {
     }
 
     /**
-     * Stops the reader if no browser has used it recently. If {@code closing} is set, stops it in any case and
+     * Stops the reader if no browser has used it recently. If {@code isClosing} is set, stops it in any case and
      * permanently.
      */
-    private void stopReader(boolean closing) {
+    private void stopReader(boolean isClosing) {
         LogFollower followerToClose;
         synchronized (this) {
-            closed |= closing;
+            closed |= isClosing;
             followerToClose = follower;
-            if (followerToClose == null || !closing && isRecentlyUsed()) {
+            if (followerToClose == null || !isClosing && isRecentlyUsed()) {
                 return;
             }
             follower = null;

@@ -31,8 +31,8 @@ public record PlantAlarm(
         String text,
         String since,
         JsonNode by,
-        @Nullable Seen seen,
-        @Nullable Shelved shelved,
+        @Nullable Acknowledgement seen,
+        @Nullable Shelving shelved,
         @Nullable String sender,
         @Nullable JsonNode value,
         @Nullable Long measured) {
@@ -46,10 +46,10 @@ public record PlantAlarm(
             .thenComparing(PlantAlarm::since, Comparator.reverseOrder());
 
     /** An acknowledgement. {@code user} is empty on a page without sign-in. */
-    public record Seen(String user, Instant at) {}
+    public record Acknowledgement(String user, Instant at) {}
 
     /** Who has shelved an alarm, until when, and why. */
-    public record Shelved(String user, Instant until, String reason) {}
+    public record Shelving(String user, Instant until, String reason) {}
 
     /** Returns an id that stays the same until the alarm is raised again. */
     public String id() {
@@ -78,7 +78,7 @@ public record PlantAlarm(
                 .set("by", by);
     }
 
-    PlantAlarm withSeen(Seen ack) {
+    PlantAlarm withSeen(Acknowledgement ack) {
         return new PlantAlarm(service, number, state, priority, text, since, by, ack, shelved, sender, value, measured);
     }
 }

@@ -19,7 +19,7 @@ final class SeenAlarms {
 
     private static final Logger LOG = LoggerFactory.getLogger(SeenAlarms.class);
 
-    private final Map<String, Seen> acksByAlarmId = new HashMap<>();
+    private final Map<String, StoredAck> acksByAlarmId = new HashMap<>();
 
     /**
      * A stored acknowledgement.
@@ -27,13 +27,13 @@ final class SeenAlarms {
      * @param at the time, in epoch milliseconds
      * @param user the user, or empty on a page without sign-in
      */
-    record Seen(long at, String user) {}
+    record StoredAck(long at, String user) {}
 
     SeenAlarms(AtomicFile file) {
         try {
             String text = file.read();
             if (!text.isEmpty()) {
-                acksByAlarmId.putAll(JsonMapper.shared().readValue(text, new TypeReference<Map<String, Seen>>() {}));
+                acksByAlarmId.putAll(JsonMapper.shared().readValue(text, new TypeReference<Map<String, StoredAck>>() {}));
             }
         } catch (IOException | JacksonException e) {
             LOG.warn("no alarm counts as seen, because {} can't be read: {}", file, e.getClass());
@@ -42,7 +42,7 @@ final class SeenAlarms {
 
     /** Adds an acknowledgement from before the upgrade to the alarm, if there is one. */
     PlantAlarm withLegacyAck(PlantAlarm alarm) {
-        Seen ack = acksByAlarmId.get(alarm.id());
-        return ack == null ? alarm : alarm.withSeen(new PlantAlarm.Seen(ack.user(), Instant.ofEpochMilli(ack.at())));
+        StoredAck ack = acksByAlarmId.get(alarm.id());
+        return ack == null ? alarm : alarm.withSeen(new PlantAlarm.Acknowledgement(ack.user(), Instant.ofEpochMilli(ack.at())));
     }
 }

@@ -37,7 +37,7 @@ public final class ServiceCalls {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(12);
 
     /** The maximum wait for more data of a response. Event streams send data at least every 10 s. */
-    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
 
     private static final byte[] NO_BODY = {};
     private static final String STATUS_KANBAN = "status-kanban";
@@ -159,7 +159,7 @@ public final class ServiceCalls {
                 dependencies.serviceLocations().addressOf(service).orElseThrow(() -> ProblemException.unavailable("AION is starting"));
         try {
             ServiceRequest request = new ServiceRequest(method, address + path, REQUEST_TIMEOUT)
-                    .readTimeout(IDLE_TIMEOUT)
+                    .readTimeout(READ_TIMEOUT)
                     .token(dependencies.token())
                     .body(body);
             headers.forEach(request::header);

@@ -57,7 +57,7 @@ public final class TopicWatches implements AutoCloseable {
 
     /** Triggers a new read after a page has changed the topic. */
     public synchronized void markChanged(String topic) {
-        Optional.ofNullable(watches.get(topic)).ifPresent(watch -> watch.changeSignal.release());
+        Optional.ofNullable(watches.get(topic)).ifPresent(watch -> watch.readTrigger.release());
     }
 
     @Override
@@ -78,7 +78,7 @@ public final class TopicWatches implements AutoCloseable {
 
         private final String topic;
         /** Released when the topic may have changed, which ends the wait for the next poll. */
-        private final Semaphore changeSignal = new Semaphore(0);
+        private final Semaphore readTrigger = new Semaphore(0);
 
         private long lastUsedNanos;
         private volatile TopicListing listing = new TopicListing("", "");
@@ -92,14 +92,14 @@ public final class TopicWatches implements AutoCloseable {
                     Thread.ofVirtual().name("page topic events " + topic).start(this::listen);
             try {
                 while (continueOrRemove(this)) {
-                    changeSignal.drainPermits();
+                    readTrigger.drainPermits();
                     TopicListing latest = read();
                     if (!latest.equals(listing)) {
                         listing = latest;
                         changes.raise();
                     }
                     Thread.sleep(latest.problem().isEmpty() ? MIN_READ_INTERVAL : POLL_INTERVAL);
-                    changeSignal.tryAcquire(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                    readTrigger.tryAcquire(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -132,11 +132,11 @@ public final class TopicWatches implements AutoCloseable {
                 byte[] ignored = new byte[8192];
                 // The content of an event does not matter: any data triggers a new read of the topic.
                 while (events.body().read(ignored) >= 0) {
-                    changeSignal.release();
+                    readTrigger.release();
                 }
             } catch (IOException | ErrorResponseException e) {
                 // The next read of the topic reports the error.
-                changeSignal.release();
+                readTrigger.release();
             }
         }
     }

@@ -39,7 +39,7 @@ public final class PageMetadata {
      * requests could be cut short if the browser disconnects.
      */
     public static JsonNode parseAlarmIds(InputStream body) throws IOException {
-        return read(body.readNBytes(1 << 20));
+        return readJson(body.readNBytes(1 << 20));
     }
 
     public static JsonNode parse(byte[] json) {
@@ -47,10 +47,10 @@ public final class PageMetadata {
             throw ProblemResponses.of(
                     HttpStatus.CONTENT_TOO_LARGE, "metadata from a page may have 64 KiB; send more as a file");
         }
-        return read(json);
+        return readJson(json);
     }
 
-    private static JsonNode read(byte[] json) {
+    private static JsonNode readJson(byte[] json) {
         try {
             return JsonMapper.shared().readTree(json);
         } catch (JacksonException e) {

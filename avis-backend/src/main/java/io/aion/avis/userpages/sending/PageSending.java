@@ -43,7 +43,7 @@ public final class PageSending {
 
     private static final Logger LOG = LoggerFactory.getLogger(PageSending.class);
     private static final int MAX_CONCURRENT_SENDS = 16;
-    private static final int MAX_WAIT_SECONDS = 5;
+    private static final int PERMIT_TIMEOUT_SECONDS = 5;
     private static final int MAX_FILES = 100;
     /** The maximum file name length in characters, so that any name fits into 255 bytes. */
     private static final int MAX_FILE_NAME_LENGTH = 60;
@@ -53,7 +53,7 @@ public final class PageSending {
     private final UserPage page;
     private final Path dataDir;
     private final PipelineAccess pipeline;
-    private final Semaphore permits = new Semaphore(MAX_CONCURRENT_SENDS, true);
+    private final Semaphore sendPermits = new Semaphore(MAX_CONCURRENT_SENDS, true);
 
     public PageSending(UserPage page, Path dataDir, PipelineAccess pipeline) {
         this.page = page;
@@ -93,20 +93,20 @@ public final class PageSending {
                 throw ProblemException.unavailable("RabbitMQ does not answer; nothing was sent");
             }
         }
-        if (!permits.tryAcquire(MAX_WAIT_SECONDS, TimeUnit.SECONDS)) {
+        if (!sendPermits.tryAcquire(PERMIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             throw ProblemResponses.of(
                     HttpStatus.TOO_MANY_REQUESTS, MAX_CONCURRENT_SENDS + " kanban of this page are on their way already");
         }
         try {
             InputStream body = new BufferedInputStream(request.getInputStream());
-            JsonNode header = PageMetadata.parse(firstLine(body));
+            JsonNode header = PageMetadata.parse(readFirstLine(body));
             String flowId = send(service, instanceNumber, user, header, body, contentLength);
             if (replyService != null) {
                 pipeline.feed().trackReply(page, new ReplyTracker(flowId, service, instanceNumber, replyService));
             }
             return new SentPageKanban(flowId, service + " " + instanceNumber + ", flow " + flowId + auditedValues(service, header));
         } finally {
-            permits.release();
+            sendPermits.release();
         }
     }
 
@@ -166,7 +166,7 @@ public final class PageSending {
         }
     }
 
-    private static byte[] firstLine(InputStream body) throws IOException {
+    private static byte[] readFirstLine(InputStream body) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         for (int nextByte = body.read();
                 nextByte >= 0 && nextByte != '\n' && line.size() <= PageMetadata.MAX_BYTES;

@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class PageStatics {
 
     private static final Pattern STATIC_KANBAN_ID = Pattern.compile("[0-9]{1,18}-[0-9]{1,18}");
-    private static final int MAX_WAIT_SECONDS = 5;
+    private static final int PERMIT_TIMEOUT_SECONDS = 5;
     /**
      * The estimated overhead of each entry. When the status-kanban service lists a topic, it adds an id and the empty
      * kanban fields to each entry's metadata.
@@ -111,7 +111,7 @@ public final class PageStatics {
     }
 
     private void acquirePermit() throws InterruptedException {
-        if (!permit.tryAcquire(MAX_WAIT_SECONDS, TimeUnit.SECONDS)) {
+        if (!permit.tryAcquire(PERMIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             throw ProblemResponses.of(
                     HttpStatus.TOO_MANY_REQUESTS, "too many calls of this page wait for static kanban");
         }

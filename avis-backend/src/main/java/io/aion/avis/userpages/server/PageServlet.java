@@ -72,7 +72,7 @@ public final class PageServlet extends HttpServlet {
     private final PageStatics statics;
     private final PageShow show;
     /** Supplies the version of the page's code. Open browsers reload when it changes. */
-    private final Supplier<String> version;
+    private final Supplier<String> versionSupplier;
     private final SignInForm signInForm;
     private final CallRateLimiter rateLimiter;
     /** Limits the page's open WebSockets. */
@@ -86,7 +86,7 @@ public final class PageServlet extends HttpServlet {
         sending = new PageSending(page, dependencies.home().data(), pipeline);
         statics = new PageStatics(page, pipeline);
         show = new PageShow(page, dependencies.home().data(), pipeline, dependencies.clock());
-        version = page.folder().isEmpty()
+        versionSupplier = page.folder().isEmpty()
                 ? () -> dependencies.frontendFiles().contentHash(SCREEN_HTML)
                 : new PageVersion(dependencies.servicesDir().resolve(page.folder()))::current;
         signInForm = new SignInForm(page, dependencies.signIn());
@@ -181,7 +181,7 @@ public final class PageServlet extends HttpServlet {
                                 dependencies,
                                 pipeline,
                                 browserPermits,
-                                () -> new PageUpdates(page, pipeline, show, version, dependencies.clock()))
+                                () -> new PageUpdates(page, pipeline, show, versionSupplier, dependencies.clock()))
                         .accept(request, response);
             case "GET file", "HEAD file" -> relayFile(request, response);
             case "POST send/" -> writeJson(response, authorizeChanges(request).send(sending, name));

@@ -55,7 +55,7 @@ final class PageUpdates implements AutoCloseable {
     private final PipelineAccess pipeline;
     private final KanbanFeed feed;
     private final PageShow show;
-    private final Supplier<String> version;
+    private final Supplier<String> versionSupplier;
     private final Clock clock;
     private final Map<String, TopicWatches.TopicListing> sentTopics = new HashMap<>();
     private final Set<String> answeredFlows = new HashSet<>();
@@ -79,9 +79,9 @@ final class PageUpdates implements AutoCloseable {
     private String problemCode = "";
     private String problemDetail = "";
 
-    PageUpdates(UserPage page, PipelineAccess pipeline, PageShow show, Supplier<String> version, Clock clock) {
+    PageUpdates(UserPage page, PipelineAccess pipeline, PageShow show, Supplier<String> versionSupplier, Clock clock) {
         this.show = show;
-        this.version = version;
+        this.versionSupplier = versionSupplier;
         this.page = page;
         this.pipeline = pipeline;
         this.clock = clock;
@@ -127,7 +127,7 @@ final class PageUpdates implements AutoCloseable {
                 .put("maxSize", page.maxSize())
                 .put("problem", problemCode)
                 .put("detail", problemDetail)
-                .put("version", version.get())
+                .put("version", versionSupplier.get())
                 .put("missed", !servicesWithGap.isEmpty())
                 .toString();
         if (isHeartbeat || !newState.equals(sentStateJson)) {

@@ -26,7 +26,7 @@ final class PageVersion {
 
     PageVersion(Path folder) {
         this.folder = folder;
-        lastHash = hashCodeFiles();
+        lastHash = computeCodeHash();
         stableHash = lastHash;
     }
 
@@ -34,7 +34,7 @@ final class PageVersion {
     synchronized String current() {
         if (System.nanoTime() - lastScanNanos >= SCAN_INTERVAL.toNanos()) {
             lastScanNanos = System.nanoTime();
-            long hash = hashCodeFiles();
+            long hash = computeCodeHash();
             stableHash = hash == lastHash && hash != 0 ? hash : stableHash;
             lastHash = hash;
         }
@@ -42,7 +42,7 @@ final class PageVersion {
     }
 
     /** Hashes the names, sizes and times of the code files. Returns 0 if the folder is missing or has none. */
-    private long hashCodeFiles() {
+    private long computeCodeHash() {
         try {
             CodeFileHasher hasher = new CodeFileHasher(folder.toRealPath());
             Files.walkFileTree(hasher.root, hasher);

@@ -87,14 +87,14 @@ final class SignInForm {
     }
 
     void show(HttpServletRequest request, HttpServletResponse response, String problem) throws IOException {
-        requireSignInPage();
+        requireSignInEnabled();
         // Use the browser's first supported language, as the generated dashboards do.
         String language = Collections.list(request.getLocales()).stream()
                 .map(Locale::getLanguage)
                 .filter(List.of("en", "ja")::contains)
                 .findFirst()
                 .orElse("en");
-        UnaryOperator<String> translate = language.equals("ja") ? SignInForm::inJapanese : text -> text;
+        UnaryOperator<String> translate = language.equals("ja") ? SignInForm::translateToJapanese : text -> text;
         String noUsersHint = signIn.hasUsers(page)
                 ? ""
                 : translate.apply(NO_USERS_HINT).formatted(page.access().name().toLowerCase(Locale.ROOT));
@@ -117,7 +117,7 @@ final class SignInForm {
      * Translates by the longest key that the text starts with. All matching keys are prefixes of the text, so the
      * longest sorts last.
      */
-    private static String inJapanese(String text) {
+    private static String translateToJapanese(String text) {
         return JAPANESE_TEXTS.keySet().stream()
                 .filter(text::startsWith)
                 .max(Comparator.naturalOrder())
@@ -127,7 +127,7 @@ final class SignInForm {
 
     /** Signs in, and redirects back with the session id in the URL fragment, which browsers never send to servers. */
     void submit(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        requireSignInPage();
+        requireSignInEnabled();
         // Browsers post in the form's encoding without naming it, and Tomcat would assume Latin-1.
         request.setCharacterEncoding(StandardCharsets.UTF_8);
         try {
@@ -146,7 +146,7 @@ final class SignInForm {
         }
     }
 
-    private void requireSignInPage() {
+    private void requireSignInEnabled() {
         if (page.access() == UserPage.Access.OPEN) {
             throw ProblemException.notFound("nobody signs in to a page with 'access: open'");
         }

@@ -160,11 +160,11 @@ public final class ShowAlarms {
                 .put("priority", alarm.priority())
                 .put("cleared", alarm.state().equals("cleared"))
                 .put("since", Instant.parse(alarm.since()).toEpochMilli());
-        PlantAlarm.Seen seen = alarm.seen();
+        PlantAlarm.Acknowledgement seen = alarm.seen();
         if (seen != null) {
             json.putObject("seen").put("at", seen.at().toEpochMilli()).put("user", seen.user());
         }
-        PlantAlarm.Shelved shelved = alarm.shelved();
+        PlantAlarm.Shelving shelved = alarm.shelved();
         if (shelved != null) {
             json.putObject("shelved")
                     .put("to", shelved.until().toEpochMilli())

@@ -18,7 +18,7 @@ class SeenAlarmsTest {
         file.write("{\"warm 2026-03-01T06:00:00Z f07\":{\"at\":1000,\"user\":\"night\"}}");
         SeenAlarms earlier = new SeenAlarms(file);
         assertThat(earlier.withLegacyAck(raisedAt("2026-03-01T06:00:00Z")).seen())
-                .isEqualTo(new PlantAlarm.Seen("night", Instant.ofEpochSecond(1)));
+                .isEqualTo(new PlantAlarm.Acknowledgement("night", Instant.ofEpochSecond(1)));
         assertThat(earlier.withLegacyAck(raisedAt("2026-03-02T06:00:00Z")).seen())
                 .isNull();
     }
