@@ -31,7 +31,7 @@ final class BarePair implements ClientPair {
     private final int maxInFlight;
     private final Semaphore inFlightPermits;
     private final int prefetch;
-    private final ConcurrentSkipListSet<Long> unconfirmedTags = new ConcurrentSkipListSet<>();
+    private final ConcurrentSkipListSet<Long> unconfirmedSeqNos = new ConcurrentSkipListSet<>();
 
     /**
      * Connects and declares the topology.
@@ -66,13 +66,13 @@ final class BarePair implements ClientPair {
         senderChannel.addConfirmListener(this::onConfirm, this::onConfirm);
     }
 
-    private void onConfirm(long tag, boolean multiple) {
+    private void onConfirm(long seqNo, boolean multiple) {
         if (multiple) {
-            var confirmedTags = unconfirmedTags.headSet(tag, true);
-            int count = confirmedTags.size();
-            confirmedTags.clear();
+            var confirmedSeqNos = unconfirmedSeqNos.headSet(seqNo, true);
+            int count = confirmedSeqNos.size();
+            confirmedSeqNos.clear();
             inFlightPermits.release(count);
-        } else if (unconfirmedTags.remove(tag)) {
+        } else if (unconfirmedSeqNos.remove(seqNo)) {
             inFlightPermits.release();
         }
     }
@@ -102,7 +102,7 @@ final class BarePair implements ClientPair {
         Arrays.fill(body, (byte) 'x');
         ByteBuffer.wrap(body).putLong(tag);
         inFlightPermits.acquire();
-        unconfirmedTags.add(senderChannel.getNextPublishSeqNo());
+        unconfirmedSeqNos.add(senderChannel.getNextPublishSeqNo());
         // `true` publishes the message as mandatory.
         senderChannel.basicPublish(exchange, "default.1", true, PERSISTENT, body);
     }

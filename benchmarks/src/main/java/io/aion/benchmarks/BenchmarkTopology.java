@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.LongConsumer;
 
 /** An exchange, a queue and a log stream declared for one benchmark, with a pair of AION clients connected to them. */
-record BenchmarkTopology(Connection connection, String name, ClientPair pair) implements AutoCloseable {
+record BenchmarkTopology(Connection connection, String exchangeName, ClientPair pair) implements AutoCloseable {
 
     static BenchmarkTopology declare(ConnectionFactory factory, BrokerAddress broker, String name, int maxInFlight)
             throws Exception {
@@ -50,11 +50,11 @@ record BenchmarkTopology(Connection connection, String name, ClientPair pair) im
     public void close() throws Exception {
         pair.close();
         try (Channel channel = connection.createChannel()) {
-            channel.queueDelete(name + ".queue");
-            channel.queueDelete(name + ".end");
-            channel.queueDelete(name + ".log");
-            channel.exchangeDelete(name);
-            channel.exchangeDelete(name + ".done");
+            channel.queueDelete(exchangeName + ".queue");
+            channel.queueDelete(exchangeName + ".end");
+            channel.queueDelete(exchangeName + ".log");
+            channel.exchangeDelete(exchangeName);
+            channel.exchangeDelete(exchangeName + ".done");
         }
         connection.close();
     }

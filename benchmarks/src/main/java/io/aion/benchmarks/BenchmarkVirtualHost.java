@@ -115,13 +115,13 @@ record BenchmarkVirtualHost(URI management, String name, BrokerAddress broker) i
     }
 
     private int call(String method, String path, String body) throws IOException, InterruptedException {
-        String credentials = Base64.getEncoder()
+        String encodedCredentials = Base64.getEncoder()
                 .encodeToString(String.join(":", credentials(management)).getBytes(StandardCharsets.UTF_8));
         URI uri = URI.create("http://" + management.getHost() + ":" + management.getPort() + "/api" + path);
         return HTTP.send(
                         HttpRequest.newBuilder(uri)
                                 .timeout(Duration.ofSeconds(30))
-                                .header("Authorization", "Basic " + credentials)
+                                .header("Authorization", "Basic " + encodedCredentials)
                                 .header("Content-Type", "application/json")
                                 .method(method, HttpRequest.BodyPublishers.ofString(body))
                                 .build(),

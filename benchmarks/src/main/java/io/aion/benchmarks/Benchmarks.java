@@ -144,9 +144,9 @@ public final class Benchmarks {
     }
 
     private static MetricSamples percentileMillis(List<List<Histogram>> rounds, int pairIndex, double percentile) {
-        MetricSamples figures = new MetricSamples();
-        rounds.forEach(round -> figures.add(round.get(pairIndex).getValueAtPercentile(percentile) / NANOS_PER_MILLI));
-        return figures;
+        MetricSamples samples = new MetricSamples();
+        rounds.forEach(round -> samples.add(round.get(pairIndex).getValueAtPercentile(percentile) / NANOS_PER_MILLI));
+        return samples;
     }
 
     private void measureThroughput() throws Exception {
@@ -182,7 +182,7 @@ public final class Benchmarks {
         return ProcessHandle.current().info().totalCpuDuration().orElseThrow();
     }
 
-    private static void compareRates(ClientPair aion, ClientPair bare, int inFlight, int bytes) throws Exception {
+    private static void compareRates(ClientPair aion, ClientPair bare, int maxInFlight, int bytes) throws Exception {
         int count = 20_000;
         ThroughputMeter aionMeter = new ThroughputMeter();
         ThroughputMeter bareMeter = new ThroughputMeter();
@@ -200,7 +200,7 @@ public final class Benchmarks {
         System.out.printf(
                 Locale.ROOT,
                 "| %d in flight, %d B, %d a round | %s /s | %s /s | %s |%n",
-                inFlight,
+                maxInFlight,
                 bytes,
                 count,
                 aionRates.summary("%.0f"),

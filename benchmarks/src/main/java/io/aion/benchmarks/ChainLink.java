@@ -54,17 +54,17 @@ final class ChainLink {
 
     private static void receive(MicroserviceClient client, boolean shouldForward, int count) throws InterruptedException {
         long[] latenciesMicros = new long[count];
-        CountDownLatch remaining = new CountDownLatch(count);
+        CountDownLatch remainingKanban = new CountDownLatch(count);
         client.receive(work -> {
             if (work.kanban().metadata().get("stamp") instanceof Number stamp) {
-                latenciesMicros[count - (int) remaining.getCount()] = nowMicros() - stamp.longValue();
-                remaining.countDown();
+                latenciesMicros[count - (int) remainingKanban.getCount()] = nowMicros() - stamp.longValue();
+                remainingKanban.countDown();
             }
             if (shouldForward) {
                 work.finish(timestampedKanban());
             }
         });
-        remaining.await();
+        remainingKanban.await();
         // The next process is still measuring, and printing would disturb it.
         TimeUnit.SECONDS.sleep(1);
         StringBuilder lines = new StringBuilder();

@@ -29,7 +29,7 @@ final class GrpcPair implements ClientPair {
     private final String receiverName;
     private final int maxInFlight;
     /** Each unanswered request holds one permit. */
-    private final Semaphore inFlight;
+    private final Semaphore inFlightPermits;
     private final ManagedChannel senderChannel = openChannel();
     private final ManagedChannel receiverChannel = openChannel();
     private final KanbanGrpc.KanbanStub sender = KanbanGrpc.newStub(senderChannel);
@@ -40,7 +40,7 @@ final class GrpcPair implements ClientPair {
         this.senderName = senderName;
         this.receiverName = receiverName;
         this.maxInFlight = maxInFlight;
-        this.inFlight = new Semaphore(maxInFlight);
+        this.inFlightPermits = new Semaphore(maxInFlight);
     }
 
     private static ManagedChannel openChannel() {
@@ -65,7 +65,7 @@ final class GrpcPair implements ClientPair {
                 handler.accept(
                         (long) kanban.getMetadata().getFieldsOrThrow("tag").getNumberValue());
                 receiver.sendKanban(
-                        request(receiverName, Struct.getDefaultInstance()),
+                        newRequest(receiverName, Struct.getDefaultInstance()),
                         new ErrorReportingObserver<Response>(status -> closing, () -> {}));
             }
         });
@@ -82,12 +82,12 @@ final class GrpcPair implements ClientPair {
                                 .setStringValue("x".repeat(Math.max(0, bytes - 190)))
                                 .build())
                 .build();
-        inFlight.acquire();
+        inFlightPermits.acquire();
         sender.sendKanban(
-                request(senderName, metadata), new ErrorReportingObserver<Response>(status -> closing, inFlight::release));
+                newRequest(senderName, metadata), new ErrorReportingObserver<Response>(status -> closing, inFlightPermits::release));
     }
 
-    private static Request request(String service, Struct metadata) {
+    private static Request newRequest(String service, Struct metadata) {
         return Request.newBuilder()
                 .setMicroserviceName(service)
                 .setMessage(StatusKanban.newBuilder()
@@ -101,8 +101,8 @@ final class GrpcPair implements ClientPair {
     @Override
     public void awaitConfirms() throws InterruptedException {
         // Each unanswered request holds a permit, so this waits for all responses.
-        inFlight.acquire(maxInFlight);
-        inFlight.release(maxInFlight);
+        inFlightPermits.acquire(maxInFlight);
+        inFlightPermits.release(maxInFlight);
     }
 
     @Override

@@ -92,20 +92,20 @@ public final class LimitCost {
         }
     }
 
-    private void measure(boolean recordResult) {
+    private void measure(boolean shouldRecord) {
         ThreadMXBean threadBean = ManagementFactory.getThreadMXBean();
-        long start = threadBean.getCurrentThreadCpuTime();
+        long startNanos = threadBean.getCurrentThreadCpuTime();
         long ruleNanos = 0;
         for (int count = 0; count < READINGS_PER_ROUND; count++) {
             simulatedMillis += 1_000;
             RuleInput input = new RuleInput(KanbanCodec.fromJson(readingJson), "plc", simulatedMillis, simulatedMillis);
-            long ruleStart = threadBean.getCurrentThreadCpuTime();
+            long ruleStartNanos = threadBean.getCurrentThreadCpuTime();
             rule.receive(input, simulatedMillis);
-            ruleNanos += threadBean.getCurrentThreadCpuTime() - ruleStart;
+            ruleNanos += threadBean.getCurrentThreadCpuTime() - ruleStartNanos;
         }
-        if (recordResult) {
+        if (shouldRecord) {
             ruleMicros.add(ruleNanos / 1_000.0 / READINGS_PER_ROUND);
-            totalMicros.add((threadBean.getCurrentThreadCpuTime() - start) / 1_000.0 / READINGS_PER_ROUND);
+            totalMicros.add((threadBean.getCurrentThreadCpuTime() - startNanos) / 1_000.0 / READINGS_PER_ROUND);
         }
     }
 }

@@ -25,8 +25,8 @@ import java.util.concurrent.locks.LockSupport;
 final class LossBenchmark {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
-    private static final int EARLY_KANBAN = 10_000;
-    private static final int SENDERS = 8;
+    private static final int EARLY_KANBAN_COUNT = 10_000;
+    private static final int SENDER_COUNT = 8;
     private static final int KANBAN_PER_SENDER = 2_500;
 
     private final BrokerAddress broker;
@@ -44,11 +44,11 @@ final class LossBenchmark {
     private void sendBeforeConnect() throws Exception {
         DeliveryCounter counter = new DeliveryCounter();
         try (MicroserviceClient sender = connect("bench-a")) {
-            send(sender, 0, EARLY_KANBAN).join();
+            send(sender, 0, EARLY_KANBAN_COUNT).join();
             try (MicroserviceClient receiver = connect("bench-b")) {
                 counter.attach(receiver, 0);
-                BoundedWait.until(() -> counter.handled.get() >= EARLY_KANBAN, TIMEOUT, "all early kanban are handled");
-                counter.print("10,000 sent before the receiver connects", EARLY_KANBAN);
+                BoundedWait.until(() -> counter.handledCount.get() >= EARLY_KANBAN_COUNT, TIMEOUT, "all early kanban are handled");
+                counter.print("10,000 sent before the receiver connects", EARLY_KANBAN_COUNT);
             }
         }
     }
@@ -59,7 +59,7 @@ final class LossBenchmark {
             // With 0.1 ms of work per kanban, the receiver is slower than the eight senders together.
             counter.attach(receiver, 100_000);
             List<Thread> threads = new ArrayList<>();
-            for (int i = 0; i < SENDERS; i++) {
+            for (int i = 0; i < SENDER_COUNT; i++) {
                 int senderId = i;
                 threads.add(Thread.ofPlatform().start(() -> {
                     try (MicroserviceClient sender = connect("bench-a")) {
@@ -72,8 +72,8 @@ final class LossBenchmark {
             for (Thread thread : threads) {
                 thread.join();
             }
-            BoundedWait.until(() -> counter.handled.get() >= SENDERS * KANBAN_PER_SENDER, TIMEOUT, "all kanban are handled");
-            counter.print("20,000 by 8 senders, slow receiver", SENDERS * KANBAN_PER_SENDER);
+            BoundedWait.until(() -> counter.handledCount.get() >= SENDER_COUNT * KANBAN_PER_SENDER, TIMEOUT, "all kanban are handled");
+            counter.print("20,000 by 8 senders, slow receiver", SENDER_COUNT * KANBAN_PER_SENDER);
         }
     }
 
@@ -107,8 +107,8 @@ final class LossBenchmark {
 
     private static final class DeliveryCounter {
 
-        private final AtomicLong handled = new AtomicLong();
-        private final AtomicLong outOfOrder = new AtomicLong();
+        private final AtomicLong handledCount = new AtomicLong();
+        private final AtomicLong outOfOrderCount = new AtomicLong();
         private final Map<Long, Long> lastSequenceBySender = new ConcurrentHashMap<>();
 
         void attach(MicroserviceClient receiver, long workNanos) {
@@ -116,20 +116,20 @@ final class LossBenchmark {
                 Map<String, ?> metadata = work.kanban().metadata();
                 if (metadata.get("sender") instanceof Long senderId && metadata.get("n") instanceof Long sequence) {
                     if (lastSequenceBySender.getOrDefault(senderId, 0L) + 1 != sequence) {
-                        outOfOrder.incrementAndGet();
+                        outOfOrderCount.incrementAndGet();
                     }
                     lastSequenceBySender.put(senderId, sequence);
                     if (workNanos > 0) {
                         LockSupport.parkNanos(workNanos);
                     }
-                    handled.incrementAndGet();
+                    handledCount.incrementAndGet();
                 }
             });
         }
 
-        void print(String label, int sent) {
+        void print(String label, int sentCount) {
             System.out.printf(
-                    "| %s | %d | %d | %d | %d |%n", label, sent, handled.get(), sent - handled.get(), outOfOrder.get());
+                    "| %s | %d | %d | %d | %d |%n", label, sentCount, handledCount.get(), sentCount - handledCount.get(), outOfOrderCount.get());
         }
     }
 }

@@ -77,34 +77,34 @@ final class RuleBenchmark {
     }
 
     private void measureLatency(String pipeline, MicroserviceClient source) throws InterruptedException {
-        Map<String, JsonNode> before = liveStatus();
+        Map<String, JsonNode> statusBefore = fetchLiveStatus();
         send(pipeline, source, 1_000_000_000L / KANBAN_PER_SECOND);
-        Map<String, JsonNode> after = liveStatus();
+        Map<String, JsonNode> statusAfter = fetchLiveStatus();
         for (String stage : STAGES) {
             String name = pipeline + "-" + stage;
-            double handlerMillis = (statusValue(after, name, "workMicros") - statusValue(before, name, "workMicros")) / KANBAN_PER_ROUND / 1_000;
-            samples(pipeline, stage).add(statusValue(after, name, "hopP50Ms") + handlerMillis);
+            double handlerMillis = (statusValue(statusAfter, name, "workMicros") - statusValue(statusBefore, name, "workMicros")) / KANBAN_PER_ROUND / 1_000;
+            samples(pipeline, stage).add(statusValue(statusAfter, name, "hopP50Ms") + handlerMillis);
         }
     }
 
     /** Sends one round of kanban, and waits until the live status has counted all of them. */
     private void send(String pipeline, MicroserviceClient source, long intervalNanos) throws InterruptedException {
-        Map<String, JsonNode> before = liveStatus();
+        Map<String, JsonNode> statusBefore = fetchLiveStatus();
         long start = System.nanoTime();
         for (int i = 0; i < KANBAN_PER_ROUND; i++) {
             LockSupport.parkNanos(start + i * intervalNanos - System.nanoTime());
             var unused = source.send(Kanban.of(Map.of("raw", 12_000 + i % 10_000)));
         }
-        BoundedWait.until(() -> hasHandledAll(pipeline, before), Duration.ofSeconds(60), pipeline + " has handled all");
+        BoundedWait.until(() -> hasHandledAll(pipeline, statusBefore), Duration.ofSeconds(60), pipeline + " has handled all");
     }
 
-    private boolean hasHandledAll(String pipeline, Map<String, JsonNode> before) {
+    private boolean hasHandledAll(String pipeline, Map<String, JsonNode> statusBefore) {
         // Pause between polls, because answering them competes with the rules for CPU.
         LockSupport.parkNanos(50_000_000);
-        Map<String, JsonNode> current = liveStatus();
+        Map<String, JsonNode> current = fetchLiveStatus();
         return STAGES.stream()
                 .map(stage -> pipeline + "-" + stage)
-                .allMatch(name -> statusValue(current, name, "in") - statusValue(before, name, "in") >= KANBAN_PER_ROUND);
+                .allMatch(name -> statusValue(current, name, "in") - statusValue(statusBefore, name, "in") >= KANBAN_PER_ROUND);
     }
 
     private void printRow(String label, String metric, String format) {
@@ -128,7 +128,7 @@ final class RuleBenchmark {
     }
 
     /** Returns the live status of each service, by name. */
-    private Map<String, JsonNode> liveStatus() {
+    private Map<String, JsonNode> fetchLiveStatus() {
         HttpRequest request =
                 HttpRequest.newBuilder(URI.create(apiUrl + "/api/board/glance")).build();
         String body = http.sendAsync(request, HttpResponse.BodyHandlers.ofString())

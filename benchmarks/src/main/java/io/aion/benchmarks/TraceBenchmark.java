@@ -59,23 +59,23 @@ final class TraceBenchmark {
      */
     void run(String label, int traceCount, int restartCount, List<String> restartCommand) throws Exception {
         double writesPerSecond = fillStore();
-        Histogram cold = newHistogram();
+        Histogram coldLatencies = newHistogram();
         int coldTraces = Math.min(20, traceCount);
         for (int i = 0; i < restartCount; i++) {
             restart(restartCommand);
             try (KanbanStore store = openStore(databaseUrl)) {
                 // Connect first, so that connecting is not measured.
                 store.size();
-                measureTraces(store, coldTraces, cold);
+                measureTraces(store, coldTraces, coldLatencies);
             }
         }
-        Histogram warm = newHistogram();
+        Histogram warmLatencies = newHistogram();
         LogSize logSize;
         try (KanbanStore store = openStore(databaseUrl)) {
             logSize = store.size();
             // Warm up, and discard these times.
             measureTraces(store, Math.min(300, traceCount), newHistogram());
-            measureTraces(store, traceCount, warm);
+            measureTraces(store, traceCount, warmLatencies);
         }
         System.out.printf(
                 Locale.ROOT,
@@ -84,10 +84,10 @@ final class TraceBenchmark {
                 flowCount * HOPS_PER_FLOW,
                 (double) logSize.bytes() / logSize.kanbanCount(),
                 writesPerSecond,
-                formatMillis(cold),
-                cold.getTotalCount(),
-                formatMillis(warm),
-                warm.getTotalCount(),
+                formatMillis(coldLatencies),
+                coldLatencies.getTotalCount(),
+                formatMillis(warmLatencies),
+                warmLatencies.getTotalCount(),
                 describeQueryPlan());
     }
 
@@ -110,10 +110,10 @@ final class TraceBenchmark {
         for (int i = 0; i < count; i++) {
             String flow = kanbanId(random.nextInt(flowCount), 0);
             long start = System.nanoTime();
-            int hops = log.trace(flow).orElseThrow().hops().size();
+            int hopCount = log.trace(flow).orElseThrow().hops().size();
             histogram.recordValue(System.nanoTime() - start);
-            if (hops != HOPS_PER_FLOW) {
-                throw new IllegalStateException("the trace of " + flow + " has " + hops + " hops instead of " + HOPS_PER_FLOW);
+            if (hopCount != HOPS_PER_FLOW) {
+                throw new IllegalStateException("the trace of " + flow + " has " + hopCount + " hops instead of " + HOPS_PER_FLOW);
             }
         }
     }
@@ -148,7 +148,7 @@ final class TraceBenchmark {
     /** Writes all flows to the store, and returns the kanban written per second. */
     private double fillStore() {
         long start = System.nanoTime();
-        long lastReport = start;
+        long lastReportNanos = start;
         try (KanbanStore store = openStore(databaseUrl)) {
             store.prepare();
             List<KanbanDocument> batch = new ArrayList<>(BATCH_SIZE);
@@ -161,9 +161,9 @@ final class TraceBenchmark {
                     store.flush();
                     batch.clear();
                 }
-                if (System.nanoTime() - lastReport
+                if (System.nanoTime() - lastReportNanos
                         > Duration.ofSeconds(REPORT_INTERVAL_SECONDS).toNanos()) {
-                    lastReport = System.nanoTime();
+                    lastReportNanos = System.nanoTime();
                     System.err.printf("%,d of %,d kanban stored ...%n", (flow + 1) * HOPS_PER_FLOW, flowCount * HOPS_PER_FLOW);
                 }
             }

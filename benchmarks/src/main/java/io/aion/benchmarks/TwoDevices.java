@@ -108,9 +108,9 @@ final class TwoDevices {
      * Runs both devices and the microservices of {@link DeviceKanban} in this process, on one virtual host, until
      * standard input ends.
      */
-    static void runBoth(BrokerAddress broker, URI management, Path homes, int port) throws Exception {
-        Path senderHome = homes.resolve("edge-1");
-        Path receiverHome = homes.resolve("edge-2");
+    static void runBoth(BrokerAddress broker, URI management, Path homesParent, int port) throws Exception {
+        Path senderHome = homesParent.resolve("edge-1");
+        Path receiverHome = homesParent.resolve("edge-2");
         // Create both keys now, or the two devices would race to create them.
         openSockets(senderHome, "edge-1", "edge-2").close();
         String services = """
