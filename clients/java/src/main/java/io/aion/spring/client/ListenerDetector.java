@@ -69,16 +69,16 @@ final class ListenerDetector implements BeanPostProcessor {
                     + String.join(
                             ", ",
                             candidates.stream()
-                                    .map(entry -> ListenerMethod.qualifiedName(entry.method()))
+                                    .map(candidate -> ListenerMethod.qualifiedName(candidate.method()))
                                     .toList())
                     + "; an instance has one queue and so one listener: keep one, or make two microservices");
         }
-        return candidates.stream().findFirst().map(entry -> new ListenerMethod(entry.bean(), entry.method(), beans));
+        return candidates.stream().findFirst().map(candidate -> new ListenerMethod(candidate.bean(), candidate.method(), beans));
     }
 
     /** Returns whether no listener method has been recorded for the bean yet. */
     private boolean isUnrecorded(String name) {
-        return candidates.stream().noneMatch(entry -> entry.beanName().equals(name));
+        return candidates.stream().noneMatch(candidate -> candidate.beanName().equals(name));
     }
 
     private static Set<Method> listenerMethods(Class<?> type) {
