@@ -26,7 +26,7 @@ final class PayloadCleaner implements AutoCloseable {
     /** The queue capacity: a few seconds of work, at a few hundred bytes per task. */
     private static final int MAX_QUEUED_TASKS = 1_000;
 
-    private static final Duration KEEP_ALIVE = Duration.ofSeconds(10);
+    private static final Duration THREAD_KEEP_ALIVE = Duration.ofSeconds(10);
     /** How long {@link #close} waits for queued tasks. A microservice has 10 s in total to stop. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
@@ -38,7 +38,7 @@ final class PayloadCleaner implements AutoCloseable {
         executor = new ThreadPoolExecutor(
                 1,
                 1,
-                KEEP_ALIVE.toSeconds(),
+                THREAD_KEEP_ALIVE.toSeconds(),
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(MAX_QUEUED_TASKS),
                 Threads.daemonFactory("payloads of " + instance + "-"));

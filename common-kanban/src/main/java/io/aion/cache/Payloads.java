@@ -232,8 +232,8 @@ public final class Payloads implements AutoCloseable {
     }
 
     private byte[] readFromCache(PayloadReference reference, String name) {
-        Optional<byte[]> found = cache.redis().get(reference.cacheKey());
-        byte[] bytes = found.orElseThrow(() -> goneException(
+        Optional<byte[]> cachedBytes = cache.redis().get(reference.cacheKey());
+        byte[] bytes = cachedBytes.orElseThrow(() -> goneException(
                 name,
                 "not in the cache as " + reference.cacheKey() + " (" + describeTtl()
                         + ", less when the cache is full)"));

@@ -72,7 +72,7 @@ public final class MicroserviceClient implements AutoCloseable {
     private final Payloads payloads;
     private final FlowStarter flowStarter;
     private final AtomicBoolean closing = new AtomicBoolean();
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final CountDownLatch closedLatch = new CountDownLatch(1);
     private @Nullable KanbanReceiver receiver;
     private @Nullable StaticKanban staticKanban;
 
@@ -299,7 +299,7 @@ public final class MicroserviceClient implements AutoCloseable {
 
     /** Waits until the client is closed, by the shutdown of the process or by another thread. */
     public void await() throws InterruptedException {
-        closed.await();
+        closedLatch.await();
     }
 
     /**
@@ -349,7 +349,7 @@ public final class MicroserviceClient implements AutoCloseable {
                 receiveConnection.close();
                 sendConnection.close();
             } finally {
-                closed.countDown();
+                closedLatch.countDown();
             }
         } else {
             awaitClosed();
@@ -364,7 +364,7 @@ public final class MicroserviceClient implements AutoCloseable {
 
     /** Waits for the thread that is already closing the client. */
     private void awaitClosed() {
-        Threads.runUntilInterrupted(closed::await);
+        Threads.runUntilInterrupted(closedLatch::await);
     }
 
     private synchronized @Nullable KanbanReceiver receiver() {

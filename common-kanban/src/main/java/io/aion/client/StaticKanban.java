@@ -119,13 +119,13 @@ public final class StaticKanban implements AutoCloseable {
     public void follow(String topic, Consumer<Kept> consumer) throws IOException, InterruptedException {
         HttpRequest request =
                 HttpRequest.newBuilder(uri(topic, "/events")).GET().build();
-        HttpResponse<InputStream> response = withTimeout(() -> http.send(request, BodyHandlers.ofInputStream()));
+        HttpResponse<InputStream> response = withIdleTimeout(() -> http.send(request, BodyHandlers.ofInputStream()));
         // Close the stream and not the reader, whose close() would wait for a blocked readLine().
         try (InputStream body = response.body()) {
             BufferedReader reader = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8));
             if (response.statusCode() != HTTP_OK) {
                 throw httpError(
-                        response.statusCode(), withTimeout(() -> reader.lines().collect(Collectors.joining(" "))));
+                        response.statusCode(), withIdleTimeout(() -> reader.lines().collect(Collectors.joining(" "))));
             }
             for (Optional<String> line = readLine(reader); line.isPresent(); line = readLine(reader)) {
                 if (line.get().startsWith(SSE_DATA_PREFIX)) {
@@ -137,11 +137,11 @@ public final class StaticKanban implements AutoCloseable {
     }
 
     private Optional<String> readLine(BufferedReader reader) throws IOException, InterruptedException {
-        return withTimeout(() -> Optional.ofNullable(reader.readLine()));
+        return withIdleTimeout(() -> Optional.ofNullable(reader.readLine()));
     }
 
     /** Runs a blocking read with the idle timeout. Time spent in the consumer does not count. */
-    private <T> T withTimeout(Callable<T> read) throws IOException, InterruptedException {
+    private <T> T withIdleTimeout(Callable<T> read) throws IOException, InterruptedException {
         FutureTask<T> task = new FutureTask<>(read);
         Threads.start("static kanban", task);
         try {

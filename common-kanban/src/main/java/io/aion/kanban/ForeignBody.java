@@ -47,11 +47,11 @@ final class ForeignBody {
     static KanbanCodec.DecodedBody decodeJson(byte[] body, KanbanLimits limits, boolean exactDecimals) {
         try {
             return KanbanJsonReader.read(body, limits, exactDecimals);
-        } catch (InvalidKanbanException invalid) {
+        } catch (InvalidKanbanException e) {
             Map<String, @Nullable Object> members =
                     looksLikeJson(body) ? KanbanJsonReader.readMembers(body, limits, exactDecimals) : Map.of();
             if (KANBAN_FIELDS.containsAll(members.keySet())) {
-                throw invalid;
+                throw e;
             }
             return new KanbanCodec.DecodedBody(Kanban.of(members), true);
         }

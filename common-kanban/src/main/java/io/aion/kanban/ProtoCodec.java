@@ -75,12 +75,12 @@ final class ProtoCodec {
     }
 
     /** Replaces the paths and the given metadata entries in an encoded kanban, and preserves its unknown fields. */
-    static byte[] withPaths(byte[] body, String dataPath, List<String> fileList, Map<String, ?> metadata) {
+    static byte[] withPaths(byte[] body, String dataPath, List<String> fileList, Map<String, ?> metadataReplacements) {
         StatusKanban.Builder kanban = parseMessage(body, KanbanLimits.GRPC).toBuilder()
                 .setDataPath(dataPath)
                 .clearFileList()
                 .addAllFileList(fileList);
-        metadata.forEach((key, value) -> kanban.getMetadataBuilder().putFields(key, toValue(key, value)));
+        metadataReplacements.forEach((key, value) -> kanban.getMetadataBuilder().putFields(key, toValue(key, value)));
         return kanban.build().toByteArray();
     }
 
@@ -94,19 +94,19 @@ final class ProtoCodec {
 
     /** Returns the depth of the protobuf messages nested inside a value. */
     private static int nestingDepth(@Nullable Object value) {
-        int deepest = 0;
+        int maxChildDepth = 0;
         if (value instanceof Map<?, ?> map) {
             // The struct is one level, and each entry and its value add two more.
             for (Object element : map.values()) {
-                deepest = Math.max(deepest, 2 + nestingDepth(element));
+                maxChildDepth = Math.max(maxChildDepth, 2 + nestingDepth(element));
             }
-            return 1 + deepest;
+            return 1 + maxChildDepth;
         }
         if (value instanceof List<?> list) {
             for (Object element : list) {
-                deepest = Math.max(deepest, 1 + nestingDepth(element));
+                maxChildDepth = Math.max(maxChildDepth, 1 + nestingDepth(element));
             }
-            return 1 + deepest;
+            return 1 + maxChildDepth;
         }
         return 0;
     }

@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * A monotonic clock for pauses, deadlines and ages. It ignores changes of the wall clock, which can be years on a
- * device without a clock battery. Compare its instants only with each other, and convert them with {@link #toWallTimeConverter}.
+ * device without a clock battery. Compare its instants only with each other, and convert them with {@link #wallTimeConverter}.
  */
 public final class SteadyClock {
 
@@ -42,7 +42,7 @@ public final class SteadyClock {
     }
 
     /** Returns a function that converts monotonic instants to wall-clock times, using the current clock setting. */
-    public UnaryOperator<Instant> toWallTimeConverter() {
+    public UnaryOperator<Instant> wallTimeConverter() {
         // Round the offset to 100 ms, so that repeated conversions give the same result.
         long offsetMillis = Math.round(Duration.between(now(), wallClock.instant()).toMillis() / 100.0) * 100;
         return instant -> instant.plusMillis(offsetMillis);

@@ -38,7 +38,7 @@ public final class TrustedClock {
     /** The trusted time minus the monotonic time; null while no time is known. */
     private @Nullable Duration trustedOffset;
     /** The wall-clock time minus the monotonic time after a jump that is not trusted yet; null without such a jump. */
-    private @Nullable Duration suspectOffset;
+    private @Nullable Duration untrustedOffset;
 
     /** A jump that the previous run did not yet trust; null if there is none. */
     private @Nullable UntrustedJump previousJump;
@@ -48,7 +48,7 @@ public final class TrustedClock {
     /** The monotonic time at which the wall clock was set back. */
     private Instant setBackAt = Instant.MIN;
     /** The monotonic time from which the untrusted jump is timed. */
-    private Instant suspectSince = Instant.MIN;
+    private Instant untrustedSince = Instant.MIN;
     private Instant wallTimeAtJump = Instant.MIN;
 
     /**
@@ -91,7 +91,7 @@ public final class TrustedClock {
     private TrustedClock(Optional<Instant> lastTrusted, Optional<UntrustedJump> pendingJump, Instant monotonicNow, boolean trustRecovery) {
         this.trustRecovery = trustRecovery;
         previousJump = pendingJump.orElse(null);
-        trustedOffset = lastTrusted.map(date -> Duration.between(monotonicNow, date)).orElse(null);
+        trustedOffset = lastTrusted.map(time -> Duration.between(monotonicNow, time)).orElse(null);
     }
 
     /**
@@ -114,25 +114,25 @@ public final class TrustedClock {
         if (trustedOffset == null || offset.minus(trustedOffset).compareTo(JUMP_THRESHOLD) <= 0) {
             // No forward jump: trust the wall clock.
             trustedOffset = offset;
-            suspectOffset = null;
+            untrustedOffset = null;
             // A device without a battery starts each run in 1970, so keep the previous run's jump until the clock is
             // set.
             previousJump = wallNow.isBefore(EARLIEST_PLAUSIBLE) ? previousJump : null;
-        } else if (suspectOffset == null || offset.minus(suspectOffset).abs().compareTo(JUMP_THRESHOLD) > 0) {
+        } else if (untrustedOffset == null || offset.minus(untrustedOffset).abs().compareTo(JUMP_THRESHOLD) > 0) {
             // A new forward jump: start timing it.
-            suspectOffset = offset;
-            suspectSince = monotonicNow.minus(previousJumpAge(wallNow));
+            untrustedOffset = offset;
+            untrustedSince = monotonicNow.minus(previousJumpAge(wallNow));
             previousJump = null;
             wallTimeAtJump = wallNow;
-        } else if (Duration.between(suspectSince, monotonicNow).compareTo(JUMP_GRACE_PERIOD) >= 0) {
+        } else if (Duration.between(untrustedSince, monotonicNow).compareTo(JUMP_GRACE_PERIOD) >= 0) {
             // The jump has outlasted the grace period, so trust it.
             trustedOffset = offset;
-            suspectOffset = null;
+            untrustedOffset = null;
         }
         Instant trustedNow = monotonicNow.plus(trustedOffset);
-        return suspectOffset == null
+        return untrustedOffset == null
                 ? new TrustedTime(trustedNow, Optional.empty(), Duration.ZERO)
-                : new TrustedTime(trustedNow, Optional.of(wallTimeAtJump), Duration.between(suspectSince, monotonicNow));
+                : new TrustedTime(trustedNow, Optional.of(wallTimeAtJump), Duration.between(untrustedSince, monotonicNow));
     }
 
     /** Tracks a clock that is set back, so that correcting it again does not count as a forward jump. */

@@ -24,10 +24,10 @@ class SteadyClockTest {
         pass(Duration.ofSeconds(10));
         wall.now = wall.now.minus(Duration.ofHours(1));
         assertThat(clock.now()).isEqualTo(began.plusSeconds(10));
-        assertThat(clock.toWallTimeConverter().apply(began)).isEqualTo(wall.now.minusSeconds(10));
+        assertThat(clock.wallTimeConverter().apply(began)).isEqualTo(wall.now.minusSeconds(10));
         wall.now = wall.now.plus(Duration.ofDays(20_000));
         assertThat(clock.now()).isEqualTo(began.plusSeconds(10));
-        assertThat(clock.toWallTimeConverter().apply(began)).isEqualTo(wall.now.minusSeconds(10));
+        assertThat(clock.wallTimeConverter().apply(began)).isEqualTo(wall.now.minusSeconds(10));
     }
 
     @Test

@@ -76,9 +76,9 @@ public final class QueueDepths {
      * @throws IOException as for {@link #read}
      */
     public static Optional<Depth> readBeforeConsuming(Channel channel, String queue) throws IOException {
-        long start = System.nanoTime();
+        long startNanos = System.nanoTime();
         AMQP.Queue.DeclareOk reply = channel.queueDeclarePassive(queue);
-        boolean isSlow = System.nanoTime() - start >= SLOW_REPLY_NANOS;
+        boolean isSlow = System.nanoTime() - startNanos >= SLOW_REPLY_NANOS;
         return Optional.of(new Depth(reply.getMessageCount(), reply.getConsumerCount()))
                 .filter(depth -> !isSlow || !depth.isZero());
     }

@@ -221,20 +221,20 @@ final class HandlerAttempt implements Work {
      */
     void writePayloads() {
         handlerReturned = true;
-        List<Attachment> written = new ArrayList<>(0);
+        List<Attachment> writtenAttachments = new ArrayList<>(0);
         try {
             for (ListIterator<EncodedOutput> iterator = finishedOutputs.listIterator(); iterator.hasNext(); ) {
                 EncodedOutput output = iterator.next();
                 if (output.newPayloads() != null) {
                     Attachment attachment = payloads.write(output.newPayloads());
-                    written.add(attachment);
+                    writtenAttachments.add(attachment);
                     // The reference changes if a payload was stored elsewhere than planned.
                     byte[] body = sender.encode(attachment.kanban());
                     iterator.set(new EncodedOutput(output.target(), body, attachment, output.payloadReferences()));
                 }
             }
         } catch (RuntimeException e) {
-            written.forEach(payloads::discard);
+            writtenAttachments.forEach(payloads::discard);
             throw e;
         }
     }
@@ -244,9 +244,9 @@ final class HandlerAttempt implements Work {
         if (!inputHasPayloads) {
             return List.of();
         }
-        List<@Nullable Object> forwarded = new ArrayList<>();
-        finishedOutputs.forEach(output -> forwarded.add(output.payloadReferences()));
-        return Payloads.unused(input, forwarded);
+        List<@Nullable Object> forwardedReferences = new ArrayList<>();
+        finishedOutputs.forEach(output -> forwardedReferences.add(output.payloadReferences()));
+        return Payloads.unused(input, forwardedReferences);
     }
 
     List<EncodedOutput> finishedOutputs() {

@@ -27,7 +27,7 @@ record HandlerRetries(ReceiverSettings settings, DurableState state, CountDownLa
      * Waits for the backoff and returns true if the handler gets another attempt. Otherwise moves the kanban to the
      * dead-letter queue and returns false.
      */
-    boolean retryOrDeadLetter(QueueDelivery kanban, int attempt, Throwable failure, Duration pause) {
+    boolean retryOrDeadLetter(QueueDelivery kanban, int attempt, Throwable failure, Duration backoff) {
         if (failure instanceof GiveUp || failure instanceof PayloadGone) {
             state.deadLetter(kanban, String.valueOf(failure.getMessage()));
             return false;
@@ -49,10 +49,10 @@ record HandlerRetries(ReceiverSettings settings, DurableState state, CountDownLa
                         kanban.trail().flow(),
                         attempt,
                         settings.attempts(),
-                        pause.toMillis(),
+                        backoff.toMillis(),
                         reason);
         try {
-            boolean stopped = stopSignal.await(pause.toNanos(), TimeUnit.NANOSECONDS);
+            boolean stopped = stopSignal.await(backoff.toNanos(), TimeUnit.NANOSECONDS);
             LOG.debug("the pause is over, stopped: {}", stopped);
         } catch (InterruptedException e) {
             LOG.debug("the pause was cut short");

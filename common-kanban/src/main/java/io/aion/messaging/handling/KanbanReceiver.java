@@ -55,7 +55,7 @@ public final class KanbanReceiver implements AutoCloseable {
     private final Handler handler;
     private final Payloads payloads;
     private final Clock clock;
-    private final KanbanOutputs outputs;
+    private final KanbanOutputs outputRouter;
     private final HandlerLock handlerLock = new HandlerLock();
     private final CountDownLatch stopSignal = new CountDownLatch(1);
     /** The kanban in the handler, if it is a redelivery. */
@@ -89,11 +89,11 @@ public final class KanbanReceiver implements AutoCloseable {
         this.handler = handler;
         this.payloads = payloads;
         this.clock = clock;
-        outputs = new KanbanOutputs(settings);
+        outputRouter = new KanbanOutputs(settings);
         progressSender = new ProgressSender(sender.sender(), settings);
         crashMarks = new CrashMarks(settings.marks());
         state = new DurableState(settings);
-        publisher = new OutputPublisher(sender, outputs, new ReceiptSender(sender.sender(), settings, receiptDelay), state);
+        publisher = new OutputPublisher(sender, outputRouter, new ReceiptSender(sender.sender(), settings, receiptDelay), state);
         retries = new HandlerRetries(settings, state, stopSignal, KanbanReceiver.class);
         // With null, the reader opens its own sender for dead letters, so a full dead-letter queue blocks no output.
         reader = KanbanReader.open(connection, null, queue, settings.reader(), this::onDelivery, clock);
@@ -277,7 +277,7 @@ public final class KanbanReceiver implements AutoCloseable {
             HandlerAttempt work = new HandlerAttempt(
                     kanban,
                     attempt,
-                    outputs,
+                    outputRouter,
                     sender.sender(),
                     settings.maxOutputs(),
                     progressSender,

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Publishes the outputs of a kanban. Without outputs, it publishes a receipt, which tells the log that the kanban was
  * handled.
  */
-record OutputPublisher(OutputSender sender, KanbanOutputs outputs, ReceiptSender receipts, DurableState state) {
+record OutputPublisher(OutputSender sender, KanbanOutputs outputRouter, ReceiptSender receipts, DurableState state) {
 
     private static final Logger LOG = LoggerFactory.getLogger(OutputPublisher.class);
 
@@ -30,13 +30,13 @@ record OutputPublisher(OutputSender sender, KanbanOutputs outputs, ReceiptSender
      */
     void publish(QueueDelivery kanban, List<HandlerAttempt.EncodedOutput> encodedOutputs, long startMicros, long endMicros) {
         if (encodedOutputs.isEmpty()) {
-            receipts.add(kanban, outputs.trail(kanban.trail(), 0, startMicros, endMicros));
+            receipts.add(kanban, outputRouter.trail(kanban.trail(), 0, startMicros, endMicros));
             return;
         }
         List<CompletableFuture<Void>> confirms = new ArrayList<>(encodedOutputs.size());
         try {
             for (HandlerAttempt.EncodedOutput output : encodedOutputs) {
-                Trail trail = outputs.trail(kanban.trail(), confirms.size(), startMicros, endMicros);
+                Trail trail = outputRouter.trail(kanban.trail(), confirms.size(), startMicros, endMicros);
                 confirms.add(sender.send(output.target(), output.body(), trail).logged());
             }
             if (kanban.isRedelivered()) {

@@ -98,12 +98,12 @@ public final class DeadHeaders {
     }
 
     private static Map<String, Object> smallHeaders(Map<String, Object> headers) {
-        Map<String, Object> kept = new LinkedHashMap<>();
+        Map<String, Object> result = new LinkedHashMap<>();
         headers.entrySet().stream()
                 .filter(header -> isSmall(header.getValue()))
                 .limit(MAX_SMALL_HEADERS)
-                .forEach(header -> kept.put(header.getKey(), header.getValue()));
-        return kept;
+                .forEach(header -> result.put(header.getKey(), header.getValue()));
+        return result;
     }
 
     private static boolean isSmall(@Nullable Object value) {
@@ -122,9 +122,9 @@ public final class DeadHeaders {
      * @param headers the headers of a message in the queue {@code dead} or {@code unrouted}, from AMQP or JSON
      */
     public static FailureInfo read(Map<String, ? extends @Nullable Object> headers) {
-        String reason = text(headers, REASON);
-        String queue = text(headers, QUEUE);
-        if (reason.isEmpty() && !text(headers, "x-first-death-reason").isEmpty()) {
+        String reason = stringValue(headers, REASON);
+        String queue = stringValue(headers, QUEUE);
+        if (reason.isEmpty() && !stringValue(headers, "x-first-death-reason").isEmpty()) {
             Map<?, ?> death = lastDeath(headers);
             reason = "RabbitMQ gave it up: " + death.get("reason");
             queue = String.valueOf(death.get("queue"));
@@ -133,7 +133,7 @@ public final class DeadHeaders {
         return new FailureInfo(
                 reason,
                 queue,
-                text(headers, SERVICE),
+                stringValue(headers, SERVICE),
                 number,
                 Micros.toInstant(TrailHeaders.toLong(headers.get(TIME))));
     }
@@ -152,11 +152,11 @@ public final class DeadHeaders {
                         && deaths.get(0) instanceof Map<?, ?> last
                 ? last
                 : Map.of(
-                        "reason", text(headers, "x-first-death-reason"),
-                        "queue", text(headers, "x-first-death-queue"));
+                        "reason", stringValue(headers, "x-first-death-reason"),
+                        "queue", stringValue(headers, "x-first-death-queue"));
     }
 
-    private static String text(Map<String, ? extends @Nullable Object> headers, String name) {
+    private static String stringValue(Map<String, ? extends @Nullable Object> headers, String name) {
         Object value = headers.get(name);
         return value == null ? "" : value.toString();
     }

@@ -121,9 +121,9 @@ public final class LogBatch {
         String flow = "";
         String parent = "";
         String traceparent = "";
-        long sent;
-        long handlerStart;
-        long handlerEnd;
+        long sentMicros;
+        long handlerStartMicros;
+        long handlerEndMicros;
 
         static TrailLine read(JsonParser in) {
             TrailLine line = new TrailLine();
@@ -143,9 +143,9 @@ public final class LogBatch {
                     TrailHeaders.parseParents(parent),
                     service,
                     number,
-                    sent,
-                    handlerStart,
-                    handlerStart == 0 ? 0 : handlerEnd,
+                    sentMicros,
+                    handlerStartMicros,
+                    handlerStartMicros == 0 ? 0 : handlerEndMicros,
                     traceparent);
         }
 
@@ -156,9 +156,9 @@ public final class LogBatch {
                 case "flow" -> flow = readString(in);
                 case "parent" -> parent = readString(in);
                 case "traceparent" -> traceparent = readString(in);
-                case "sent" -> sent = readMicros(in);
-                case "entered" -> handlerStart = readMicros(in);
-                case "left" -> handlerEnd = readMicros(in);
+                case "sent" -> sentMicros = readMicros(in);
+                case "entered" -> handlerStartMicros = readMicros(in);
+                case "left" -> handlerEndMicros = readMicros(in);
                 default -> in.skipChildren();
             }
         }

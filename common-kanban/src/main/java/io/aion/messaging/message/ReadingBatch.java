@@ -47,7 +47,7 @@ public final class ReadingBatch {
             return in.read() >= 0
                     ? List.of(message)
                     : LogBatch.index(message.getProperties(), lines).stream()
-                            .map(kanban -> toSingleMessage(message, kanban, lines))
+                            .map(entry -> toSingleMessage(message, entry, lines))
                             .toList();
         } catch (IOException | InvalidKanbanException e) {
             return List.of(message);

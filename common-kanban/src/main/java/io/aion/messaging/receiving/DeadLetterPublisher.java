@@ -43,7 +43,7 @@ final class DeadLetterPublisher {
     private final @Nullable Path oversizedBodyFolder;
     private final Clock clock;
     private final boolean ownsSender;
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final CountDownLatch closeSignal = new CountDownLatch(1);
 
     /** Serializes the attempts, so that only one body at a time is loaded from its temporary file into memory. */
     private final ReentrantLock publishLock = new ReentrantLock(true);
@@ -100,7 +100,7 @@ final class DeadLetterPublisher {
     }
 
     void close() {
-        closed.countDown();
+        closeSignal.countDown();
         KanbanSender ownedSender = ownsSender ? existingSender() : null;
         if (ownedSender != null) {
             ownedSender.close();
@@ -117,7 +117,7 @@ final class DeadLetterPublisher {
         Backoff backoff = new Backoff(INITIAL_BACKOFF, maxBackoff, 2);
         try {
             previousAttemptDone.await();
-            while (closed.getCount() > 0) {
+            while (closeSignal.getCount() > 0) {
                 try {
                     if (tryPublish(message)) {
                         return true;
@@ -136,7 +136,7 @@ final class DeadLetterPublisher {
                                     cause.getMessage());
                 }
                 firstAttemptDone.countDown();
-                if (closed.await(backoff.next().toMillis(), TimeUnit.MILLISECONDS)) {
+                if (closeSignal.await(backoff.next().toMillis(), TimeUnit.MILLISECONDS)) {
                     return false;
                 }
             }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DeadMessage {
 
-    private final @Nullable Path folder;
+    private final @Nullable Path oversizedBodyFolder;
     private final DeadHeaders.FailureInfo failure;
     private AMQP.BasicProperties properties;
     private Spool.SpooledBody body;
@@ -31,13 +31,13 @@ final class DeadMessage {
     /**
      * Creates a dead letter.
      *
-     * @param folder the folder for an oversized body, created on demand; null for none
+     * @param oversizedBodyFolder the folder for an oversized body, created on demand; null for none
      */
-    DeadMessage(AMQP.BasicProperties properties, Spool.SpooledBody body, DeadHeaders.FailureInfo failure, @Nullable Path folder) {
+    DeadMessage(AMQP.BasicProperties properties, Spool.SpooledBody body, DeadHeaders.FailureInfo failure, @Nullable Path oversizedBodyFolder) {
         this.properties = properties;
         this.body = body;
         this.failure = failure;
-        this.folder = folder;
+        this.oversizedBodyFolder = oversizedBodyFolder;
     }
 
     AMQP.BasicProperties properties() {
@@ -57,13 +57,13 @@ final class DeadMessage {
      * @throws IOException if the file can't be written
      */
     boolean moveBodyToFile() throws IOException {
-        if (folder == null || !reasonSuffix.isEmpty()) {
+        if (oversizedBodyFolder == null || !reasonSuffix.isEmpty()) {
             return false;
         }
         String id = TrailHeaders.messageId(properties);
         // Hash the ID, because third-party IDs may contain characters that are invalid in a file name.
-        Path file = folder.resolve(id == null ? UUID.randomUUID().toString() : KanbanId.derive(id, "", 0, 0));
-        Files.createDirectories(folder);
+        Path file = oversizedBodyFolder.resolve(id == null ? UUID.randomUUID().toString() : KanbanId.derive(id, "", 0, 0));
+        Files.createDirectories(oversizedBodyFolder);
         byte[] bodyBytes = body.bytes();
         Files.write(file, bodyBytes);
         reasonSuffix = "; RabbitMQ takes no body of " + bodyBytes.length + " bytes, it is in the file " + file;

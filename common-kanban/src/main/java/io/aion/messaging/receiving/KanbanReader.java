@@ -257,8 +257,8 @@ public final class KanbanReader implements AutoCloseable {
         var batch = ReadingBatch.unpack(new com.rabbitmq.client.Delivery(envelope, properties, body.readAndRelease()));
         DeliveryTag tag = source.newTag(envelope, batch.size());
         for (int index = 0; index < batch.size(); index++) {
-            var kanban = batch.get(index);
-            receiveKanban(source, tag, kanban.getProperties(), kanban::getBody, index);
+            var message = batch.get(index);
+            receiveKanban(source, tag, message.getProperties(), message::getBody, index);
         }
     }
 

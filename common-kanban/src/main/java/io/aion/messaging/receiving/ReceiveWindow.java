@@ -301,12 +301,12 @@ final class ReceiveWindow {
             Thread.currentThread().interrupt();
         }
         unsettled.forEach(slot -> slot.body.abandon());
-        QueueSubscription last = subscription;
+        QueueSubscription lastSubscription = subscription;
         closed = true;
         subscription = null;
         isReading = false;
         notifyAll();
-        return last;
+        return lastSubscription;
     }
 
     private boolean remove(WindowSlot slot) {

@@ -29,7 +29,7 @@ final class LogBatchSender implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogBatchSender.class);
 
     /** The number of kanban in a full batch. Logging then costs RabbitMQ one message per hundred kanban. */
-    private static final int FULL_BATCH_KANBAN = 100;
+    private static final int FULL_BATCH_KANBAN_COUNT = 100;
 
     private static final int FULL_BATCH_BYTES = 256 << 10;
 
@@ -45,12 +45,12 @@ final class LogBatchSender implements AutoCloseable {
     private static final class PendingBatch {
         final List<LogBatch.KanbanCopy> copies = new ArrayList<>();
         final CompletableFuture<Void> logged = new CompletableFuture<>();
-        int bytes;
+        int bodyBytes;
         boolean flushRequested;
 
         /** Returns whether the collected copies would fill this many batches, by number or by size. */
         boolean fillsBatches(int count) {
-            return copies.size() >= count * FULL_BATCH_KANBAN || bytes >= count * FULL_BATCH_BYTES;
+            return copies.size() >= count * FULL_BATCH_KANBAN_COUNT || bodyBytes >= count * FULL_BATCH_BYTES;
         }
     }
 
@@ -75,7 +75,7 @@ final class LogBatchSender implements AutoCloseable {
             wait();
         }
         openBatch.copies.add(copy);
-        openBatch.bytes += copy.body().length;
+        openBatch.bodyBytes += copy.body().length;
         if (!isSenderThreadRunning) {
             isSenderThreadRunning = true;
             Threads.start("log batch", this::sendAll);

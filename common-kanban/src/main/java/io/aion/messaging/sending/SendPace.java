@@ -44,8 +44,8 @@ sealed interface SendPace {
             if (pause.isZero()) {
                 return firstPause;
             }
-            Duration grown = pause.multipliedBy(PAUSE_GROWTH_FACTOR);
-            return grown.compareTo(longestPause) > 0 ? longestPause : grown;
+            Duration grownPause = pause.multipliedBy(PAUSE_GROWTH_FACTOR);
+            return grownPause.compareTo(longestPause) > 0 ? longestPause : grownPause;
         }
     }
 

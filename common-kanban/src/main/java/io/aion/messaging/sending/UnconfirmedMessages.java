@@ -79,7 +79,7 @@ final class UnconfirmedMessages {
 
     private final Deque<OutgoingMessage> messages = new ArrayDeque<>();
     private final SendPace.PaceLimits paceLimits;
-    private final boolean waitForRoute;
+    private final boolean resendUnroutable;
     private SendPace pace;
     private long totalBodyBytes;
     private int pendingCount;
@@ -94,11 +94,11 @@ final class UnconfirmedMessages {
     /**
      * Creates an instance without messages.
      *
-     * @param waitForRoute whether to resend an unroutable message instead of refusing it. AION declares an exchange
+     * @param resendUnroutable whether to resend an unroutable message instead of refusing it. AION declares an exchange
      *     shortly before its first binding, so a message can be unroutable for a moment
      */
-    UnconfirmedMessages(SendPace.PaceLimits paceLimits, boolean waitForRoute) {
-        this.waitForRoute = waitForRoute;
+    UnconfirmedMessages(SendPace.PaceLimits paceLimits, boolean resendUnroutable) {
+        this.resendUnroutable = resendUnroutable;
         this.paceLimits = paceLimits;
         pace = paceLimits.initialState();
     }
@@ -144,7 +144,7 @@ final class UnconfirmedMessages {
             if (message.refusalReason == null) {
                 confirm(message);
                 completed.add(message);
-            } else if (waitForRoute) {
+            } else if (resendUnroutable) {
                 hasUnroutable = true;
                 message.refusalReason = null;
                 markForResend(message);
@@ -200,7 +200,7 @@ final class UnconfirmedMessages {
      * @return the messages for that exchange, which are refused instead
      */
     List<OutgoingMessage> onChannelLost(String refusedExchange, String reason) {
-        return onChannelLost(m -> !refusedExchange.isEmpty() && m.target.exchange().equals(refusedExchange), reason);
+        return onChannelLost(message -> !refusedExchange.isEmpty() && message.target.exchange().equals(refusedExchange), reason);
     }
 
     /**
@@ -252,7 +252,7 @@ final class UnconfirmedMessages {
     /** Forgets all messages, and returns those without an answer. */
     List<OutgoingMessage> clearAndGetUnanswered() {
         List<OutgoingMessage> unanswered =
-                messages.stream().filter(m -> !m.isDone()).toList();
+                messages.stream().filter(message -> !message.isDone()).toList();
         messages.clear();
         totalBodyBytes = 0;
         pendingCount = 0;

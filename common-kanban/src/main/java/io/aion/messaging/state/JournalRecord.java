@@ -104,11 +104,11 @@ public record JournalRecord(
     }
 
     private static Map<String, @Nullable String> toStringMap(@Nullable Object object) {
-        Map<String, @Nullable String> texts = new HashMap<>();
+        Map<String, @Nullable String> strings = new HashMap<>();
         if (object instanceof Map<?, ?> map) {
-            map.forEach((name, value) -> texts.put(String.valueOf(name), value == null ? null : value.toString()));
+            map.forEach((name, value) -> strings.put(String.valueOf(name), value == null ? null : value.toString()));
         }
-        return texts;
+        return strings;
     }
 
     private static String stringField(Map<?, ?> fields, String name) {

@@ -43,16 +43,16 @@ public final class StoredState {
     /**
      * A scheduled call of the handler.
      *
-     * @param time the due time in epoch milliseconds
+     * @param dueTimeMillis the due time in epoch milliseconds
      * @param id the ID of the call, a UUIDv7 with that time
      */
-    public record StoredTimer(long time, String name, String id) {}
+    public record StoredTimer(long dueTimeMillis, String name, String id) {}
 
     private final @Nullable StateJournal journal;
     private final Map<String, String> entries = new HashMap<>();
     private final Map<String, StoredTimer> timers = new HashMap<>();
     private final NavigableSet<StoredTimer> timersByDueTime =
-            new TreeSet<>(Comparator.comparingLong(StoredTimer::time).thenComparing(StoredTimer::name));
+            new TreeSet<>(Comparator.comparingLong(StoredTimer::dueTimeMillis).thenComparing(StoredTimer::name));
     private final Set<String> handledIds = new LinkedHashSet<>();
     private final Map<String, UnsentOutputs> unsentByInputId = new LinkedHashMap<>();
     private long totalBytes;
@@ -86,7 +86,7 @@ public final class StoredState {
 
     /** Returns the earliest timer, if that timer is due by {@code untilMillis}, in epoch milliseconds. */
     public Optional<StoredTimer> nextDueTimer(long untilMillis) {
-        return hasTimers() && timersByDueTime.first().time() <= untilMillis ? Optional.of(timersByDueTime.first()) : Optional.empty();
+        return hasTimers() && timersByDueTime.first().dueTimeMillis() <= untilMillis ? Optional.of(timersByDueTime.first()) : Optional.empty();
     }
 
     /** Returns the outputs that RabbitMQ has not confirmed, oldest first. */

@@ -179,7 +179,7 @@ public final class InstanceReconciler implements AutoCloseable {
      * in the explanation of a state is measured until now.
      */
     public List<InstanceView> instances() {
-        UnaryOperator<Instant> toWallClock = clock.toWallTimeConverter();
+        UnaryOperator<Instant> toWallClock = clock.wallTimeConverter();
         Instant now = toWallClock.apply(clock.now());
         return facts.stream()
                 .map(instanceFacts -> InstanceView.of(instanceFacts.status().toWallClock(toWallClock), now))
@@ -188,7 +188,7 @@ public final class InstanceReconciler implements AutoCloseable {
 
     /** Returns the same instances as {@link #instances}, with the facts that explain their state. */
     public List<InstanceFacts> facts() {
-        UnaryOperator<Instant> toWallClock = clock.toWallTimeConverter();
+        UnaryOperator<Instant> toWallClock = clock.wallTimeConverter();
         return facts.stream().map(instanceFacts -> instanceFacts.toWallClock(toWallClock)).toList();
     }
 
