@@ -20,7 +20,7 @@ final class AlarmRows {
     private static final String ALARM_LIST_PREFIX = "list ";
 
     /** Matches the unit after a number, as in {@code 80 °C} or {@code 5 bar}. */
-    private static final String UNIT_SUFFIX = "(?<=\\d)( ?[%°]| \\p{L})\\S*$";
+    private static final String UNIT_SUFFIX_REGEX = "(?<=\\d)( ?[%°]| \\p{L})\\S*$";
 
     private static final Pattern OPERATOR_AND_OPERAND = Pattern.compile("(>=|<=|<>|!=|==?|>|<)\\s*(.*)");
     /** The trigger modes of an alarm that is raised while its bit is 0. */
@@ -37,8 +37,8 @@ final class AlarmRows {
     /** The trigger modes of an on/off alarm, including an empty mode. */
     private static final Pattern ON_OFF_MODE = Pattern.compile("(?i)|d|digital|discrete|bit|bool|boolean|value|on|off");
 
-    private static final String ALARM_CLASS = "(?i)(error|warning|alarm)s?";
-    private static final String S7_BIT_ADDRESS = "(?i)%?(DB ?\\d+[ .]DBX|M) ?\\d+\\.[0-7]";
+    private static final String ALARM_CLASS_REGEX = "(?i)(error|warning|alarm)s?";
+    private static final String S7_BIT_ADDRESS_REGEX = "(?i)%?(DB ?\\d+[ .]DBX|M) ?\\d+\\.[0-7]";
 
     private AlarmRows() {}
 
@@ -47,7 +47,7 @@ final class AlarmRows {
      * several words give "text", and a word such as "Warning" gives "class". Anything else gives an empty string.
      */
     static String guessHeader(String cell) {
-        return cell.matches(S7_BIT_ADDRESS) ? "address" : cell.contains(" ") ? "text" : cell.matches(ALARM_CLASS) ? "class" : "";
+        return cell.matches(S7_BIT_ADDRESS_REGEX) ? "address" : cell.contains(" ") ? "text" : cell.matches(ALARM_CLASS_REGEX) ? "class" : "";
     }
 
     /** Returns whether a line with these columns is the header of an alarm list. */
@@ -60,7 +60,7 @@ final class AlarmRows {
     /**
      * Strips {@link #ALARM_LIST_PREFIX} from the column keys of an alarm list. For any other list, removes the prefixed columns.
      */
-    static void chooseColumns(Map<String, Integer> indexes, boolean isAlarmList) {
+    static void resolvePrefixedColumns(Map<String, Integer> indexes, boolean isAlarmList) {
         for (String key : List.copyOf(indexes.keySet())) {
             if (key.startsWith(ALARM_LIST_PREFIX) && indexes.remove(key) instanceof Integer index && isAlarmList) {
                 indexes.put(key.substring(ALARM_LIST_PREFIX.length()), index);
@@ -120,7 +120,7 @@ final class AlarmRows {
         Optional<String> namedColumn = Stream.of("low", "high", "trip low", "trip high")
                 .filter(key -> !modeWord.isEmpty() && (" " + LimitColumns.HEADERS.get(key)).contains(" " + modeWord + " "))
                 .findFirst();
-        cells.put(namedColumn.orElse(operator.matches("<=?") ? "low" : "high"), number.replaceFirst(UNIT_SUFFIX, ""));
+        cells.put(namedColumn.orElse(operator.matches("<=?") ? "low" : "high"), number.replaceFirst(UNIT_SUFFIX_REGEX, ""));
         // If the row has no operator and its mode names no column, the row tests for equality on two conditions. The
         // mode must be on/off or a priority. If the number comes from the column "limit", it must be 0 or 1.
         Optional<Comparison> equality = Optional.of(Comparison.EQUAL)

@@ -63,7 +63,7 @@ public final class LimitsFile extends ListFile {
     /** The first line number of each limit. */
     private final Map<Limit, Integer> lineByLimit = new LinkedHashMap<>();
 
-    private PriorityScale priorities = new PriorityScale(0);
+    private PriorityScale priorityScale = new PriorityScale(0);
 
     /** The decimal separators of the unambiguous numbers in the file. */
     private final Set<String> decimalSeparators = new HashSet<>();
@@ -113,10 +113,10 @@ public final class LimitsFile extends ListFile {
             file = new LimitsFile(name);
             file.isHeaderless = true;
             file.read(content, headerTest);
-        } else if (file.priorities.widerScale().orElse(null) instanceof PriorityScale widerScale) {
+        } else if (file.priorityScale.widerScale().orElse(null) instanceof PriorityScale widerScale) {
             file = new LimitsFile(name);
             // Read again: the meaning of a numeric priority depends on the largest one, which is known only now.
-            file.priorities = widerScale;
+            file.priorityScale = widerScale;
             file.read(content, headerTest);
         }
         return file;
@@ -186,7 +186,7 @@ public final class LimitsFile extends ListFile {
         return Stream.of(
                         isAlarmList ? meaning : "",
                         isAlarmList && isHeaderless ? "it has no header, so each S7 bit address is a tag" : "",
-                        priorities.describeMapping().isEmpty() ? "" : "priorities: " + priorities.describeMapping())
+                        priorityScale.describeMapping().isEmpty() ? "" : "priorities: " + priorityScale.describeMapping())
                 .filter(text -> !text.isEmpty())
                 .map(text -> name + ": note: " + text)
                 .toList();
@@ -238,11 +238,11 @@ public final class LimitsFile extends ListFile {
     protected void onHeader(Map<String, Integer> indexes, List<String> header) {
         LimitColumns.reduceToTwoLevels(indexes);
         isAlarmList = !isLimitsHeader(indexes.keySet());
-        AlarmRows.chooseColumns(indexes, isAlarmList);
+        AlarmRows.resolvePrefixedColumns(indexes, isAlarmList);
         indexes.forEach((key, index) -> unitByColumn.put(key, LimitColumns.unitOf(header.get(index))));
         List<String> headerKeys = header.stream().map(this::headerKey).toList();
         isAnalogSheet = headerKeys.contains("fieldinfo") && !indexes.containsKey("bit");
-        priorities.detectDirection(indexes.get("priority") instanceof Integer index ? headerKeys.get(index) : "", headerKeys);
+        priorityScale.detectDirection(indexes.get("priority") instanceof Integer index ? headerKeys.get(index) : "", headerKeys);
         if (indexes.get("hysteresis") instanceof Integer index
                 && header.get(index).contains("%")) {
             warning(1, "'" + header.get(index) + "' counts in the unit of the value, not as a percentage of its limit");
@@ -309,23 +309,23 @@ public final class LimitsFile extends ListFile {
         String whileCell = cells.getOrDefault("while", "");
         String conditionTag = whileCell.replaceFirst("(?i)^(not |!)", "");
         List<Limit> levels = new ArrayList<>();
-        for (String level : List.of("", "trip ")) {
-            if (cells.containsKey(level + "low") || cells.containsKey(level + "high")) {
+        for (String levelPrefix : List.of("", "trip ")) {
+            if (cells.containsKey(levelPrefix + "low") || cells.containsKey(levelPrefix + "high")) {
                 LimitTerms terms = new LimitTerms(
                         comparison.orElse(Comparison.BEYOND),
                         conditionTag.isEmpty() ? null : parseTagPath(conditionTag),
                         !conditionTag.equals(whileCell),
-                        limitTag(row, level + "low"),
-                        limitTag(row, level + "high"),
+                        limitTag(row, levelPrefix + "low"),
+                        limitTag(row, levelPrefix + "high"),
                         hysteresis,
                         clearDelayMillis);
-                BigDecimal low = terms.lowTag() == null ? parseNumber(row, level + "low") : null;
-                BigDecimal high = terms.highTag() == null ? parseNumber(row, level + "high") : null;
+                BigDecimal low = terms.lowTag() == null ? parseNumber(row, levelPrefix + "low") : null;
+                BigDecimal high = terms.highTag() == null ? parseNumber(row, levelPrefix + "high") : null;
                 checkRange(row, low, high, hysteresis);
                 // A trip has high priority, unless it is the row's only level and the row sets a priority.
-                String levelPriority = level.isEmpty() || (levels.isEmpty() && !priority.isEmpty()) ? priority : "high";
+                String levelPriority = levelPrefix.isEmpty() || (levels.isEmpty() && !priority.isEmpty()) ? priority : "high";
                 levels.add(Limit.of(tag, low, high, hysteresis, delayMillis, levelPriority, text)
-                        .withLevelAndTerms(level.strip(), terms));
+                        .withLevelAndTerms(levelPrefix.strip(), terms));
             }
         }
         Limit warningLevel = levels.getFirst();
@@ -343,7 +343,7 @@ public final class LimitsFile extends ListFile {
      */
     private String parsePriority(Row row) {
         String cell = row.cells().getOrDefault("priority", "");
-        String level = priorities.levelOf(cell);
+        String level = priorityScale.levelOf(cell);
         check(row, level != null, "the priority '" + cell + "' is not high, medium, low or a number");
         return level == null || level.isEmpty()
                 ? PRIORITY_BY_WORD.getOrDefault(normalize(row.cells().getOrDefault("class", "")), "")
@@ -375,7 +375,7 @@ public final class LimitsFile extends ListFile {
             String tag = limit.tag();
             lineByName.putIfAbsent(row.cells().getOrDefault("machine", tag), row.line());
             lineByName.putIfAbsent(tag, row.line());
-            limit.terms().referencedTags().forEach(other -> lineByName.putIfAbsent(other.tag(), row.line()));
+            limit.terms().referencedTags().forEach(referencedTag -> lineByName.putIfAbsent(referencedTag.tag(), row.line()));
             Limit existing = limitsOfMachine(row).get(limit.key());
             // A fault code, such as "= 5", always gets its trigger in its key, so that row order does not matter.
             boolean keepsPlainKey = existing == null && limit.terms().comparison() != Comparison.EQUAL;
@@ -417,8 +417,8 @@ public final class LimitsFile extends ListFile {
      * Returns a delay in milliseconds. A bare number takes its unit from the column's header, or else means seconds.
      */
     private long parseDelayMillis(Row row, String column) {
-        String raw = row.cells().getOrDefault(column, "0s");
-        String cell = Character.isDigit(raw.charAt(raw.length() - 1)) ? raw + unitByColumn.get(column) : raw;
+        String rawCell = row.cells().getOrDefault(column, "0s");
+        String cell = Character.isDigit(rawCell.charAt(rawCell.length() - 1)) ? rawCell + unitByColumn.get(column) : rawCell;
         Matcher matcher = DELAY.matcher(cell);
         Integer millisPerUnit = matcher.matches() ? MILLIS_BY_UNIT.get(matcher.group(2)) : null;
         check(row, millisPerUnit != null, "the " + column + " '" + cell + "' is not a duration, as in 500ms, 10s or 5m");

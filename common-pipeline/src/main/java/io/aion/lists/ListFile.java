@@ -164,7 +164,7 @@ public abstract class ListFile {
      */
     private static List<String> decodings(byte[] content) {
         try {
-            return List.of(TextEncoding.text(content));
+            return List.of(TextEncoding.decode(content));
         } catch (CharacterCodingException e) {
             List<String> texts = Stream.of("windows-1252", "windows-31j")
                     .map(charset -> new String(content, Charset.forName(charset)))

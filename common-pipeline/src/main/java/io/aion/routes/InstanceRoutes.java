@@ -171,7 +171,7 @@ public final class InstanceRoutes {
         file.microservices()
                 .values()
                 .forEach(source -> source.nextService()
-                        .forEach((key, nexts) -> nexts.forEach(
+                        .forEach((key, targets) -> targets.forEach(
                                 next -> edges.add(new Edge(source.name(), key, next.device(), next.name())))));
         return List.copyOf(edges.stream().distinct().toList());
     }

@@ -94,7 +94,7 @@ final class AlarmEntry {
      */
     String initialSide;
     /** Who acknowledged the alarm, and when. On a shelved copy, who shelved the alarm. Null if unacknowledged. */
-    ListedAlarm.@Nullable Seen acknowledgement;
+    ListedAlarm.@Nullable Acknowledgement acknowledgement;
     String shelveReason;
 
     AlarmEntry(Map<String, @Nullable Object> stored) {
@@ -116,7 +116,7 @@ final class AlarmEntry {
         isMuted = stored.containsKey("muted");
         isMachineSpecific = stored.containsKey("ownRow");
         initialSide = Objects.toString(stored.get("beganAs"), sideOf(stored));
-        acknowledgement = stored.containsKey("seenAt") ? new ListedAlarm.Seen(readText(stored, "user"), readText(stored, "seenAt")) : null;
+        acknowledgement = stored.containsKey("seenAt") ? new ListedAlarm.Acknowledgement(readText(stored, "user"), readText(stored, "seenAt")) : null;
         shelveReason = readText(stored, "reason");
     }
 

@@ -134,7 +134,7 @@ final class AlarmReading {
         boolean isBehind = eventTime + SourceClock.MAX_REORDER_MILLIS < alarm.latestEventTime;
         boolean isOvertaken = isBehind && !clock.detectSetBack(eventTime, alarm.latestEventTime, input);
         boolean isSamePath = !input.rerouted() && !alarm.latestSenderDiffersFrom(input.sender());
-        if (isOvertaken && isSamePath && settings.context.arrival() == ArrivalOrder.BY_TIME) {
+        if (isOvertaken && isSamePath && settings.context.arrivalOrder() == ArrivalOrder.BY_TIME) {
             throw new RuleRefusalException(
                     "it is late: its time is " + RuleTimeFormat.format(eventTime) + ", and the alarm has gone on to "
                             + RuleTimeFormat.format(alarm.latestEventTime),
@@ -147,7 +147,7 @@ final class AlarmReading {
         alarm.clockState = clock.stateToStore();
         // With JOINED, an upstream compute rule has added the fields that it remembers. Such a kanban is always the
         // newest state, whatever its time.
-        return isOvertaken && !(isSamePath && settings.context.arrival() == ArrivalOrder.JOINED);
+        return isOvertaken && !(isSamePath && settings.context.arrivalOrder() == ArrivalOrder.JOINED);
     }
 
     /** Processes the deadlines that passed before the reading, and returns the reading's effective time. */
@@ -198,7 +198,7 @@ final class AlarmReading {
             if (!hasClearDelay) {
                 alarm.clearingKanban = null;
             }
-            clearAfterDelay(time, hasClearDelay ? limit.terms().clearDelay() : 0);
+            clearAfterDelay(time, hasClearDelay ? limit.terms().clearDelayMillis() : 0);
             if (hasClearDelay) {
                 return;
             }
@@ -208,7 +208,7 @@ final class AlarmReading {
             alarm.phase = Phase.NORMAL;
             return;
         }
-        long delayMillis = value instanceof Limit.Unknown ? SENSOR_FAULT_DELAY_MILLIS : limit.delay();
+        long delayMillis = value instanceof Limit.Unknown ? SENSOR_FAULT_DELAY_MILLIS : limit.delayMillis();
         boolean isInvalid = side.equals(Limit.INVALID);
         if (alarm.phase == Phase.NORMAL || (!isInvalid && !side.equals(alarm.initialSide))) {
             alarm.startPending(time, delayMillis);

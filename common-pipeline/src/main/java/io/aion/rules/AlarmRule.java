@@ -70,7 +70,7 @@ sealed class AlarmRule implements Rule permits LimitRule {
         String prefix = settings.entryPrefix() + series.entryPrefix();
         Predicate<String> isCurrent =
                 name -> series.by().isEmpty() && !isPerMachine ? name.equals(prefix) : name.startsWith(prefix);
-        Step dropped = dropSeries(state, isCurrent.negate(), now, AlarmTransition.REMOVED_REASON);
+        Step dropStep = dropSeries(state, isCurrent.negate(), now, AlarmTransition.REMOVED_REASON);
         Map<String, StateEntry> updatedEntries = new HashMap<>();
         state.entries().forEach((name, entry) -> {
             if (isCurrent.test(name)) {
@@ -89,7 +89,7 @@ sealed class AlarmRule implements Rule permits LimitRule {
             alarm.startPending(now, settings.delayMillis);
             updatedEntries.put(prefix, alarm.toStateEntry(alarm.deadline));
         }
-        return new Step(dropped.outputs(), updatedEntries, dropped.removed());
+        return new Step(dropStep.outputs(), updatedEntries, dropStep.removed());
     }
 
     @Override
@@ -146,7 +146,7 @@ sealed class AlarmRule implements Rule permits LimitRule {
         // The field "window" marks the output of a window rule. That rule is not a machine, so its output has a source
         // only if exactly one source feeds it.
         String source = metadata.containsKey("window")
-                ? sources.bySender().getOrDefault(sender, "")
+                ? sources.sourceBySender().getOrDefault(sender, "")
                 : MachineId.isReading(metadata) ? sources.sourceOf(sender) : "";
         return device.isEmpty() ? MachineId.of(metadata, source) : device;
     }
@@ -213,11 +213,11 @@ sealed class AlarmRule implements Rule permits LimitRule {
                 .filter(entry -> entry.containsKey("metadata"))
                 .limit(1)
                 .map(AlarmEntry::new)
-                .anyMatch(stored -> stored.group.isEmpty()
-                        ? machineOf(stored.kanban.metadata(), stored.sender).equals(machine)
-                                || (stored.sender.equals(sender)
-                                        && machineOf(stored.kanban.metadata(), "").isEmpty())
-                        : stored.group.containsValue(machine));
+                .anyMatch(alarm -> alarm.group.isEmpty()
+                        ? machineOf(alarm.kanban.metadata(), alarm.sender).equals(machine)
+                                || (alarm.sender.equals(sender)
+                                        && machineOf(alarm.kanban.metadata(), "").isEmpty())
+                        : alarm.group.containsValue(machine));
         return ownsSharedEntry ? sharedName : machineEntryName(machine);
     }
 
@@ -281,7 +281,7 @@ sealed class AlarmRule implements Rule permits LimitRule {
      */
     Step dropSeries(RuleState state, Predicate<String> nameFilter, long time, Map<String, String> extraFields) {
         Set<String> removed = state.entries().keySet().stream()
-                .filter(entry -> nameFilter.test(AlarmTransition.seriesNameOf(entry)))
+                .filter(name -> nameFilter.test(AlarmTransition.seriesNameOf(name)))
                 .collect(Collectors.toSet());
         List<RuleOutput> outputs = removed.stream()
                 .map(AlarmTransition::seriesNameOf)

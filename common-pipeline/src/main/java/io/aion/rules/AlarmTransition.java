@@ -124,9 +124,9 @@ final class AlarmTransition {
         if (visible == null) {
             return Optional.empty();
         }
-        ListedAlarm.Shelved shelved = shelf == null || !suppresses(shelf, visible)
+        ListedAlarm.Shelving shelved = shelf == null || !suppresses(shelf, visible)
                 ? null
-                : new ListedAlarm.Shelved(
+                : new ListedAlarm.Shelving(
                         Objects.requireNonNull(shelf.acknowledgement).user(), RuleTimeFormat.format(shelf.deadline), shelf.shelveReason);
         return Optional.of(new ListedAlarm(
                 (shelved == null ? visible.phase : Phase.SHELVED).storedName(),
@@ -198,7 +198,7 @@ final class AlarmTransition {
 
     private void acknowledge(AlarmEntry visible, String user, long time) {
         if (visible.acknowledgement == null && !visible.isMuted) {
-            visible.acknowledgement = new ListedAlarm.Seen(user, RuleTimeFormat.format(time));
+            visible.acknowledgement = new ListedAlarm.Acknowledgement(user, RuleTimeFormat.format(time));
             remove(UNSEEN_PREFIX + seriesName);
             send(visible, visible.kanban, "seen", time, Map.of("user", user));
         }
@@ -206,7 +206,7 @@ final class AlarmTransition {
 
     private void shelve(AlarmEntry visible, OperatorAction action, long time, long now) {
         AlarmEntry copy = visible.copyInPhase(Phase.SHELVED);
-        copy.acknowledgement = new ListedAlarm.Seen(action.user(), RuleTimeFormat.format(time));
+        copy.acknowledgement = new ListedAlarm.Acknowledgement(action.user(), RuleTimeFormat.format(time));
         copy.deadline = time + action.shelveMillis();
         copy.shelveReason = action.reason();
         write(SHELF_PREFIX + seriesName, copy.toStateEntry(now + action.shelveMillis()));
@@ -263,7 +263,7 @@ final class AlarmTransition {
 
     /** Returns the entry that operators see: the raised alarm, else its unacknowledged copy, else its shelf. */
     private @Nullable AlarmEntry visibleEntry() {
-        return alarm.phase == Phase.RAISED ? alarm : load(UNSEEN_PREFIX + seriesName) instanceof AlarmEntry unseen ? unseen : shelf;
+        return alarm.phase == Phase.RAISED ? alarm : load(UNSEEN_PREFIX + seriesName) instanceof AlarmEntry unacknowledged ? unacknowledged : shelf;
     }
 
     /**
@@ -279,9 +279,9 @@ final class AlarmTransition {
         return entry == null ? null : new AlarmEntry(entry.value());
     }
 
-    private void write(String entryName, StateEntry value) {
+    private void write(String entryName, StateEntry entry) {
         removedNames.remove(entryName);
-        writtenEntries.put(entryName, value);
+        writtenEntries.put(entryName, entry);
     }
 
     private void remove(String entryName) {

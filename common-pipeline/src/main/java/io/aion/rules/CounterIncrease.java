@@ -20,11 +20,11 @@ final class CounterIncrease {
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
 
     // The keys of the state that is kept between calls.
-    private static final String LAST_RISE = "step";
-    private static final String LAST_RISE_MILLIS = "stepMillis";
-    private static final String VALUE_BEFORE_FALL = "level";
-    private static final String GAIN_SINCE_FALL = "booked";
-    private static final String UNCONFIRMED_GAIN = "owed";
+    private static final String LAST_RISE_KEY = "step";
+    private static final String LAST_RISE_MILLIS_KEY = "stepMillis";
+    private static final String VALUE_BEFORE_FALL_KEY = "level";
+    private static final String GAIN_SINCE_FALL_KEY = "booked";
+    private static final String UNCONFIRMED_GAIN_KEY = "owed";
 
     /**
      * The effect of one value.
@@ -52,18 +52,18 @@ final class CounterIncrease {
         if (rise.signum() < 0) {
             return handleFall(previous, state, value, elapsedMillis, bitWidth);
         }
-        if (state.get(VALUE_BEFORE_FALL) instanceof Number valueBeforeFall
+        if (state.get(VALUE_BEFORE_FALL_KEY) instanceof Number valueBeforeFall
                 && isRebound(Decimals.of(valueBeforeFall).subtract(Decimals.of(previous)), rise, state)) {
             // The fall was a bad reading. Count from the value before it, and take back the gain counted since.
             BigDecimal gain = Decimals.of(value).subtract(Decimals.of(valueBeforeFall));
             return new Change(
-                    gain.max(ZERO), Decimals.readStored(state, GAIN_SINCE_FALL), gain.signum() < 0 ? valueBeforeFall : value, Map.of());
+                    gain.max(ZERO), Decimals.readStored(state, GAIN_SINCE_FALL_KEY), gain.signum() < 0 ? valueBeforeFall : value, Map.of());
         }
         return new Change(
-                rise.add(Decimals.readStored(state, UNCONFIRMED_GAIN)),
+                rise.add(Decimals.readStored(state, UNCONFIRMED_GAIN_KEY)),
                 ZERO,
                 value,
-                Map.of(LAST_RISE, rise.toString(), LAST_RISE_MILLIS, elapsedMillis));
+                Map.of(LAST_RISE_KEY, rise.toString(), LAST_RISE_MILLIS_KEY, elapsedMillis));
     }
 
     /**
@@ -71,13 +71,13 @@ final class CounterIncrease {
      * confirms nothing, because a disconnected meter also reads 0.
      */
     private static Change handleRepeat(Number value, Map<String, @Nullable Object> state) {
-        BigDecimal unconfirmedGain = Decimals.readStored(state, UNCONFIRMED_GAIN);
+        BigDecimal unconfirmedGain = Decimals.readStored(state, UNCONFIRMED_GAIN_KEY);
         if (unconfirmedGain.signum() == 0 || Decimals.of(value).signum() == 0) {
             return new Change(ZERO, ZERO, value, state);
         }
         Map<String, @Nullable Object> updated = new HashMap<>(state);
-        updated.remove(UNCONFIRMED_GAIN);
-        updated.put(GAIN_SINCE_FALL, Decimals.readStored(state, GAIN_SINCE_FALL).add(unconfirmedGain).toString());
+        updated.remove(UNCONFIRMED_GAIN_KEY);
+        updated.put(GAIN_SINCE_FALL_KEY, Decimals.readStored(state, GAIN_SINCE_FALL_KEY).add(unconfirmedGain).toString());
         return new Change(unconfirmedGain, ZERO, value, updated);
     }
 
@@ -87,14 +87,14 @@ final class CounterIncrease {
      */
     private static boolean isRebound(BigDecimal fall, BigDecimal rise, Map<String, @Nullable Object> state) {
         return isAtMost(fall.subtract(rise), fall.movePointLeft(2))
-                && !isAtMost(rise, Decimals.readStored(state, LAST_RISE).multiply(TWO));
+                && !isAtMost(rise, Decimals.readStored(state, LAST_RISE_KEY).multiply(TWO));
     }
 
     /** Classifies a decrease as the end of a spike, as jitter, as a wraparound or as a reset. */
     private static Change handleFall(Number previous, Map<String, @Nullable Object> state, Number value, long elapsedMillis, int bitWidth) {
         BigDecimal previousValue = Decimals.of(previous);
         BigDecimal fall = previousValue.subtract(Decimals.of(value));
-        BigDecimal lastRise = Decimals.readStored(state, LAST_RISE);
+        BigDecimal lastRise = Decimals.readStored(state, LAST_RISE_KEY);
         BigDecimal onePercent = previousValue.abs().movePointLeft(2);
         if (isAfterSpike(previousValue.subtract(lastRise), lastRise, lastRise.subtract(fall))) {
             // The last rise was a bad reading. Take it back, and count only the rise above the value before it.
@@ -118,8 +118,8 @@ final class CounterIncrease {
         boolean isPlausible =
                 (wrappedRise.isPresent() && Decimals.of(value).signum() != 0) || isAtMost(gain, HUNDRED.max(lastRise.multiply(TEN)));
         Map<String, @Nullable Object> updated = new HashMap<>(state);
-        updated.putIfAbsent(VALUE_BEFORE_FALL, previous);
-        String key = isPlausible ? GAIN_SINCE_FALL : UNCONFIRMED_GAIN;
+        updated.putIfAbsent(VALUE_BEFORE_FALL_KEY, previous);
+        String key = isPlausible ? GAIN_SINCE_FALL_KEY : UNCONFIRMED_GAIN_KEY;
         updated.put(key, Decimals.readStored(state, key).add(gain).toString());
         return new Change(isPlausible ? gain : ZERO, ZERO, value, updated);
     }
@@ -129,8 +129,8 @@ final class CounterIncrease {
      * the last rate would give in this time.
      */
     private static BigDecimal maxPlausibleRise(Map<String, @Nullable Object> state, long elapsedMillis) {
-        long elapsedIntervals = elapsedMillis / Math.max(1, Metadata.getLong(state, LAST_RISE_MILLIS, elapsedMillis));
-        return HUNDRED.max(Decimals.readStored(state, LAST_RISE).multiply(BigDecimal.valueOf(Math.max(10, 2 * elapsedIntervals))));
+        long elapsedIntervals = elapsedMillis / Math.max(1, Metadata.getLong(state, LAST_RISE_MILLIS_KEY, elapsedMillis));
+        return HUNDRED.max(Decimals.readStored(state, LAST_RISE_KEY).multiply(BigDecimal.valueOf(Math.max(10, 2 * elapsedIntervals))));
     }
 
     /**

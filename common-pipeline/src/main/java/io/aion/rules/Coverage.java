@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
  * @param limits the total number of limits, counting each machine, tag and level
  * @param blind the limits that are not being checked, ordered by machine
  */
-public record Coverage(int limits, List<Blind> blind) {
+public record Coverage(int limits, List<BlindSpot> blind) {
 
     /**
      * Limits of one machine that are not being checked.
@@ -39,7 +39,7 @@ public record Coverage(int limits, List<Blind> blind) {
      * @param trouble whether to raise a health alert; false if an alarm reports the cause already, or if the cause may
      *     be intended
      */
-    public record Blind(String machine, String tag, int limits, String cause, String reason, boolean trouble) {
+    public record BlindSpot(String machine, String tag, int limits, String cause, String reason, boolean trouble) {
 
         /** Returns a readable line, such as {@code p1, heat: no valid value}. */
         public String text() {
@@ -76,7 +76,7 @@ public record Coverage(int limits, List<Blind> blind) {
         }
         // The keys of the limits whose tag arrives from at least one machine.
         Set<String> arrivingTags = new HashSet<>();
-        List<Blind> blind = new ArrayList<>();
+        List<BlindSpot> blind = new ArrayList<>();
         int limitCount = 0;
         for (Map.Entry<String, List<LastReading>> machine : readingsByMachine.entrySet()) {
             LimitTable.Rows machineRows = limits.rowsOf(machine.getKey());
@@ -94,7 +94,7 @@ public record Coverage(int limits, List<Blind> blind) {
                     // Raise a health alert only if the row has no side left that can be violated.
                     boolean isFullyUnreachable =
                             sides.size() > 1 || Double.isInfinite(row.low()) || Double.isInfinite(row.high());
-                    blind.add(new Blind(
+                    blind.add(new BlindSpot(
                             machine.getKey(), row.key(), 1, "impossible", unreachableReason(sides), isFullyUnreachable));
                 }
             }
@@ -109,7 +109,7 @@ public record Coverage(int limits, List<Blind> blind) {
         blind.replaceAll(entry -> entry.cause().equals("missing")
                         && arrivingTags.contains(entry.tag())
                         && !limits.hasMachineSpecificRow(entry.machine(), entry.tag())
-                ? new Blind(entry.machine(), entry.tag(), 1, entry.cause(), entry.reason(), false)
+                ? new BlindSpot(entry.machine(), entry.tag(), 1, entry.cause(), entry.reason(), false)
                 : entry);
         return new Coverage(limitCount, blind);
     }
@@ -121,54 +121,54 @@ public record Coverage(int limits, List<Blind> blind) {
 
     /** Returns how many limits are being checked. */
     public int checkedCount() {
-        return limits - blind.stream().mapToInt(Blind::limits).sum();
+        return limits - blind.stream().mapToInt(BlindSpot::limits).sum();
     }
 
     /** Returns the mark of each limit. If the machine has several senders, the best of their marks applies. */
     private static char[] bestMarks(LimitTable.Rows rows, List<LastReading> lastReadings, long now) {
-        char[] best = new char[rows.limits().size()];
+        char[] bestMarks = new char[rows.limits().size()];
         boolean isSending = lastReadings.stream().anyMatch(reading -> !reading.isSilent(now));
-        Arrays.fill(best, isSending ? LastReading.MISSING : LastReading.SILENT);
+        Arrays.fill(bestMarks, isSending ? LastReading.MISSING : LastReading.SILENT);
         for (LastReading reading : lastReadings) {
             char[] marks = reading.marksFor(rows);
-            for (int i = 0; i < best.length; i++) {
-                best[i] = LastReading.betterMark(
-                        best[i], reading.currentMark(now, marks[i], rows.limits().get(i)));
+            for (int i = 0; i < bestMarks.length; i++) {
+                bestMarks[i] = LastReading.betterMark(
+                        bestMarks[i], reading.currentMark(now, marks[i], rows.limits().get(i)));
             }
         }
-        return best;
+        return bestMarks;
     }
 
     /**
      * Describes a machine's unchecked limits. A cause that affects the whole machine gets one entry. Other causes get
      * one entry per tag.
      */
-    private static List<Blind> describeBlindLimits(String machine, List<LastReading> lastReadings, List<Limit> rows, char[] marks) {
+    private static List<BlindSpot> describeBlindLimits(String machine, List<LastReading> lastReadings, List<Limit> rows, char[] marks) {
         Map<Character, List<String>> tagsByMark = new TreeMap<>();
         IntStream.range(0, marks.length)
                 .filter(i -> marks[i] != LastReading.CHECKED && marks[i] != LastReading.UNREACHABLE)
                 .forEach(i -> tagsByMark.computeIfAbsent(marks[i], _ -> new ArrayList<>())
                         .add(rows.get(i).key()));
-        List<Blind> blind = new ArrayList<>();
+        List<BlindSpot> blind = new ArrayList<>();
         tagsByMark.forEach((mark, tags) -> {
             if (mark == LastReading.SILENT) {
                 blind.add(describeSilentMachine(machine, lastReadings, tags.size()));
             } else if (mark == LastReading.WAITING) {
-                blind.add(new Blind(machine, "", tags.size(), "waiting", "waiting for the next full reading", false));
+                blind.add(new BlindSpot(machine, "", tags.size(), "waiting", "waiting for the next full reading", false));
             } else if (mark == LastReading.MISSING) {
                 String reason = "its readings lack this tag; check the spelling and the tag list";
-                tags.forEach(tag -> blind.add(new Blind(machine, tag, 1, "missing", reason, true)));
+                tags.forEach(tag -> blind.add(new BlindSpot(machine, tag, 1, "missing", reason, true)));
             } else if (mark == LastReading.STALE) {
                 tags.forEach(
-                        tag -> blind.add(new Blind(machine, tag, 1, "stale", "this tag has stopped arriving", true)));
+                        tag -> blind.add(new BlindSpot(machine, tag, 1, "stale", "this tag has stopped arriving", true)));
             } else if (mark == LastReading.DEPENDENT) {
                 String reason = "the tag of its condition or limit is bad or missing";
-                tags.forEach(tag -> blind.add(new Blind(machine, tag, 1, "dependent", reason, true)));
+                tags.forEach(tag -> blind.add(new BlindSpot(machine, tag, 1, "dependent", reason, true)));
             } else {
                 // The mark is NULL or INVALID. If it applies to all tags, report them as one entry. This happens behind
                 // a window rule, which sends only nulls while its machine is unreachable.
                 List<String> reportedTags = tags.size() > 1 && tags.size() == rows.size() ? List.of("") : tags;
-                reportedTags.forEach(tag -> blind.add(new Blind(
+                reportedTags.forEach(tag -> blind.add(new BlindSpot(
                         machine,
                         tag,
                         tags.size() / reportedTags.size(),
@@ -181,16 +181,16 @@ public record Coverage(int limits, List<Blind> blind) {
         return blind;
     }
 
-    private static Blind describeSilentMachine(String machine, List<LastReading> lastReadings, int limitCount) {
+    private static BlindSpot describeSilentMachine(String machine, List<LastReading> lastReadings, int limitCount) {
         return lastReadings.stream()
                 .max(Comparator.comparingLong(LastReading::receivedAt))
-                .map(last -> new Blind(
+                .map(last -> new BlindSpot(
                         machine,
                         "",
                         limitCount,
                         "silent",
                         last.offlineReason().isEmpty() ? "no reading since " + RuleTimeFormat.format(last.receivedAt()) : last.offlineReason(),
                         true))
-                .orElse(new Blind(machine, "", limitCount, "unheard", "no reading has arrived", !machine.isEmpty()));
+                .orElse(new BlindSpot(machine, "", limitCount, "unheard", "no reading has arrived", !machine.isEmpty()));
     }
 }

@@ -96,16 +96,16 @@ final class Cron {
         }
         hours.stream()
                 .forEach(hour -> minutes.stream().forEach(minute -> {
-                    LocalDateTime local = day.atTime(hour, minute);
-                    ZoneOffsetTransition transition = zone.getRules().getTransition(local);
+                    LocalDateTime localTime = day.atTime(hour, minute);
+                    ZoneOffsetTransition transition = zone.getRules().getTransition(localTime);
                     if (transition != null && transition.isGap()) {
                         times.add(transition.getInstant().toEpochMilli());
                         return;
                     }
-                    times.add(local.atZone(zone).toInstant().toEpochMilli());
+                    times.add(localTime.atZone(zone).toInstant().toEpochMilli());
                     if (transition != null && hours.cardinality() == 24) {
                         ZoneOffset laterOffset = transition.getOffsetAfter();
-                        times.add(local.toInstant(laterOffset).toEpochMilli());
+                        times.add(localTime.toInstant(laterOffset).toEpochMilli());
                     }
                 }));
         return times;

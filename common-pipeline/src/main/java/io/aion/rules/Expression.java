@@ -116,7 +116,7 @@ final class Expression {
             }
             case Map<?, ?> map -> {
                 Map<String, @Nullable Object> copy = new LinkedHashMap<>();
-                map.forEach((key, inner) -> copy.put(key.toString(), toJson(inner, count)));
+                map.forEach((key, fieldValue) -> copy.put(key.toString(), toJson(fieldValue, count)));
                 yield copy;
             }
             case Object other when Jsonata.NULL_VALUE.equals(other) -> null;

@@ -223,7 +223,7 @@ final class FieldKeeper {
             String supplier = sender + " " + MachineId.sourceOf(metadata, "") + " " + MachineId.of(metadata, "");
             // Trust a reading to be full only if its sender reports at a known interval. That excludes user programs,
             // which may add a field to only some readings.
-            boolean isFull = PartialReadings.isFull(metadata) && sources.maxGaps().containsKey(sender);
+            boolean isFull = PartialReadings.isFull(metadata) && sources.maxGapMillisBySender().containsKey(sender);
             // Include the changes that were too small for the connector to report as ordinary fields.
             Map<String, @Nullable Object> allValues = PartialReadings.withMinorChanges(metadata);
             Map<String, @Nullable Object> copy = new LinkedHashMap<>(metadata);
@@ -241,13 +241,13 @@ final class FieldKeeper {
 
         /** Stores the kept fields that the metadata contains, and returns the metadata with the missing ones added. */
         Map<String, @Nullable Object> merge(Map<String, Object> group, Map<String, @Nullable Object> metadata) {
-            Map<String, @Nullable Object> kept = valuesByEntry.computeIfAbsent(entryName(group), name -> currentValues(state.value(name)));
+            Map<String, @Nullable Object> keptValues = valuesByEntry.computeIfAbsent(entryName(group), name -> currentValues(state.value(name)));
             Map<String, @Nullable Object> merged = initialValues.isEmpty() ? metadata : new LinkedHashMap<>(metadata);
             for (String field : initialValues.keySet()) {
                 if (Metadata.has(metadata, field)) {
-                    kept.put(field, Metadata.get(metadata, field));
+                    keptValues.put(field, Metadata.get(metadata, field));
                 } else {
-                    Metadata.put(merged, field, kept.get(field));
+                    Metadata.put(merged, field, keptValues.get(field));
                 }
             }
             return merged;
@@ -259,12 +259,12 @@ final class FieldKeeper {
          * its initial value is not reported.
          */
         void recordOrigin(RuleInput input) {
-            if (!initialValues.isEmpty() && valuesByEntry.get(series.entryPrefix()) instanceof Map<String, @Nullable Object> kept) {
-                Map<String, @Nullable Object> before = currentValues(state.value(series.entryPrefix()));
+            if (!initialValues.isEmpty() && valuesByEntry.get(series.entryPrefix()) instanceof Map<String, @Nullable Object> keptValues) {
+                Map<String, @Nullable Object> previousValues = currentValues(state.value(series.entryPrefix()));
                 List<String> changedFields = initialValues.keySet().stream()
                         .filter(field -> Metadata.has(input.metadata(), field)
-                                || !(Objects.equals(kept.get(field), before.get(field))
-                                        || Objects.equals(kept.get(field), initialValues.get(field))))
+                                || !(Objects.equals(keptValues.get(field), previousValues.get(field))
+                                        || Objects.equals(keptValues.get(field), initialValues.get(field))))
                         .toList();
                 mixingDetector.record("", changedFields, input);
             }
@@ -275,12 +275,12 @@ final class FieldKeeper {
         Step toStep(List<RuleOutput> outputs, long time, long now) {
             Map<String, StateEntry> written = new HashMap<>();
             Set<String> removed = new HashSet<>();
-            valuesByEntry.forEach((name, kept) -> {
-                Map<String, @Nullable Object> before = state.value(name);
-                Map<String, @Nullable Object> updated = kept.equals(currentValues(before))
-                        ? before
+            valuesByEntry.forEach((name, keptValues) -> {
+                Map<String, @Nullable Object> previousEntry = state.value(name);
+                Map<String, @Nullable Object> updated = keptValues.equals(currentValues(previousEntry))
+                        ? previousEntry
                         : retainFields(
-                                Map.of(FIELDS_KEY, kept, CHANGED_AT_KEY, time),
+                                Map.of(FIELDS_KEY, keptValues, CHANGED_AT_KEY, time),
                                 (field, value) -> !Objects.equals(value, initialValues.get(field)));
                 Map<String, @Nullable Object> entry = withExpiry(updated, expiry.renewedValue(now));
                 // Keep the field suppliers only in an entry that has fields. They stay as stored unless a reading
@@ -289,8 +289,8 @@ final class FieldKeeper {
                         SUPPLIERS_KEY,
                         (_, _) -> updated.isEmpty()
                                 ? null
-                                : suppliersByEntry.containsKey(name) ? suppliersByEntry.get(name) : before.get(SUPPLIERS_KEY));
-                if (entry.equals(before)) {
+                                : suppliersByEntry.containsKey(name) ? suppliersByEntry.get(name) : previousEntry.get(SUPPLIERS_KEY));
+                if (entry.equals(previousEntry)) {
                     return;
                 }
                 if (entry.isEmpty()) {

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param low the lower bound; infinite if there is none, and NaN if another tag must still supply it. The same applies
  *     to {@code high}
- * @param lowOver the value at which a low alarm clears: the bound plus the hysteresis
- * @param highOver the value at which a high alarm clears: the bound minus the hysteresis
- * @param delay how many milliseconds the limit must be violated before the alarm is raised
+ * @param lowClear the value at which a low alarm clears: the bound plus the hysteresis
+ * @param highClear the value at which a high alarm clears: the bound minus the hysteresis
+ * @param delayMillis how many milliseconds the limit must be violated before the alarm is raised
  * @param priority empty to use the rule's priority. The same applies to {@code text}
  * @param level distinguishes the alarms of one tag: empty for the first, {@code trip} for the outer bounds (low-low and
  *     high-high), or the {@link #triggerText} of a further row
@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
 public record Limit(
         TagPath path,
         double low,
-        double lowOver,
+        double lowClear,
         double high,
-        double highOver,
-        long delay,
+        double highClear,
+        long delayMillis,
         String priority,
         String text,
         String level,
@@ -83,10 +83,10 @@ public record Limit(
         return new Limit(
                 path,
                 newTerms.lowTag() == null ? low : Double.NaN,
-                lowOver,
+                lowClear,
                 newTerms.highTag() == null ? high : Double.NaN,
-                highOver,
-                delay,
+                highClear,
+                delayMillis,
                 priority,
                 text,
                 newLevel,
@@ -132,9 +132,9 @@ public record Limit(
         }
         // A side is reachable if the most extreme value violates it. A side without a fixed bound counts as reachable
         // too.
-        boolean isLowFine = !Double.isFinite(low) || sideOf(min, OK).equals(LOW);
-        boolean isHighFine = !Double.isFinite(high) || sideOf(max, OK).equals(HIGH);
-        return isLowFine ? isHighFine ? List.of() : List.of(HIGH) : isHighFine ? List.of(LOW) : List.of(LOW, HIGH);
+        boolean isLowReachable = !Double.isFinite(low) || sideOf(min, OK).equals(LOW);
+        boolean isHighReachable = !Double.isFinite(high) || sideOf(max, OK).equals(HIGH);
+        return isLowReachable ? isHighReachable ? List.of() : List.of(HIGH) : isHighReachable ? List.of(LOW) : List.of(LOW, HIGH);
     }
 
     /** Returns a copy with the given bounds, for a limit that takes them from other tags. */
@@ -145,7 +145,7 @@ public record Limit(
                 addExactly(newLow, terms.hysteresis()),
                 newHigh,
                 addExactly(newHigh, terms.hysteresis().negate()),
-                delay,
+                delayMillis,
                 priority,
                 text,
                 level,
@@ -237,10 +237,10 @@ public record Limit(
         // If a row has both Low = 0 and High = 1, it merely states the boolean's range, and the bounds stay exclusive.
         boolean isInclusive = terms.comparison() == Comparison.AT_OR_BEYOND
                 || (value instanceof Boolean isTrue && Double.isInfinite(isTrue ? low : high));
-        if (number > (raisedSide.equals(HIGH) ? highOver : high) || (isInclusive && number == high)) {
+        if (number > (raisedSide.equals(HIGH) ? highClear : high) || (isInclusive && number == high)) {
             return HIGH;
         }
-        return number < (raisedSide.equals(LOW) ? lowOver : low) || (isInclusive && number == low) ? LOW : OK;
+        return number < (raisedSide.equals(LOW) ? lowClear : low) || (isInclusive && number == low) ? LOW : OK;
     }
 
     /**

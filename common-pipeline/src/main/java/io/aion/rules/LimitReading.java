@@ -83,7 +83,7 @@ final class LimitReading {
     /** The entry name suffixes that this machine had under its former names. */
     private final List<String> formerSuffixes;
 
-    private int freeEntries;
+    private int freeEntryCount;
     /** The number of violations in this reading that did not fit into the state. */
     private long overflowCount;
 
@@ -102,7 +102,7 @@ final class LimitReading {
         this.now = now;
         machineInfo = MachineId.machineInfo(input.metadata());
         entrySuffix = "\n" + rule.series.entryName(machineGroup);
-        freeEntries = LimitRule.MAX_ACTIVE_ALARMS - state.unevictableCount();
+        freeEntryCount = LimitRule.MAX_ACTIVE_ALARMS - state.unevictableCount();
         clockEntryName = LimitRule.clockEntryPrefix(input) + entrySuffix;
         machineTime = new AlarmReading(rule.settings, state, clockEntryName, input).advanceMachineClock();
     }
@@ -163,8 +163,8 @@ final class LimitReading {
             }
             // Even without a value, a running delay may end with this reading.
             boolean mayChange = value != null
-                    || limit.delay() > 0
-                    || limit.terms().clearDelay() > 0
+                    || limit.delayMillis() > 0
+                    || limit.terms().clearDelayMillis() > 0
                     || marks[i] == LastReading.INVALID;
             if (marks[i] == LastReading.INVALID && value != null && limit.isBitOrCode() && canRaiseFault(limit)) {
                 TagPath invalidTag =
@@ -178,7 +178,7 @@ final class LimitReading {
         }
         invalidWords.forEach((wordAndValue, limit) -> updateAlarm(limit, wordAndValue.getValue(), false));
         // The summary alarm clears only after a full reading, and only if the state has free entries again.
-        if (overflowCount > 0 || (freeEntries > 0 && !isPartial && offlineReason.isEmpty())) {
+        if (overflowCount > 0 || (freeEntryCount > 0 && !isPartial && offlineReason.isEmpty())) {
             updateAlarm(OVERFLOW_LIMIT, overflowCount, true);
         }
         LastReading current = new LastReading(
@@ -263,7 +263,7 @@ final class LimitReading {
                 || (wasRaisedByMissingRow(entry, limit) && limit.sideOf(value, raisedSide).equals(Limit.OK))) {
             return;
         }
-        if (entry.isEmpty() && !limit.equals(OVERFLOW_LIMIT) && freeEntries-- <= 0) {
+        if (entry.isEmpty() && !limit.equals(OVERFLOW_LIMIT) && freeEntryCount-- <= 0) {
             overflowCount++;
             return;
         }

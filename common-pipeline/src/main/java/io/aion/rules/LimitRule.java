@@ -78,7 +78,7 @@ final class LimitRule extends AlarmRule {
     public long maxDelayMillis() {
         return limits.byMachine().values().stream()
                 .flatMap(rows -> rows.values().stream())
-                .mapToLong(limit -> limit.delay() + limit.terms().clearDelay())
+                .mapToLong(limit -> limit.delayMillis() + limit.terms().clearDelayMillis())
                 .max()
                 .orElse(0);
     }
@@ -89,9 +89,9 @@ final class LimitRule extends AlarmRule {
      */
     @Override
     public Step start(RuleState state, long now) {
-        Step dropped = dropSeries(state, name -> !isCurrentEntry(name, CLOCK_PREFIX) && !isCurrentEntry(name, ALARM_PREFIX), now, AlarmTransition.REMOVED_REASON);
+        Step dropStep = dropSeries(state, name -> !isCurrentEntry(name, CLOCK_PREFIX) && !isCurrentEntry(name, ALARM_PREFIX), now, AlarmTransition.REMOVED_REASON);
         Map<String, StateEntry> written = new HashMap<>();
-        Set<String> removed = new HashSet<>(dropped.removed());
+        Set<String> removed = new HashSet<>(dropStep.removed());
         Map<String, Map<String, Limit>> limitsByMachine = new HashMap<>();
         Set<String> knownMachines = state.entries().keySet().stream()
                 .filter(name -> isCurrentEntry(name, CLOCK_PREFIX))
@@ -123,11 +123,11 @@ final class LimitRule extends AlarmRule {
                         alarm.clearingKanban = null;
                     }
                     written.put(
-                            name, alarm.toStateEntry(alarm.adjustDelay(0, limit.terms().clearDelay(), entry.due(), now)));
+                            name, alarm.toStateEntry(alarm.adjustDelay(0, limit.terms().clearDelayMillis(), entry.due(), now)));
                 }
             } else if (limit != null && limit.isBoundUnknown(AlarmEntry.sideOf(entry.value()))) {
                 // Another tag supplies the bound, and its value is unknown here, so the alarm stays pending.
-                written.put(name, alarm.toStateEntry(alarm.adjustDelay(limit.delay(), 0, entry.due(), now)));
+                written.put(name, alarm.toStateEntry(alarm.adjustDelay(limit.delayMillis(), 0, entry.due(), now)));
             } else if (limit == null
                     ? limits.isComplete()
                     : !limit.sideOf(value, Limit.OK).equals(AlarmEntry.sideOf(entry.value()))) {
@@ -137,10 +137,10 @@ final class LimitRule extends AlarmRule {
                 // The alarm stays pending, with the row's new text, priority and delay.
                 alarm.kanban = buildAlarmKanban(alarm.kanban.metadata(), limit, value, Limit.OK, alarm.sender);
                 alarm.isMachineSpecific = limits.hasMachineSpecificRow(machine, key);
-                written.put(name, alarm.toStateEntry(alarm.adjustDelay(limit.delay(), 0, entry.due(), now)));
+                written.put(name, alarm.toStateEntry(alarm.adjustDelay(limit.delayMillis(), 0, entry.due(), now)));
             }
         });
-        return new Step(dropped.outputs(), written, removed);
+        return new Step(dropStep.outputs(), written, removed);
     }
 
     @Override
@@ -220,7 +220,7 @@ final class LimitRule extends AlarmRule {
      * {@link AlarmSettings#delayMillis}, overrides the value derived from the sender's sending interval.
      */
     long maxGapMillis(RuleInput input) {
-        return settings.delayMillis > 0 ? settings.delayMillis : sources.maxGaps().getOrDefault(input.sender(), DEFAULT_MAX_GAP_MILLIS);
+        return settings.delayMillis > 0 ? settings.delayMillis : sources.maxGapMillisBySender().getOrDefault(input.sender(), DEFAULT_MAX_GAP_MILLIS);
     }
 
     /**
@@ -240,10 +240,10 @@ final class LimitRule extends AlarmRule {
             String qualifiedName = machineId + "/" + device;
             boolean needsQualifiedName = isInLimitsFile
                     || hasClockEntry(state, input, qualifiedName)
-                    || Set.copyOf(sources.bySender().values()).size() > 1;
+                    || Set.copyOf(sources.sourceBySender().values()).size() > 1;
             return input.with(LimitTable.MACHINE_FIELD, needsQualifiedName && !machineId.isEmpty() ? qualifiedName : device);
         }
-        boolean needsName = sources.several()
+        boolean needsName = sources.hasSeveralOrigins()
                 || (MachineId.isReading(input.metadata()) && !sources.isOnlyOrigin(machineId))
                 || isInLimitsFile
                 || hasClockEntry(state, input, machineId);
@@ -262,7 +262,7 @@ final class LimitRule extends AlarmRule {
         String source = MachineId.of(received.metadata(), sources.sourceOf(received.sender()));
         return Stream.of(sources.formerName(machineId), Origin.deviceName(received.metadata()), source, "")
                 .distinct()
-                .filter(former -> !former.equals(machineId))
+                .filter(formerName -> !formerName.equals(machineId))
                 .map(this::entrySuffix)
                 .toList();
     }

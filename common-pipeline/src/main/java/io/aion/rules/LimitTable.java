@@ -92,7 +92,7 @@ public final class LimitTable {
                     limits,
                     limits.stream()
                             .mapToInt(row -> Objects.hash(row.key(), row.triggerText()))
-                            .reduce(0, (hash, row) -> 31 * hash + row));
+                            .reduce(0, (hash, rowHash) -> 31 * hash + rowHash));
         });
     }
 

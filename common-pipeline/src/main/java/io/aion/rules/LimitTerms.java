@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param lowTag the tag that supplies the low bound; null for a fixed bound
  * @param highTag the tag that supplies the high bound; null for a fixed bound
  * @param hysteresis the hysteresis for bounds that tags supply
- * @param clearDelay how many milliseconds the value must be normal before the alarm clears
+ * @param clearDelayMillis how many milliseconds the value must be normal before the alarm clears
  */
 public record LimitTerms(
         Comparison comparison,
@@ -22,7 +22,7 @@ public record LimitTerms(
         @Nullable TagPath lowTag,
         @Nullable TagPath highTag,
         BigDecimal hysteresis,
-        long clearDelay) {
+        long clearDelayMillis) {
 
     /** The terms of an ordinary limit. */
     public static final LimitTerms NONE =

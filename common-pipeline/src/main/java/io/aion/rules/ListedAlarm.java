@@ -24,15 +24,15 @@ public record ListedAlarm(
         String text,
         String since,
         Map<String, Object> by,
-        @Nullable Seen seen,
-        @Nullable Shelved shelved,
+        @Nullable Acknowledgement seen,
+        @Nullable Shelving shelved,
         String sender,
         @Nullable Object value,
         @Nullable Long measured) {
 
     /** Who acknowledged an alarm, and when. The user is empty if the operator's web page has no sign-in. */
-    public record Seen(String user, String at) {}
+    public record Acknowledgement(String user, String at) {}
 
     /** Who has shelved an alarm, until when, and why. */
-    public record Shelved(String user, String until, String reason) {}
+    public record Shelving(String user, String until, String reason) {}
 }

@@ -9,14 +9,14 @@ import java.util.Optional;
  * depends on. The rule must be recreated when this information changes.
  *
  * @param timeZone the file's time zone, if any
- * @param beforeQuery whether the rule's output triggers a database query. That query may need results that other rules
+ * @param triggersQuery whether the rule's output triggers a database query. That query may need results that other rules
  *     have just sent to the database
  * @param limits the content of the rule's {@code limits} file
- * @param arrival how an alarm treats out-of-order kanban
+ * @param arrivalOrder how an alarm treats out-of-order kanban
  * @param sources describes the microservices and machines from which the rule's input originates
  */
 public record RuleContext(
-        Optional<ZoneId> timeZone, boolean beforeQuery, LimitTable limits, ArrivalOrder arrival, RuleSources sources) {
+        Optional<ZoneId> timeZone, boolean triggersQuery, LimitTable limits, ArrivalOrder arrivalOrder, RuleSources sources) {
 
     /** The context of a rule outside any pipeline. */
     public static final RuleContext NONE =

@@ -10,34 +10,34 @@ import org.jspecify.annotations.Nullable;
  * A sender is a microservice that sends directly to the rule. In {@code plc -> convert -> alarm}, the alarm's source is
  * {@code plc}, and its sender is {@code convert}. A machine's ID starts with the name of its source.
  *
- * @param several whether there is more than one source or machine
- * @param groups maps each field that an upstream rule keeps or aggregates to the grouping field of that rule (its
+ * @param hasSeveralOrigins whether there is more than one source or machine
+ * @param groupingByField maps each field that an upstream rule keeps or aggregates to the grouping field of that rule (its
  *     setting {@code by}), which may be empty
- * @param bySender the source of each sender that has only one source
+ * @param sourceBySender the source of each sender that has only one source
  * @param formerNames the previous name of each renamed source
- * @param maxGaps for each sender with a known sending interval, the milliseconds without a kanban after which its
+ * @param maxGapMillisBySender for each sender with a known sending interval, the milliseconds without a kanban after which its
  *     machine counts as silent
  */
 public record RuleSources(
-        boolean several,
-        Map<String, String> groups,
-        Map<String, String> bySender,
+        boolean hasSeveralOrigins,
+        Map<String, String> groupingByField,
+        Map<String, String> sourceBySender,
         Map<String, String> formerNames,
-        Map<String, Long> maxGaps) {
+        Map<String, Long> maxGapMillisBySender) {
 
     /** The value for a rule without known sources. */
     public static final RuleSources NONE = new RuleSources(false, Map.of(), Map.of(), Map.of(), Map.of());
 
     /** Returns the only source behind a sender, or else the sender. */
     String sourceOf(String sender) {
-        return bySender.getOrDefault(sender, sender);
+        return sourceBySender.getOrDefault(sender, sender);
     }
 
     /**
      * Returns whether the ID is that of the only machine or camera that feeds the rule. Such a machine needs no name.
      */
     boolean isOnlyOrigin(String id) {
-        return !several && (bySender.containsValue(id) || formerNames.containsValue(id));
+        return !hasSeveralOrigins && (sourceBySender.containsValue(id) || formerNames.containsValue(id));
     }
 
     /** Returns the name that a machine had before its connector was renamed, or else its current name. */
@@ -49,6 +49,6 @@ public record RuleSources(
     /** Returns the {@code by} of the upstream rule that keeps or aggregates the field, or null if no rule does. */
     @Nullable
     String groupingOf(String field) {
-        return groups.isEmpty() ? null : groups.get(PartialReadings.rootField(field));
+        return groupingByField.isEmpty() ? null : groupingByField.get(PartialReadings.rootField(field));
     }
 }

@@ -43,11 +43,11 @@ public final class RuleState {
      */
     static final long MAX_BYTES = 16L * 1024 * 1024;
 
-    private record Timer(long due, String name) {}
+    private record EntryTimer(long due, String name) {}
 
     private final Map<String, StateEntry> entries = new HashMap<>();
-    private final NavigableSet<Timer> timers =
-            new TreeSet<>(Comparator.comparingLong(Timer::due).thenComparing(Timer::name));
+    private final NavigableSet<EntryTimer> timers =
+            new TreeSet<>(Comparator.comparingLong(EntryTimer::due).thenComparing(EntryTimer::name));
     /** The names of the evictable entries, least recently written first. */
     private final Set<String> evictableNames = new LinkedHashSet<>();
 
@@ -74,7 +74,7 @@ public final class RuleState {
         entries.put(name, entry);
         totalBytes += Metadata.estimateSize(entry.value());
         if (wakeTime(entry) != StateEntry.NEVER) {
-            timers.add(new Timer(wakeTime(entry), name));
+            timers.add(new EntryTimer(wakeTime(entry), name));
         }
         WindowEntry.forEachEnd(entry.value(), end -> windowCountByEnd.merge(end, 1, Integer::sum));
         WindowEntry.lagSeconds(entry).ifPresent(lag -> seriesCountByLag.merge(lag, 1, Integer::sum));
@@ -204,13 +204,13 @@ public final class RuleState {
     }
 
     private void remove(String name) {
-        StateEntry old = entries.remove(name);
-        if (old != null) {
-            totalBytes -= Metadata.estimateSize(old.value());
-            timers.remove(new Timer(wakeTime(old), name));
+        StateEntry oldEntry = entries.remove(name);
+        if (oldEntry != null) {
+            totalBytes -= Metadata.estimateSize(oldEntry.value());
+            timers.remove(new EntryTimer(wakeTime(oldEntry), name));
             WindowEntry.forEachEnd(
-                    old.value(), end -> windowCountByEnd.computeIfPresent(end, (_, count) -> count == 1 ? null : count - 1));
-            WindowEntry.lagSeconds(old)
+                    oldEntry.value(), end -> windowCountByEnd.computeIfPresent(end, (_, count) -> count == 1 ? null : count - 1));
+            WindowEntry.lagSeconds(oldEntry)
                     .ifPresent(lag -> seriesCountByLag.computeIfPresent(lag, (_, count) -> count == 1 ? null : count - 1));
             evictableNames.remove(name);
         }

@@ -47,7 +47,7 @@ final class ScheduleRule implements Rule {
         // The fallback never runs, because an invalid expression makes the rule's creation fail.
         cron = settings.parse(Cron::new, "cron").orElseGet(() -> new Cron("0 0 * * *"));
         zone = settings.parse(ScheduleRule::parseZone, "timeZone").orElse(settings.context.zone());
-        delayMillis = settings.millis("wait", settings.context.beforeQuery() ? QUERY_DELAY_MILLIS : 0);
+        delayMillis = settings.millis("wait", settings.context.triggersQuery() ? QUERY_DELAY_MILLIS : 0);
         signature = settings.text("cron") + " " + zone;
     }
 
@@ -66,11 +66,11 @@ final class ScheduleRule implements Rule {
             return Step.NONE;
         }
         stored.putIfAbsent(PREVIOUS_KEY, cron.latest(now, zone));
-        long previous = Metadata.getLong(stored, PREVIOUS_KEY);
+        long previousTime = Metadata.getLong(stored, PREVIOUS_KEY);
         // If the clock was set back, remember the time of the last kanban, unless that time came from a clock that had
         // lost its date, as after a power cut.
-        if (previous > now && !SourceClock.isUnset(previous)) {
-            stored.put(BEFORE_JUMP_KEY, previous);
+        if (previousTime > now && !SourceClock.isUnset(previousTime)) {
+            stored.put(BEFORE_JUMP_KEY, previousTime);
         }
         return stepWithTimer(List.of(), stored, nextScheduled);
     }
@@ -86,22 +86,22 @@ final class ScheduleRule implements Rule {
     public Step wake(RuleState state, String name, long now) {
         Map<String, @Nullable Object> stored = new HashMap<>(state.value(ENTRY_NAME));
         long scheduledTime = cron.latest(now - delayMillis, zone);
-        long previous = Metadata.getLong(stored, PREVIOUS_KEY);
-        long beforeJump = Metadata.getLong(stored, BEFORE_JUMP_KEY, previous);
+        long previousTime = Metadata.getLong(stored, PREVIOUS_KEY);
+        long timeBeforeJump = Metadata.getLong(stored, BEFORE_JUMP_KEY, previousTime);
         stored.put(PREVIOUS_KEY, scheduledTime);
         // This time has already fired, before the clock was set back.
-        if (scheduledTime == previous || scheduledTime == beforeJump) {
+        if (scheduledTime == previousTime || scheduledTime == timeBeforeJump) {
             return stepWithTimer(List.of(), stored, cron.next(scheduledTime, zone));
         }
         // The reported period starts at the last kanban with a valid, earlier time, or else at the previous scheduled
         // time.
-        long periodStart = LongStream.of(previous, beforeJump)
+        long periodStart = LongStream.of(previousTime, timeBeforeJump)
                 .filter(sentTime -> sentTime < scheduledTime && !SourceClock.isUnset(sentTime))
                 .max()
                 .orElseGet(() -> cron.latest(scheduledTime - 1, zone));
         // If the time before the jump lies far in the future, it came from a wrong clock. Forget it, so that the rule
         // fires normally when that time really comes.
-        if (!SourceClock.isUnset(scheduledTime) && beforeJump - scheduledTime > MAX_SETBACK_MILLIS) {
+        if (!SourceClock.isUnset(scheduledTime) && timeBeforeJump - scheduledTime > MAX_SETBACK_MILLIS) {
             stored.remove(BEFORE_JUMP_KEY);
         }
         Map<String, @Nullable Object> metadata = Metadata.with(Map.of(), "schedule.time", RuleTimeFormat.format(scheduledTime));

@@ -139,12 +139,12 @@ record SeriesGrouping(String by, String time, Optional<ZoneId> zone) {
             if (zone.isEmpty() || !WITHOUT_OFFSET.matcher(text).matches()) {
                 return OffsetDateTime.parse(text).toInstant().toEpochMilli();
             }
-            ZonedDateTime local = LocalDateTime.parse(text, LOCAL_TIME_FORMAT).atZone(zone.get());
-            long firstOccurrence = local.toInstant().toEpochMilli();
+            ZonedDateTime localTime = LocalDateTime.parse(text, LOCAL_TIME_FORMAT).atZone(zone.get());
+            long firstOccurrence = localTime.toInstant().toEpochMilli();
             // When daylight saving time ends, a local time occurs twice. Choose the second occurrence if the series has
             // clearly passed the first.
             return firstOccurrence + SourceClock.MAX_REORDER_MILLIS < latestEventTime
-                    ? local.withLaterOffsetAtOverlap().toInstant().toEpochMilli()
+                    ? localTime.withLaterOffsetAtOverlap().toInstant().toEpochMilli()
                     : firstOccurrence;
         } catch (DateTimeException | ArithmeticException e) {
             throw invalidTime();

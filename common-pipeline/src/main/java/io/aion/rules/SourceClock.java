@@ -30,7 +30,7 @@ final class SourceClock {
      */
     private static final long FUTURE_THRESHOLD_MILLIS = Duration.ofMinutes(25).toMillis();
     /** How long late kanban must keep pace with the device's clock to count as live. A backlog would arrive faster. */
-    private static final long MIN_PACE_MILLIS = 5_000;
+    private static final long MIN_LIVE_DURATION_MILLIS = 5_000;
 
     private final Map<String, @Nullable Object> previousState;
     private final Map<String, @Nullable Object> newState = new HashMap<>();
@@ -76,7 +76,7 @@ final class SourceClock {
         long lateForMillis = input.arrivedAt() - Metadata.getLong(previousState, "lateSince", input.arrivedAt());
         // A live source keeps a constant lag. Allow 5 % of drift.
         boolean keepsPace = Math.abs(lag - firstLag) <= MAX_REORDER_MILLIS + lateForMillis / 20;
-        if (keepsPace && lateForMillis >= MIN_PACE_MILLIS) {
+        if (keepsPace && lateForMillis >= MIN_LIVE_DURATION_MILLIS) {
             return true;
         }
         newState.put("lag", keepsPace ? firstLag : lag);

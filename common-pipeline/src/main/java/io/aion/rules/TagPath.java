@@ -85,7 +85,7 @@ public record TagPath(String tag, String field, @Nullable TagPath word, int bit,
         }
         long bits = number.longValue();
         // A double represents integers exactly only up to 2^53.
-        boolean isExactInteger = !(number instanceof Double floating) || (floating == bits && Math.abs(floating) <= 0x1p53);
+        boolean isExactInteger = !(number instanceof Double doubleValue) || (doubleValue == bits && Math.abs(doubleValue) <= 0x1p53);
         boolean fitsWidth = width == Long.SIZE || Math.abs(bits) >> width == 0;
         return isExactInteger && fitsWidth && bit < width ? (Object) ((bits >> bit & 1) == 1) : NO_SUCH_BIT;
     }

@@ -154,7 +154,7 @@ final class WindowRule implements Rule {
         // by unit (one of a connector's devices), or if its only machine has no name.
         if (machineInfo.get("source") instanceof String source
                 && (series.by().equals(MachineId.UNIT_FIELD)
-                        || !(settings.sources.several() || machineInfo.containsKey("name") || machineInfo.containsKey("unit")))) {
+                        || !(settings.sources.hasSeveralOrigins() || machineInfo.containsKey("name") || machineInfo.containsKey("unit")))) {
             windows.group.put(MachineId.SOURCE_FIELD, source);
         }
         windows.clockState = clock.stateToStore();
@@ -173,7 +173,7 @@ final class WindowRule implements Rule {
         settings.mixingDetector.record("", settings.aggregatedFields, input);
         // Held values expire after the sender's maximum gap; 0 means never. This applies only to real readings, which
         // have machine.time, because a test may send one kanban for a whole hour.
-        windows.maxGapMillis = machineInfo.containsKey("time") ? settings.sources.maxGaps().getOrDefault(input.sender(), 0L) : 0;
+        windows.maxGapMillis = machineInfo.containsKey("time") ? settings.sources.maxGapMillisBySender().getOrDefault(input.sender(), 0L) : 0;
         // The kanban may have opened a window that is already over.
         step.advance(windows.latestEventTime);
         step.recheckNow();

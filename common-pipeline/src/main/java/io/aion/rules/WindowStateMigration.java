@@ -98,10 +98,10 @@ final class WindowStateMigration {
         // If the length was changed back, the successor may have closed windows that end after the old entry's last
         // window. Append windows to the old entry, so that the time in between is counted.
         while (settings.emitsEmptyWindows && !oldEntry.openWindows.isEmpty() && oldEntry.lastWindow().end() < successorEntry.closedUntil) {
-            WindowEntry.Window last = oldEntry.lastWindow();
+            WindowEntry.Window lastWindow = oldEntry.lastWindow();
             // The new window starts where the last one ends, and has the same length.
             oldEntry.openWindows.put(
-                    last.end(), new WindowEntry.Window(last.end(), 2 * last.end() - last.start(), new HashMap<>()));
+                    lastWindow.end(), new WindowEntry.Window(lastWindow.end(), 2 * lastWindow.end() - lastWindow.start(), new HashMap<>()));
         }
         oldEntry.addHeldTimeUntil(Math.max(reachedTime, successorEntry.closedUntil), settings);
         successorEntry.continueFrom(oldEntry);

@@ -76,14 +76,14 @@ final class WindowStep {
 
     /** Returns whether a gap of this length would produce too many empty windows or interim results. */
     boolean isLongGap(long millis) {
-        return hasTooManyEmpty(millis) || (interimIntervalMillis > 0 && millis / interimIntervalMillis > MAX_INTERIM_RESULTS);
+        return hasTooManyEmptyWindows(millis) || (interimIntervalMillis > 0 && millis / interimIntervalMillis > MAX_INTERIM_RESULTS);
     }
 
     /** Emits everything that is due up to the given event time. */
     void advance(long time) {
         if (emitsEmptyWindows && !windows.openWindows.isEmpty()) {
             // Open the empty windows up to this time. If there would be too many, skip to the window that contains it.
-            if (hasTooManyEmpty(time - windows.lastWindow().end())) {
+            if (hasTooManyEmptyWindows(time - windows.lastWindow().end())) {
                 windows.getOrOpenWindow(time, settings.boundaries);
             }
             while (windows.lastWindow().end() <= time) {
@@ -154,7 +154,7 @@ final class WindowStep {
         return new StateEntry(windows.toStoredValue(), now + windows.wakeAt - reachedEventTime, false);
     }
 
-    private boolean hasTooManyEmpty(long millis) {
+    private boolean hasTooManyEmptyWindows(long millis) {
         return emitsEmptyWindows && millis / (windows.lastWindow().end() - windows.lastWindow().start()) > MAX_EMPTY_WINDOWS;
     }
 

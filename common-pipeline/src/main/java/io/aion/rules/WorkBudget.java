@@ -23,8 +23,8 @@ public final class WorkBudget {
     private long steps;
 
     /** Charges the bytes by which the outputs exceed their input. */
-    void addGrowth(long amount) {
-        growthBytes += amount;
+    void addGrowth(long bytes) {
+        growthBytes += bytes;
         check();
     }
 

@@ -68,7 +68,7 @@ public record NamedQueues(
         var from = queuesByVariable(env, isSet(env, "QUEUE_ORIGIN") ? "QUEUE_ORIGIN" : "QUEUE_FROM");
         var to = queuesByVariable(env, "QUEUE_TO(_.*)?");
         if (from.isEmpty() && to.isEmpty() && isSet(env, ADDRESS_VARIABLE)) {
-            url = urlOfParts(env);
+            url = buildRmqUrl(env);
             from = queuesByVariable(env, "RMQ_QUEUE_FROM|" + REPLY_QUEUE_VARIABLE);
             to = queuesByVariable(env, RMQ_OUTPUT_VARIABLES);
         }
@@ -82,7 +82,7 @@ public record NamedQueues(
      * these variables do not escape them either. The URL omits the port, because AION identifies a RabbitMQ server by
      * its host.
      */
-    private static String urlOfParts(Map<String, String> env) {
+    private static String buildRmqUrl(Map<String, String> env) {
         return "amqp://" + env.getOrDefault("RMQ_USER", "") + ":" + env.getOrDefault("RMQ_PASS", "") + "@"
                 + env.get(ADDRESS_VARIABLE) + "/" + env.getOrDefault("RMQ_VHOST", "");
     }

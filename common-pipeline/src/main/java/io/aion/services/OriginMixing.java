@@ -33,7 +33,7 @@ public record OriginMixing(ServicesFile file) {
             Pattern.compile("(machine\\.(name|unit|source)|mqtt\\.[\\w.]+|camera|\\$sender)\\s*(=|$)");
 
     /** Returns the value of {@code by} that would keep the origins apart, or empty if the rule needs no change. */
-    public Optional<String> suggestedBy(Microservice rule) {
+    public Optional<String> suggestGroupingField(Microservice rule) {
         SourceGraph graph = new SourceGraph(file);
         List<Microservice> sources = graph.upstream(rule, OriginMixing::passesAllOrigins).stream()
                 .filter(source -> source.has(Trait.SOURCE))

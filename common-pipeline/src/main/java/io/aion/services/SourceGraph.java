@@ -105,7 +105,7 @@ public record SourceGraph(ServicesFile file) {
     RuleSources sourcesOf(Microservice rule) {
         boolean holdsValues = rule.isWindow() || hasSetting(rule, "keep");
         List<Microservice> origins = holdsValues || rule.has(Trait.RAISES_ALARMS) ? origins(rule) : List.of();
-        Map<String, String> bySender = new HashMap<>();
+        Map<String, String> originBySender = new HashMap<>();
         Map<String, String> formerNames = new HashMap<>();
         Map<String, Long> maxGapMillisBySender = new HashMap<>();
         boolean hasLimits = hasSetting(rule, "limits");
@@ -115,7 +115,7 @@ public record SourceGraph(ServicesFile file) {
         for (Microservice sender : ArrivalOrderAnalysis.senders(file, rule)) {
             List<Microservice> senderOrigins = isOrigin(sender) ? List.of(sender) : origins(sender);
             if (senderOrigins.size() == 1) {
-                bySender.put(sender.name(), senderOrigins.getFirst().name());
+                originBySender.put(sender.name(), senderOrigins.getFirst().name());
             }
             List<Microservice> path = isOrigin(sender) ? new ArrayList<>() : upstream(sender, _ -> true);
             path.add(sender);
@@ -131,7 +131,7 @@ public record SourceGraph(ServicesFile file) {
                 .filter(node -> !file.formerNames(node.name()).isEmpty())
                 .forEach(node -> formerNames.put(
                         node.name(), file.formerNames(node.name()).getFirst()));
-        return new RuleSources(hasManyOrigins(rule), groupingByField(rule), bySender, formerNames, maxGapMillisBySender);
+        return new RuleSources(hasManyOrigins(rule), groupingByField(rule), originBySender, formerNames, maxGapMillisBySender);
     }
 
     /**

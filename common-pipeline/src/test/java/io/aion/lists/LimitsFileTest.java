@@ -37,7 +37,7 @@ class LimitsFileTest {
 
         assertThat(file.faults()).isEmpty();
         assertThat(file.limits().limitsOf(""))
-                .extracting(Limit::key, Limit::triggerText, Limit::highOver, Limit::delay, Limit::text)
+                .extracting(Limit::key, Limit::triggerText, Limit::highClear, Limit::delayMillis, Limit::text)
                 .containsExactly(tuple("007", "high 1.013", 0.513, 1_500L, text));
     }
 
@@ -84,7 +84,7 @@ class LimitsFileTest {
     void theHeaderGivesADelayItsUnit() {
         Map.of("Delay (ms)", 5L, "Delay_ms", 5L, "Verzögerung [min]", 300_000L, "遅延時間（秒）", 5_000L)
                 .forEach((header, millis) -> assertThat(
-                                shared("Tag,High," + header + "\na,1,5\nb,1,2s").map(Limit::delay))
+                                shared("Tag,High," + header + "\na,1,5\nb,1,2s").map(Limit::delayMillis))
                         .containsExactly(millis, 2_000L));
         assertThat(file("Tag,High,Delay (scans)\na,1,5").errors()).hasSize(1);
     }

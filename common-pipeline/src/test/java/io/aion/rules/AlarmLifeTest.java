@@ -73,7 +73,7 @@ class AlarmLifeTest {
 
         assertThat(bench.listed())
                 .extracting(ListedAlarm::shelved)
-                .containsExactly(new ListedAlarm.Shelved("ann", "2026-03-02T08:01:00.010Z", "repair"));
+                .containsExactly(new ListedAlarm.Shelving("ann", "2026-03-02T08:01:00.010Z", "repair"));
         assertThat(bench.until(70_000).takeKeys())
                 .containsExactly("raised 0", "seen 10", "shelved 10", "cleared 20", "unshelved 60010", "raised 60010");
         assertThat(bench.raised()).singleElement().matches(alarm -> alarm.seen() == null);

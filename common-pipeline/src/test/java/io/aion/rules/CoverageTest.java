@@ -68,7 +68,7 @@ class CoverageTest {
                         one.machine() + " " + one.tag() + " " + one.limits() + " " + one.cause() + " " + one.trouble())
                 .containsExactly("p level 1 missing true", "q  2 unheard true");
         assertThat(bench.until(18_000).coverage().blind())
-                .extracting(Coverage.Blind::text)
+                .extracting(Coverage.BlindSpot::text)
                 .containsExactly("p: no reading since 2026-03-02T08:00:00.000Z");
 
         bench.change(ALARM.replace("csv}", "csv, silence: 1h}"), HEADER + ",heat,80\n")

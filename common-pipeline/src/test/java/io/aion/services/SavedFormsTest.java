@@ -10,7 +10,7 @@ import io.aion.services.keys.ServicesKeys;
 import io.aion.services.parser.ServicesParser;
 import io.aion.services.shape.Key;
 import io.aion.services.shape.Shape;
-import io.aion.services.shape.UnknownKey;
+import io.aion.services.shape.UnknownKeyReporter;
 import io.aion.services.yaml.MappingEntries.Entry;
 import io.aion.services.yaml.TextEncoding;
 import java.nio.charset.Charset;
@@ -111,7 +111,7 @@ class SavedFormsTest {
         Faults faults = new Faults("f");
         ScalarNode value = new ScalarNode(Tag.STR, "x", null, null, ScalarStyle.PLAIN);
         Entry entry = new Entry(written, FilePosition.START, value);
-        UnknownKey.report(entry, group, List.of(entry), faults);
+        UnknownKeyReporter.report(entry, group, List.of(entry), faults);
         return faults.sorted().toString();
     }
 }

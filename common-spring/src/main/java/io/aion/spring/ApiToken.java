@@ -30,7 +30,7 @@ public final class ApiToken {
             byte[] random = new byte[TOKEN_BYTES];
             new SecureRandom().nextBytes(random);
             byte[] generated = (HexFormat.of().formatHex(random) + "\n").getBytes(StandardCharsets.UTF_8);
-            return new ApiToken(TextEncoding.text(CreateOnceFile.readOrCreate(home.tokenFile(), generated))
+            return new ApiToken(TextEncoding.decode(CreateOnceFile.readOrCreate(home.tokenFile(), generated))
                     .strip());
         } catch (IOException e) {
             throw new UncheckedIOException(

@@ -99,7 +99,7 @@ public final class SecretFiles {
         }
         String content;
         try {
-            content = TextEncoding.text(Files.readAllBytes(file)).stripTrailing();
+            content = TextEncoding.decode(Files.readAllBytes(file)).stripTrailing();
         } catch (CharacterCodingException e) {
             // Reported below, like any other binary content.
             content = "\0";

@@ -100,7 +100,7 @@ public final class ConnectionOptions {
         // The option takes precedence over the variable, and the variable over the default in the home.
         Path file = tokenFile != null ? tokenFile : tokenFileVariable.isEmpty() ? home.resolve("token") : Path.of(tokenFileVariable);
         try {
-            return TextEncoding.text(Files.readAllBytes(file)).strip();
+            return TextEncoding.decode(Files.readAllBytes(file)).strip();
         } catch (IOException e) {
             throw CommandFailedException.denied("this command needs the token in '" + file
                     + "', which can't be read; set AION_HOME or --token-file, and"

@@ -50,13 +50,13 @@ public final class PatternFunctions {
             return Functions.split(text, separator, limit);
         }
         List<String> parts = new ArrayList<>();
-        int end = 0;
+        int previousEnd = 0;
         for (MatchResult match : findMatches(text, separator, limit)) {
-            parts.add(text.substring(end, match.start()));
-            end = match.end();
+            parts.add(text.substring(previousEnd, match.start()));
+            previousEnd = match.end();
         }
         if (limit == null || parts.size() < limit.longValue()) {
-            parts.add(text.substring(end));
+            parts.add(text.substring(previousEnd));
         }
         return parts;
     }
@@ -68,9 +68,9 @@ public final class PatternFunctions {
             return null;
         }
         StringBuilder result = new StringBuilder();
-        int end = 0;
+        int previousEnd = 0;
         for (MatchResult match : findMatches(text, pattern, limit)) {
-            result.append(text, end, match.start());
+            result.append(text, previousEnd, match.start());
             if (replacement instanceof String template) {
                 // A literal pattern has no groups, so its replacement is literal too.
                 result.append(
@@ -89,9 +89,9 @@ public final class PatternFunctions {
             if (result.length() > MAX_RESULT_LENGTH) {
                 throw new UncomputableException("$replace makes a text longer than " + MAX_RESULT_LENGTH);
             }
-            end = match.end();
+            previousEnd = match.end();
         }
-        return result.append(text, end, text.length()).toString();
+        return result.append(text, previousEnd, text.length()).toString();
     }
 
     /** Resolves a group reference. With fewer than 12 groups, {@code $12} means group 1 followed by "2". */
@@ -99,11 +99,11 @@ public final class PatternFunctions {
         if (reference.equals("$")) {
             return reference;
         }
-        int number = Integer.parseInt(reference);
-        if (number <= match.groupCount()) {
-            return Objects.requireNonNullElse(match.group(number), "");
+        int groupNumber = Integer.parseInt(reference);
+        if (groupNumber <= match.groupCount()) {
+            return Objects.requireNonNullElse(match.group(groupNumber), "");
         }
-        return number < 10 ? "" : resolveGroup(reference.substring(0, 1), match) + reference.substring(1);
+        return groupNumber < 10 ? "" : resolveGroup(reference.substring(0, 1), match) + reference.substring(1);
     }
 
     private static List<MatchResult> findMatches(String text, Object pattern, @Nullable Number limit) {

@@ -32,7 +32,7 @@ public final class TimeFunctions {
     /** Matches a picture's marker for the fraction of a second, such as {@code [f001]}. */
     private static final Pattern FRACTION_MARKER = Pattern.compile("\\[f[^]]*]");
     private static final Pattern FRACTION_DIGITS = Pattern.compile("(?<=[.,:])[0-9]+");
-    private static final Pattern WITH_OFFSET = Pattern.compile("(?i)T.*[-+Z]");
+    private static final Pattern ISO_TIME_WITH_OFFSET = Pattern.compile("(?i)T.*[-+Z]");
 
     /** The maximum number of digit groups that are tried as the fraction of a second. */
     private static final int MAX_FRACTION_CANDIDATES = 10;
@@ -90,7 +90,7 @@ public final class TimeFunctions {
         // Without a picture, the text is in ISO 8601. If it has no offset, parse it as UTC and then reinterpret it.
         try {
             return CallContext.current().zone.equals(ZoneOffset.UTC)
-                            || WITH_OFFSET.matcher(text).find()
+                            || ISO_TIME_WITH_OFFSET.matcher(text).find()
                     ? Functions.dateTimeToMillis(text, null)
                     : toLocalZone(Functions.dateTimeToMillis(text.contains("T") ? text + "Z" : text, null));
         } catch (DateTimeException e) {

@@ -101,7 +101,7 @@ public final class MicroserviceAppender {
                         .getKeyNode()
                         .getStartMark()
                         .getColumn());
-            case ScalarNode empty -> Optional.of(key.getStartMark().getColumn() + DEFAULT_INDENT);
+            case ScalarNode emptyValue -> Optional.of(key.getStartMark().getColumn() + DEFAULT_INDENT);
             default -> Optional.empty();
         };
     }

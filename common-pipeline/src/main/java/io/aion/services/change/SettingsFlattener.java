@@ -61,30 +61,30 @@ final class SettingsFlattener {
 
     private static String describe(ShowItem item) {
         return switch (item) {
-            case ShowItem.Reading entry ->
-                (entry.curve() ? "curve " : "value ") + entry.field() + " as "
-                        + (entry.label() + " " + entry.unit()).strip()
-                        + entry.limit().map(limit -> " with limit " + limit).orElse("")
-                        + (entry.decimals().isPresent()
-                                ? " with " + entry.decimals().getAsInt() + " decimals"
+            case ShowItem.Reading widget ->
+                (widget.curve() ? "curve " : "value ") + widget.field() + " as "
+                        + (widget.label() + " " + widget.unit()).strip()
+                        + widget.limit().map(limit -> " with limit " + limit).orElse("")
+                        + (widget.decimals().isPresent()
+                                ? " with " + widget.decimals().getAsInt() + " decimals"
                                 : "");
-            case ShowItem.Repeat entry ->
-                entry.kind() + " " + entry.by() + " as " + entry.label() + " "
-                        + entry.show().stream().map(SettingsFlattener::describe).toList();
-            case ShowItem.Tags entry -> "tags " + entry.service();
-            case ShowItem.Alarms entry -> "alarms " + entry.services();
-            case ShowItem.Input entry ->
-                "input " + entry.field() + " as " + (entry.label() + " " + entry.unit()).strip()
-                        + (entry.text() ? " with a text" : "");
-            case ShowItem.Lookup entry -> "lookup " + entry.service() + " as " + entry.label() + " " + entry.fields();
-            case ShowItem.Picture entry ->
-                "picture " + entry.service() + " as " + entry.label() + " " + entry.caption()
-                        + entry.button()
+            case ShowItem.Repeat widget ->
+                widget.kind() + " " + widget.by() + " as " + widget.label() + " "
+                        + widget.show().stream().map(SettingsFlattener::describe).toList();
+            case ShowItem.Tags widget -> "tags " + widget.service();
+            case ShowItem.Alarms widget -> "alarms " + widget.services();
+            case ShowItem.Input widget ->
+                "input " + widget.field() + " as " + (widget.label() + " " + widget.unit()).strip()
+                        + (widget.text() ? " with a text" : "");
+            case ShowItem.Lookup widget -> "lookup " + widget.service() + " as " + widget.label() + " " + widget.fields();
+            case ShowItem.Picture widget ->
+                "picture " + widget.service() + " as " + widget.label() + " " + widget.caption()
+                        + widget.button()
                                 .map(button -> " with " + describe(button))
                                 .orElse("");
-            case ShowItem.Button entry ->
-                "button " + entry.label() + " to " + entry.service() + " "
-                        + entry.metadata().entrySet().stream()
+            case ShowItem.Button widget ->
+                "button " + widget.label() + " to " + widget.service() + " "
+                        + widget.metadata().entrySet().stream()
                                 .map(field -> field.getKey() + ": "
                                         + Secrets.mask(
                                                 field.getKey(), field.getValue().toString()))

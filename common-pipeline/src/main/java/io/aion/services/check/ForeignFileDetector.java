@@ -137,11 +137,11 @@ public final class ForeignFileDetector {
      * {@code microservices: {}}.
      */
     public static void requireMicroservices(ParsedItem.Fields fields, Faults faults) {
-        FilePosition emptyKeyPosition = fields.empty().get(MICROSERVICES_KEY);
+        FilePosition emptyKeyPosition = fields.emptyKeys().get(MICROSERVICES_KEY);
         if (emptyKeyPosition != null) {
             faults.error(emptyKeyPosition, "nothing follows 'microservices:', so the file seems to be unfinished", EMPTY_HINT);
         } else if (!fields.fields().containsKey(MICROSERVICES_KEY)) {
-            boolean hasContent = !fields.fields().isEmpty() || !fields.empty().isEmpty();
+            boolean hasContent = !fields.fields().isEmpty() || !fields.emptyKeys().isEmpty();
             faults.error(
                     FilePosition.START,
                     "the file has no key 'microservices', so it seems to be "

@@ -119,7 +119,7 @@ public final class PartialReadingChecks implements ServicesCheck {
                     .matcher(text)
                     .results()
                     .filter(match -> match.group(2).isEmpty() || builtIn.has(Trait.WRITES_ROWS))
-                    .map(found -> PartialReadings.rootField(found.group(1)));
+                    .map(match -> PartialReadings.rootField(match.group(1)));
         }
 
         /**

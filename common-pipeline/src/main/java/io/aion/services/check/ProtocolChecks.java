@@ -52,15 +52,15 @@ final class ProtocolChecks {
         }
         if (machines.value() instanceof Fields inlineMachines
                 && inlineMachines.fields().isEmpty()
-                && inlineMachines.bad().isEmpty()) {
-            faults.errorIfNew(machines.keyAt(), "'machines' has no entries", "list them, or name a CSV file");
+                && inlineMachines.invalidKeys().isEmpty()) {
+            faults.errorIfNew(machines.keyPosition(), "'machines' has no entries", "list them, or name a CSV file");
         }
         // The modbus JSON Schema can't express this: it can have only one 'not', which already forbids 'host' together
         // with 'serial'.
         Stream.of("host", "serial", "units")
                 .filter(key -> connector.equals("modbus") && FieldValues.has(settings, key))
                 .forEach(key -> faults.errorIfNew(
-                        machines.keyAt(), "'" + key + "' and 'machines' of modbus exclude each other", "remove one"));
+                        machines.keyPosition(), "'" + key + "' and 'machines' of modbus exclude each other", "remove one"));
     }
 
     private static void checkOctalAddresses(Fields settings, Faults faults) {
@@ -73,7 +73,7 @@ final class ProtocolChecks {
                 .flatMap(addresses -> addresses.fields().keySet().stream().flatMap(name -> literalSetting(addresses, name).stream()))
                 .filter(address -> NOT_OCTAL.matcher(address.value().toString()).matches())
                 .forEach(address -> faults.errorIfNew(
-                        address.at(),
+                        address.position(),
                         "there is no " + address.value() + ", because X and Y are octal on the series " + series,
                         "correct the address or 'series'"));
     }
@@ -85,16 +85,16 @@ final class ProtocolChecks {
     private static void requireTagList(String key, Fields settings, Faults faults) {
         Field field = settings.fields().get(key);
         if (field != null && FieldValues.group(settings, "read").isPresent()) {
-            faults.errorIfNew(field.keyAt(), "'" + key + "' has no effect unless 'read' names a tag list", "remove it");
+            faults.errorIfNew(field.keyPosition(), "'" + key + "' has no effect unless 'read' names a tag list", "remove it");
         }
     }
 
     private static void checkPattern(Leaf pattern, Fields settings, Faults faults) {
         String text = pattern.value().toString();
         findSyntaxError(text)
-                .ifPresent(fault -> faults.errorIfNew(
-                        pattern.at(),
-                        "'pattern' is not a Python regular expression: " + fault,
+                .ifPresent(syntaxError -> faults.errorIfNew(
+                        pattern.position(),
+                        "'pattern' is not a Python regular expression: " + syntaxError,
                         "correct it; a sign that means itself needs a backslash before it"));
         Set<String> groupNames =
                 NAMED_GROUP.matcher(text).results().map(group -> group.group(1)).collect(Collectors.toSet());
@@ -102,7 +102,7 @@ final class ProtocolChecks {
         FieldValues.list(settings, "numbers").stream()
                 .filter(name -> !groupNames.contains(name) && !name.contains("$"))
                 .forEach(name -> faults.errorIfNew(
-                        Objects.requireNonNull(settings.fields().get("numbers")).keyAt(),
+                        Objects.requireNonNull(settings.fields().get("numbers")).keyPosition(),
                         "'numbers' takes named groups of 'pattern', which has no '" + name + "'",
                         "write it there as (?<" + name + ">...)"));
     }

@@ -39,12 +39,12 @@ public final class ReadyMadeChecks implements ServicesCheck {
     }
 
     private static void checkEntry(ServicesDraft draft, Microservice service, Fields entry, Faults faults) {
-        Optional.ofNullable(entry.empty().get(READY_MADE_KEY)).ifPresent(position -> reportEmpty(position, faults));
+        Optional.ofNullable(entry.emptyKeys().get(READY_MADE_KEY)).ifPresent(position -> reportEmpty(position, faults));
         FieldValues.group(entry, READY_MADE_KEY).ifPresent(readyMades -> {
-            readyMades.empty()
+            readyMades.emptyKeys()
                     .forEach((name, position) -> faults.error(
                             position, "'" + name + "' has no settings", "as in: " + ReadyMadeKeys.example(name)));
-            if (readyMades.fields().isEmpty() && readyMades.empty().isEmpty() && draft.isValid(service, READY_MADE_KEY)) {
+            if (readyMades.fields().isEmpty() && readyMades.emptyKeys().isEmpty() && draft.isValid(service, READY_MADE_KEY)) {
                 reportEmpty(draft.keyPositionOf(service, READY_MADE_KEY), faults);
             }
             readyMades.fields().forEach((name, field) -> {
@@ -56,7 +56,7 @@ public final class ReadyMadeChecks implements ServicesCheck {
             readyMades.fields().values().stream()
                     .skip(1)
                     .forEach(extra -> faults.error(
-                            extra.keyAt(),
+                            extra.keyPosition(),
                             "'" + service.name() + "' has more than one ready-made",
                             "give each a microservice of its own"));
         });
@@ -132,15 +132,15 @@ public final class ReadyMadeChecks implements ServicesCheck {
      */
     private static void checkValue(String name, Field field, SettingsSchema schema, Faults faults) {
         switch (field.value()) {
-            case Leaf leaf -> EnvChecks.checkSecrets(name, leaf.value().toString(), leaf.at(), faults);
+            case Leaf leaf -> EnvChecks.checkSecrets(name, leaf.value().toString(), leaf.position(), faults);
             case Items items -> {
                 if (items.items().size() < schema.number("minItems", 0)) {
-                    faults.error(field.keyAt(), "'" + name + "' has too few entries", "as in: " + schema.example());
+                    faults.error(field.keyPosition(), "'" + name + "' has too few entries", "as in: " + schema.example());
                 }
-                items.items().forEach(item -> checkValue(name, new Field(item.at(), item), schema.child("items"), faults));
+                items.items().forEach(item -> checkValue(name, new Field(item.position(), item), schema.child("items"), faults));
             }
             case Fields fields -> {
-                checkDependencies(name, field.keyAt(), fields, schema, faults);
+                checkDependencies(name, field.keyPosition(), fields, schema, faults);
                 fields.fields()
                         .forEach((key, child) ->
                                 checkValue(key, child, schema.child("properties").child(key), faults));
@@ -161,18 +161,18 @@ public final class ReadyMadeChecks implements ServicesCheck {
             // Report mutually exclusive keys only once, at the last of them.
             if (!exclusiveKeys.isEmpty() && key.equals(exclusiveKeys.getLast()) && givenKeys.containsAll(exclusiveKeys)) {
                 faults.error(
-                        field.keyAt(),
+                        field.keyPosition(),
                         quoteAndJoin(exclusiveKeys, " and ") + " of " + name + " exclude each other",
                         "remove one");
             }
             schema.child("dependentSchemas").child(key).child("not").anyOf().stream()
                     .filter(givenKeys::contains)
                     .forEach(other -> faults.error(
-                            field.keyAt(),
+                            field.keyPosition(),
                             quoteAndJoin(List.of(other, key), " and ") + " of " + name + " exclude each other",
                             "remove one"));
             List<String> missingKeys = schema.child("dependentRequired").texts(key).stream()
-                    .filter(other -> !givenKeys.contains(other) && !fields.bad().contains(other))
+                    .filter(other -> !givenKeys.contains(other) && !fields.invalidKeys().contains(other))
                     .toList();
             if (!missingKeys.isEmpty()) {
                 reportMissing(name, key, field, quoteAndJoin(missingKeys, " and "), faults);
@@ -192,12 +192,12 @@ public final class ReadyMadeChecks implements ServicesCheck {
         return !keys.isEmpty()
                 && keys.stream()
                         .noneMatch(key ->
-                                fields.fields().containsKey(key) || fields.bad().contains(key));
+                                fields.fields().containsKey(key) || fields.invalidKeys().contains(key));
     }
 
     private static void reportMissing(String name, String key, Field field, String missingKeys, Faults faults) {
         faults.error(
-                field.keyAt(), "'" + key + "' of " + name + " needs " + missingKeys, "add that, or remove '" + key + "'");
+                field.keyPosition(), "'" + key + "' of " + name + " needs " + missingKeys, "add that, or remove '" + key + "'");
     }
 
     private static String quoteAndJoin(List<String> keys, String separator) {

@@ -63,21 +63,21 @@ public final class RuleChecks implements ServicesCheck {
     private static void checkSettings(ServicesDraft draft, Microservice service, ReadyMade builtIn, Faults faults) {
         try {
             Rule.warnings(builtIn.name(), builtIn.settings(), draft.file().ruleContext(service, LimitTable.NONE))
-                    .forEach(issue -> faults.warning(position(draft, service, issue), issue.message(), issue.hint()));
+                    .forEach(problem -> faults.warning(position(draft, service, problem), problem.message(), problem.hint()));
             if (draft.isValid(service, READY_MADE_KEY) && draft.isValid(service, "nextService")) {
                 checkConnectionKeys(draft, service, faults);
             }
             // Warn if the rule mixes the readings of several origins, and suggest the value of 'by' that separates
             // them.
             new OriginMixing(draft.file())
-                    .suggestedBy(service)
+                    .suggestGroupingField(service)
                     .ifPresent(originField -> faults.warning(
                             draft.keyPositionOf(service, READY_MADE_KEY),
                             "'" + service.name() + "' mixes the readings of several "
                                     + (originField.equals(LimitTable.MACHINE_FIELD) ? "machines" : "topics") + ", so one can hide another",
                             "to keep them apart, write by: " + originField + ". If this is intended, write combine: yes"));
         } catch (InvalidSettingsException e) {
-            e.problems().forEach(fault -> faults.error(position(draft, service, fault), fault.message(), fault.hint()));
+            e.problems().forEach(problem -> faults.error(position(draft, service, problem), problem.message(), problem.hint()));
         }
         builtIn.scalarValues().forEach((path, text) -> {
             if (text.contains("${secret:")) {
@@ -88,15 +88,15 @@ public final class RuleChecks implements ServicesCheck {
 
     /** Returns the position in the file of a problem within a rule's setting. */
     private static FilePosition position(
-            ServicesDraft draft, Microservice service, InvalidSettingsException.Problem fault) {
+            ServicesDraft draft, Microservice service, InvalidSettingsException.Problem problem) {
         ReadyMade builtIn = service.readyMade().orElseThrow();
         FilePosition valuePosition = draft.positionOf(
                 service,
-                Stream.concat(Stream.of(READY_MADE_KEY, builtIn.name()), fault.path().stream())
+                Stream.concat(Stream.of(READY_MADE_KEY, builtIn.name()), problem.path().stream())
                         .toArray());
-        String text = builtIn.scalarValues().getOrDefault(String.join(".", fault.path()), "");
+        String text = builtIn.scalarValues().getOrDefault(String.join(".", problem.path()), "");
         // The column within a multi-line value is unknown.
-        return new FilePosition(valuePosition.line(), valuePosition.column() + (text.contains("\n") ? 0 : fault.offset()));
+        return new FilePosition(valuePosition.line(), valuePosition.column() + (text.contains("\n") ? 0 : problem.offset()));
     }
 
     /**
@@ -133,7 +133,7 @@ public final class RuleChecks implements ServicesCheck {
                     leaf.value().toString(),
                     new TreeSet<>(ZoneId.getAvailableZoneIds()),
                     "as in: Asia/Tokyo, Europe/Berlin or UTC");
-            faults.errorIfNew(leaf.at(), "'timeZone' is not the name of a time zone", hint);
+            faults.errorIfNew(leaf.position(), "'timeZone' is not the name of a time zone", hint);
         }
     }
 

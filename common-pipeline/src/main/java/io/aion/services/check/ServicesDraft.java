@@ -44,7 +44,7 @@ public record ServicesDraft(ServicesFile file, Fields root) {
 
     /** Returns whether a key of a microservice is free of errors, so that checks may rely on its value. */
     boolean isValid(Microservice service, String key) {
-        return fieldsOf(service).map(fields -> !fields.bad().contains(key)).orElse(false);
+        return fieldsOf(service).map(fields -> !fields.invalidKeys().contains(key)).orElse(false);
     }
 
     /** Returns the names in a section such as {@code microservices}, including those of invalid entries. */
@@ -52,7 +52,7 @@ public record ServicesDraft(ServicesFile file, Fields root) {
         Set<String> names = new LinkedHashSet<>();
         FieldValues.group(root, section).ifPresent(fields -> {
             names.addAll(fields.fields().keySet());
-            names.addAll(fields.bad());
+            names.addAll(fields.invalidKeys());
         });
         return names;
     }
@@ -69,7 +69,7 @@ public record ServicesDraft(ServicesFile file, Fields root) {
     Optional<FilePosition> emptyKeyPosition(Microservice service, String group, String key) {
         return fieldsOf(service)
                 .flatMap(fields -> FieldValues.group(fields, group))
-                .map(fields -> fields.empty().get(key));
+                .map(fields -> fields.emptyKeys().get(key));
     }
 
     /** Returns the parsed keys of a microservice. */
@@ -87,18 +87,18 @@ public record ServicesDraft(ServicesFile file, Fields root) {
 
     private FilePosition findPosition(boolean pointsToKey, Object... path) {
         ParsedItem item = root;
-        FilePosition position = root.at();
+        FilePosition position = root.position();
         for (Object step : path) {
             switch (item) {
                 case Fields fields
                 when fields.fields().get(step) instanceof Field field -> {
                     item = field.value();
-                    position = pointsToKey ? field.keyAt() : item.at();
+                    position = pointsToKey ? field.keyPosition() : item.position();
                 }
                 case Items items
                 when step instanceof Integer index && index < items.items().size() -> {
                     item = items.items().get(index);
-                    position = item.at();
+                    position = item.position();
                 }
                 default -> {
                     return position;

@@ -96,7 +96,7 @@ final class ShowChecks {
                 .toList();
         if (kinds.size() != 1) {
             faults.error(
-                    entry.at(),
+                    entry.position(),
                     "an entry of 'show' needs exactly one of " + String.join(", ", KINDS),
                     kinds.isEmpty() ? "as in: - {value: press.strokes}" : "begin a new entry with '-' for each");
             return;
@@ -104,12 +104,12 @@ final class ShowChecks {
         String kind = kinds.getFirst();
         entry.fields().forEach((key, field) -> {
             if (!key.equals(kind) && !OPTIONS_BY_KIND.getOrDefault(kind, List.of()).contains(key)) {
-                faults.error(field.keyAt(), "'" + key + "' has no meaning beside '" + kind + "'", "remove it");
+                faults.error(field.keyPosition(), "'" + key + "' has no meaning beside '" + kind + "'", "remove it");
             }
         });
         if (kind.equals("picture") && FieldValues.has(entry, "button") != FieldValues.has(entry, "send")) {
             faults.error(
-                    entry.at(),
+                    entry.position(),
                     "a picture needs both 'button' and 'send', or neither",
                     "as in: button: Good, send: {judge: {good: true}}");
         }
@@ -117,33 +117,33 @@ final class ShowChecks {
         // If all values are valid, the item is missing only for a button without a usable 'send'.
         Optional<ShowItem> item = ShowKeys.buildItem(entry, draft.namesIn("microservices"));
         if (item.isPresent()) {
-            checkItem(item.get(), entry.at());
-        } else if (entry.bad().isEmpty()) {
-            faults.error(entry.at(), "the button has nothing to send", "add, for example, send: {press: {lamp: true}}");
+            checkItem(item.get(), entry.position());
+        } else if (entry.invalidKeys().isEmpty()) {
+            faults.error(entry.position(), "the button has nothing to send", "add, for example, send: {press: {lamp: true}}");
         }
     }
 
     private void checkItem(ShowItem item, FilePosition position) {
         switch (item) {
             case ShowItem.Reading reading ->
-                resolve(reading.field().service(), position)
+                requireService(reading.field().service(), position)
                         .ifPresent(service -> checkRead(service, reading.field().path(), position));
-            case ShowItem.Tags tags -> resolve(tags.service(), position);
+            case ShowItem.Tags tags -> requireService(tags.service(), position);
             case ShowItem.Repeat repeat -> checkRepeat(repeat, position);
             case ShowItem.Lookup lookup ->
-                resolve(lookup.service(), position).ifPresent(service -> checkLookup(lookup, service, position));
+                requireService(lookup.service(), position).ifPresent(service -> checkLookup(lookup, service, position));
             case ShowItem.Picture picture -> {
-                resolve(picture.service(), position);
+                requireService(picture.service(), position);
                 picture.button().ifPresent(button -> checkItem(button, position));
             }
             case ShowItem.Alarms alarms ->
-                alarms.services().forEach(name -> resolve(name, position).ifPresent(service -> checkAlarm(service, position)));
+                alarms.services().forEach(name -> requireService(name, position).ifPresent(service -> checkAlarm(service, position)));
             case ShowItem.Input input ->
-                resolve(input.field().service(), position)
+                requireService(input.field().service(), position)
                         .ifPresent(service ->
                                 checkWrite(service, Set.of(input.field().path()), position));
             case ShowItem.Button button ->
-                resolve(button.service(), position)
+                requireService(button.service(), position)
                         .ifPresent(
                                 service -> checkWrite(service, button.metadata().keySet(), position));
         }
@@ -163,7 +163,7 @@ final class ShowChecks {
                 && (query.isEmpty() || MODIFYING_STATEMENT.matcher(query).lookingAt())) {
             faults.error(
                     position, prefix + "reads no rows", "name a microservice with readyMade: {sql: {query: select ...}}");
-        } else if (service.nextService().values().stream().anyMatch(next -> !next.isEmpty())) {
+        } else if (service.nextService().values().stream().anyMatch(targets -> !targets.isEmpty())) {
             faults.error(position, prefix + "has a 'nextService'", "give the screen a query of its own");
         }
         PLACEHOLDER
@@ -202,7 +202,7 @@ final class ShowChecks {
     }
 
     /** Looks up a microservice, and reports an error if the file has none with this name. */
-    private Optional<Microservice> resolve(String name, FilePosition position) {
+    private Optional<Microservice> requireService(String name, FilePosition position) {
         Set<String> serviceNames = draft.namesIn("microservices");
         if (!serviceNames.contains(name)) {
             faults.error(position, "'" + name + "' is in 'show' but not in 'microservices'", Spelling.hint(name, serviceNames, ""));

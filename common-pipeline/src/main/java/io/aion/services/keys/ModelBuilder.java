@@ -49,7 +49,7 @@ public final class ModelBuilder {
     public static ServicesFile build(Fields root) {
         String deviceName = text(root, "deviceName", "");
         Map<String, Microservice> services =
-                buildByName(root, "microservices", (field, name) -> microservice(field, name, deviceName));
+                buildByName(root, "microservices", (field, name) -> buildMicroservice(field, name, deviceName));
         return new ServicesFile(
                 deviceName,
                 flag(root, "debug"),
@@ -57,22 +57,22 @@ public final class ModelBuilder {
                         .filter(name ->
                                 !name.isEmpty() && ZoneId.getAvailableZoneIds().contains(name))
                         .map(ZoneId::of),
-                buildByName(root, "devices", ModelBuilder::device),
+                buildByName(root, "devices", ModelBuilder::buildDevice),
                 services,
                 buildByName(root, "pages", (field, name) -> UserPageKeys.buildPage(field, name, services.keySet())),
                 text(root, "aionArchives", ""),
-                trouble(root),
+                buildTroubleTargets(root),
                 Map.of());
     }
 
     /** Builds the section {@code trouble}, which says where AION sends its health alerts. */
-    private static TroubleTargets trouble(Fields root) {
+    private static TroubleTargets buildTroubleTargets(Fields root) {
         return group(root, "trouble")
                 .map(keys -> new TroubleTargets(text(keys, "to", ""), text(keys, "heartbeat", "")))
                 .orElse(TroubleTargets.NONE);
     }
 
-    private static Device device(Field field, String name) {
+    private static Device buildDevice(Field field, String name) {
         Fields fields = asFields(field.value());
         return new Device(
                 name,
@@ -89,12 +89,12 @@ public final class ModelBuilder {
                 text(fields, "publicKey", ""));
     }
 
-    private static Microservice microservice(Field field, String name, String deviceName) {
+    private static Microservice buildMicroservice(Field field, String name, String deviceName) {
         Fields fields = asFields(field.value());
         long intervalMillis = integer(fields, "interval", 0);
         String onTimeGoal = text(fields, "onTime", "");
         int minInstances = (int) integer(fields, "minInstances", 1);
-        Optional<ReadyMade> readyMade = readyMade(fields);
+        Optional<ReadyMade> readyMade = buildReadyMade(fields);
         return new Microservice(
                 name,
                 list(fields, "command"),
@@ -108,11 +108,11 @@ public final class ModelBuilder {
                 (int) integer(fields, "maxInstances", Math.max(4, minInstances)),
                 intervalMillis == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(intervalMillis)),
                 buildByName(fields, "env", (value, key) -> text(value.value())),
-                buildByName(fields, "nextService", (value, key) -> targets(value, deviceName)),
-                groups(fields, "ports").stream().map(ModelBuilder::port).toList(),
+                buildByName(fields, "nextService", (value, key) -> buildTargets(value, deviceName)),
+                groups(fields, "ports").stream().map(ModelBuilder::buildPort).toList(),
                 text(fields, "network", "").equals("NodePort") ? Network.NODE_PORT : Network.CLUSTER_IP,
                 text(fields, "tag", "latest"),
-                position(text(fields, "position", "")),
+                parsePosition(text(fields, "position", "")),
                 text(fields, "directoryPath", name),
                 list(fields, "volumeMountPathList").stream().map(Volumes::parse).toList(),
                 flag(fields, "privileged"),
@@ -133,13 +133,13 @@ public final class ModelBuilder {
                 flag(fields, "traced"),
                 text(fields, "renamedFrom", ""),
                 text(fields, "whenFull", "").equals("dropOldest"),
-                personalData(fields),
+                buildPersonalData(fields),
                 readyMade,
-                field.keyAt().line());
+                field.keyPosition().line());
     }
 
     /** Builds the targets of a connection key. A target that names this device is treated as local. */
-    private static List<Next> targets(Field field, String deviceName) {
+    private static List<Next> buildTargets(Field field, String deviceName) {
         return ((Items) field.value())
                 .items().stream()
                         .map(ModelBuilder::asFields)
@@ -154,13 +154,13 @@ public final class ModelBuilder {
                         .toList();
     }
 
-    private static Port port(Fields fields) {
+    private static Port buildPort(Fields fields) {
         return new Port(
                 text(fields, "name", ""), text(fields, "protocol", "TCP"), (int) integer(fields, "port", 0), (int)
                         integer(fields, "nodePort", 0));
     }
 
-    private static Position position(String folder) {
+    private static Position parsePosition(String folder) {
         for (Position position : Position.values()) {
             if (position.folder().equals(folder)) {
                 return position;
@@ -169,7 +169,7 @@ public final class ModelBuilder {
         return Position.RUNTIME;
     }
 
-    private static Optional<PersonalData> personalData(Fields service) {
+    private static Optional<PersonalData> buildPersonalData(Fields service) {
         return group(service, "personalData")
                 .map(data -> new PersonalData(
                         Optional.of(text(data, "keep", ""))
@@ -183,7 +183,7 @@ public final class ModelBuilder {
                         list(data, "metadata")));
     }
 
-    private static Optional<ReadyMade> readyMade(Fields service) {
+    private static Optional<ReadyMade> buildReadyMade(Fields service) {
         return buildByName(service, "readyMade", (field, name) -> new ReadyMade(name, unwrap(asFields(field.value()))))
                 .values()
                 .stream()

@@ -17,7 +17,7 @@ public final class FieldValues {
 
     /** Returns whether the key is present, even with an invalid value. */
     public static boolean has(Fields fields, String key) {
-        return fields.fields().containsKey(key) || fields.bad().contains(key);
+        return fields.fields().containsKey(key) || fields.invalidKeys().contains(key);
     }
 
     private static Optional<ParsedItem> value(Fields fields, String key) {

@@ -10,16 +10,16 @@ import java.util.Set;
 public sealed interface ParsedItem {
 
     /** Returns the position at which the value starts. */
-    FilePosition at();
+    FilePosition position();
 
     /**
      * A scalar: a {@link String}, {@link Long} or {@link Boolean}. For a {@link Shape.Scalar}, the value may also be a
      * {@code BigDecimal} or {@code NullSetting.NULL}.
      */
-    record Leaf(Object value, FilePosition at) implements ParsedItem {}
+    record Leaf(Object value, FilePosition position) implements ParsedItem {}
 
     /** A list. */
-    record Items(List<ParsedItem> items, FilePosition at) implements ParsedItem {
+    record Items(List<ParsedItem> items, FilePosition position) implements ParsedItem {
         public Items {
             items = List.copyOf(items);
         }
@@ -29,15 +29,15 @@ public sealed interface ParsedItem {
      * A mapping, in file order.
      *
      * @param fields the keys whose values could be parsed
-     * @param bad the keys with an error anywhere in their value
-     * @param empty the positions of keys without a value; their defaults apply, which the user may not intend
+     * @param invalidKeys the keys with an error anywhere in their value
+     * @param emptyKeys the positions of keys without a value; their defaults apply, which the user may not intend
      */
-    record Fields(Map<String, Field> fields, Set<String> bad, Map<String, FilePosition> empty, FilePosition at)
+    record Fields(Map<String, Field> fields, Set<String> invalidKeys, Map<String, FilePosition> emptyKeys, FilePosition position)
             implements ParsedItem {
         public Fields {
             fields = OrderedMaps.copy(fields);
-            bad = Set.copyOf(bad);
-            empty = OrderedMaps.copy(empty);
+            invalidKeys = Set.copyOf(invalidKeys);
+            emptyKeys = OrderedMaps.copy(emptyKeys);
         }
 
         public Fields(Map<String, Field> fields, Set<String> invalidKeys, FilePosition position) {
@@ -46,5 +46,5 @@ public sealed interface ParsedItem {
     }
 
     /** One key with its value. */
-    record Field(FilePosition keyAt, ParsedItem value) {}
+    record Field(FilePosition keyPosition, ParsedItem value) {}
 }

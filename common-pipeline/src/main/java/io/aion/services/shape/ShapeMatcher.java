@@ -167,7 +167,7 @@ public final class ShapeMatcher {
     }
 
     /**
-     * Returns whether a key is a typo or a synonym of a known key, which {@link UnknownKey} reports. An upper-case key
+     * Returns whether a key is a typo or a synonym of a known key, which {@link UnknownKeyReporter} reports. An upper-case key
      * such as {@code PATH} never matches, because it is probably an environment variable.
      */
     private static boolean resembles(String key, Key knownKey) {

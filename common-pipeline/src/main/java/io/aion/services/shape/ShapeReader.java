@@ -196,9 +196,9 @@ public final class ShapeReader {
                             .filter(candidate -> entry.key().matches(candidate.name())));
             if (key.isEmpty()) {
                 if (group.strict()) {
-                    UnknownKey.reportStrict(entry, group, faults);
+                    UnknownKeyReporter.reportStrict(entry, group, faults);
                 } else {
-                    UnknownKey.report(entry, group, entries, faults);
+                    UnknownKeyReporter.report(entry, group, entries, faults);
                 }
             } else {
                 warnings.check(entry, key.get().shape());

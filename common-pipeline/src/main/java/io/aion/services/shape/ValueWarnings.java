@@ -41,12 +41,12 @@ final class ValueWarnings {
         if (!(entry.value() instanceof ScalarNode value)) {
             return;
         }
-        FilePosition at = NodeInfo.positionOf(value);
+        FilePosition position = NodeInfo.positionOf(value);
         boolean isEmpty = value.getTag().equals(Tag.NULL) && value.getValue().isEmpty();
         if (document.unusedAnchors().contains(value)) {
             String anchor = ShapeReader.truncate(Secrets.mask(entry.key(), value.getAnchor()));
             faults.warning(
-                    at,
+                    position,
                     "'&" + anchor + "' is an anchor that no alias uses, and not part of the value"
                             + (isEmpty ? ", which is empty" : ""),
                     "a text that begins with '&' needs quotes");
@@ -57,12 +57,12 @@ final class ValueWarnings {
         if (isEmpty) {
             if (HASH_WORD.matcher(document.restOfLine(value.getStartMark())).matches()) {
                 faults.warning(
-                        at,
+                        position,
                         "'" + entry.key() + "' is empty, because '#' begins a comment",
                         "a text that begins with '#' needs quotes");
             }
         } else if (value.getScalarStyle() == ScalarStyle.PLAIN) {
-            checkUnquoted(entry.key(), value.getValue(), at);
+            checkUnquoted(entry.key(), value.getValue(), position);
         }
     }
 
@@ -80,21 +80,21 @@ final class ValueWarnings {
         }
     }
 
-    private void checkUnquoted(String key, String value, FilePosition at) {
+    private void checkUnquoted(String key, String value, FilePosition position) {
         ForeignSyntax.find(value)
                 .filter(ForeignSyntax::isComment)
                 .ifPresent(syntax -> faults.warning(
-                        at,
+                        position,
                         "the value of '" + key + "' includes " + syntax.description() + ": " + syntax.remedy(),
                         QUOTE_HINT));
         Lookalikes.findOuterBlank(value)
                 .ifPresent(blank -> faults.warning(
-                        at,
+                        position,
                         "the value of '" + key + "' begins or ends with the character " + Lookalikes.describe(blank),
                         QUOTE_HINT));
         Lookalikes.findOpeningQuote(value)
                 .ifPresent(quote -> faults.warning(
-                        at,
+                        position,
                         "the value of '" + key + "' includes the character " + Lookalikes.describe(quote)
                                 + ", which is not a YAML quote",
                         "write \" or ' instead"));

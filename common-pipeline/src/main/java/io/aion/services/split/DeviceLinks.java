@@ -118,7 +118,7 @@ final class DeviceLinks {
      * Reports a receiver without an address, on a link where one device runs aion-core. On such a link only the sender
      * connects. This is an error if the sender runs aion-core, which drops the kanban that it can't send.
      */
-    private void requireAddress(String from, String to, FilePosition at, Faults faults) {
+    private void requireAddress(String from, String to, FilePosition position, Faults faults) {
         String receiver = to.equals(MASTER) ? placement.masterName() : to;
         if (hasAddress(receiver)) {
             return;
@@ -127,9 +127,9 @@ final class DeviceLinks {
                 ? "give the master an 'addr' in 'devices', under its deviceName"
                 : "give '" + to + "' an 'addr' in 'devices'";
         if (runsOriginal(from)) {
-            faults.error(at, "'" + from + "' runs the original AION, which needs the receiver's address", hint);
+            faults.error(position, "'" + from + "' runs the original AION, which needs the receiver's address", hint);
         } else {
-            faults.warning(at, "'" + to + "' runs the original AION and has no address, so kanban for it wait", hint);
+            faults.warning(position, "'" + to + "' runs the original AION and has no address, so kanban for it wait", hint);
         }
     }
 
@@ -160,7 +160,7 @@ final class DeviceLinks {
     /**
      * Returns the {@code devices} of a worker's part: the master and the devices that the worker exchanges kanban with.
      */
-    Node devicesOf(Worker worker) {
+    Node devicesOfWorker(Worker worker) {
         Node master = sharedEntry(placement.masterName());
         if (YamlNodes.find(master, "addr").isEmpty()) {
             master = YamlNodes.with(

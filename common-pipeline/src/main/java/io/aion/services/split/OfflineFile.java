@@ -25,7 +25,7 @@ import org.yaml.snakeyaml.nodes.Node;
 public record OfflineFile(SplitFile splitFile, SortedSet<String> targetNodes, SortedSet<String> secretNames) {
 
     /** The public key of the dummy workers. It is never used to connect. */
-    private static final String PUBLIC_KEY = "MCowBQYDK2VwAyEA" + "A".repeat(43) + "=";
+    private static final String DUMMY_PUBLIC_KEY = "MCowBQYDK2VwAyEA" + "A".repeat(43) + "=";
 
     /**
      * Parses a new file. Faults are returned in {@link #splitFile()} rather than thrown.
@@ -70,7 +70,7 @@ public record OfflineFile(SplitFile splitFile, SortedSet<String> targetNodes, So
                     .flatMap(node -> workerNames(node, devices).stream())
                     .filter(name -> TextRules.DEVICE_NAME.problem(name).isEmpty())
                     .distinct()
-                    .forEach(name -> workers.add(new Worker(name, PUBLIC_KEY, master, secretNames, false)));
+                    .forEach(name -> workers.add(new Worker(name, DUMMY_PUBLIC_KEY, master, secretNames, false)));
         });
         return new OfflineFile(splitter.apply(workers), targetNodes, secretNames);
     }

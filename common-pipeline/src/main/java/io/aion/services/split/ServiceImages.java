@@ -48,7 +48,7 @@ public final class ServiceImages {
             if (isRule(service)) {
                 return;
             }
-            boolean isReadyMade = YamlNodes.find(service, "readyMade").isPresent()
+            boolean isBuiltInConnector = YamlNodes.find(service, "readyMade").isPresent()
                     && YamlNodes.find(service, "command")
                             .map(YamlNodes::items)
                             .orElse(List.of())
@@ -59,7 +59,7 @@ public final class ServiceImages {
             if (tags.isEmpty() || !TextRules.SERVICE_NAME.problem(name).isEmpty()) {
                 throw new IllegalArgumentException("the name or the tag of '" + name + "' is not valid for an image");
             }
-            tags.forEach(tag -> images.add((isReadyMade || isFromFolder ? READY_MADE_IMAGE : name) + ":" + tag));
+            tags.forEach(tag -> images.add((isBuiltInConnector || isFromFolder ? READY_MADE_IMAGE : name) + ":" + tag));
         });
         return images;
     }

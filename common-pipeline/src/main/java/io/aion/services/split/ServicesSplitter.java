@@ -222,7 +222,7 @@ public final class ServicesSplitter {
                 skeleton = YamlNodes.with(skeleton, key, value.get());
             }
         }
-        return YamlNodes.with(skeleton, DEVICES_KEY, links.devicesOf(worker));
+        return YamlNodes.with(skeleton, DEVICES_KEY, links.devicesOfWorker(worker));
     }
 
     /** Builds a part and validates it as its device will. Its warnings are added to those of the whole file. */

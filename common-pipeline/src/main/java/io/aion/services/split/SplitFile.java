@@ -35,7 +35,7 @@ public record SplitFile(
      * Returns a copy whose master part also knows the renames of the previous file. A return to a former name then
      * counts as a rename.
      */
-    public SplitFile withRenamesFrom(ServicesFile before) {
+    public SplitFile withRenamesOf(ServicesFile before) {
         return new SplitFile(masterFile.map(file -> file.withRenamesOf(before)), masterText, workerParts, faults);
     }
 

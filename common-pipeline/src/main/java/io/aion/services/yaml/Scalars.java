@@ -39,8 +39,8 @@ public final class Scalars {
     /** Parses an integer. Like aion-core, it also accepts {@code 1_000}, {@code 0x1F}, {@code 1e3} and {@code 2.0}. */
     public static OptionalLong parseInteger(String text) {
         String digits = text.replace("_", "").toLowerCase(Locale.ROOT);
-        boolean negative = digits.startsWith("-");
-        String unsigned = negative || digits.startsWith("+") ? digits.substring(1) : digits;
+        boolean isNegative = digits.startsWith("-");
+        String unsigned = isNegative || digits.startsWith("+") ? digits.substring(1) : digits;
         if (unsigned.isEmpty() || unsigned.length() > 40 || !Character.isDigit(unsigned.charAt(0))) {
             return OptionalLong.empty();
         }
@@ -57,7 +57,7 @@ public final class Scalars {
             } else {
                 return OptionalLong.empty();
             }
-            return OptionalLong.of(negative ? -value : value);
+            return OptionalLong.of(isNegative ? -value : value);
         } catch (ArithmeticException | NumberFormatException e) {
             return OptionalLong.empty();
         }

@@ -41,7 +41,7 @@ public final class TextEncoding {
             return content;
         }
         try {
-            return text(content).getBytes(StandardCharsets.UTF_8);
+            return decode(content).getBytes(StandardCharsets.UTF_8);
         } catch (CharacterCodingException e) {
             return content;
         }
@@ -52,7 +52,7 @@ public final class TextEncoding {
      *
      * @throws CharacterCodingException if the bytes are invalid
      */
-    public static String text(byte[] content) throws CharacterCodingException {
+    public static String decode(byte[] content) throws CharacterCodingException {
         String text =
                 detect(content).newDecoder().decode(ByteBuffer.wrap(content)).toString();
         return text.startsWith("\uFEFF") ? text.substring(1) : text;

@@ -26,7 +26,7 @@ public record YamlDocument(Node root, String[] lines, Set<Node> unusedAnchors) {
         if (line.length() > 10 * MAX_REST_LENGTH || mark.getColumn() > line.codePointCount(0, line.length())) {
             return "";
         }
-        String rest = line.substring(line.offsetByCodePoints(0, mark.getColumn()));
-        return rest.substring(0, Math.min(MAX_REST_LENGTH, rest.length()));
+        String remainder = line.substring(line.offsetByCodePoints(0, mark.getColumn()));
+        return remainder.substring(0, Math.min(MAX_REST_LENGTH, remainder.length()));
     }
 }

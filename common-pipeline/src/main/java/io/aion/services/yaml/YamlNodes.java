@@ -116,7 +116,7 @@ public final class YamlNodes {
         }
         Map<String, NodeTuple> tuplesByKey = new LinkedHashMap<>();
         tuples(mapping).forEach(tuple -> tuplesByKey.put(key(tuple), tuple));
-        tuplesByKey.compute(key, (_, old) -> new NodeTuple(old == null ? text(key, value) : old.getKeyNode(), value));
+        tuplesByKey.compute(key, (_, oldTuple) -> new NodeTuple(oldTuple == null ? text(key, value) : oldTuple.getKeyNode(), value));
         return mapping(mapping, tuplesByKey.values());
     }
 
@@ -246,7 +246,7 @@ public final class YamlNodes {
         return new ScalarNode(Tag.STR, text, origin, origin, ScalarStyle.PLAIN);
     }
 
-    private static Mark mark(FilePosition at) {
-        return new Mark("", 0, at.line() - 1, at.column() - 1, new int[0], 0);
+    private static Mark mark(FilePosition position) {
+        return new Mark("", 0, position.line() - 1, position.column() - 1, new int[0], 0);
     }
 }

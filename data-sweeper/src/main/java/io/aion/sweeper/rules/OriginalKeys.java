@@ -152,15 +152,15 @@ final class OriginalKeys {
 
     static void check(Fields file, Faults faults) {
         List<Fields> targets = FieldValues.groups(file, TARGETS_KEY);
-        if (!targets.isEmpty() && !FieldValues.has(file, "database") && !file.bad().contains("database")) {
+        if (!targets.isEmpty() && !FieldValues.has(file, "database") && !file.invalidKeys().contains("database")) {
             faults.warning(
-                    targets.getFirst().at(),
+                    targets.getFirst().position(),
                     "the original data-sweeper keeps the files that its database names, but this file has no 'database': AION deletes them too",
                     "add 'database' with what the original had in MYSQL_*; if no table names files, write these targets as 'rules'");
         }
         for (Fields target : targets) {
-            if (suffixes(target).isEmpty() && SUFFIX_KEYS.stream().noneMatch(target.bad()::contains)) {
-                faults.error(target.at(), "the entry does not say which files it is for", "add fileExtention: [jpg]");
+            if (suffixes(target).isEmpty() && SUFFIX_KEYS.stream().noneMatch(target.invalidKeys()::contains)) {
+                faults.error(target.position(), "the entry does not say which files it is for", "add fileExtention: [jpg]");
             }
         }
     }
@@ -176,7 +176,7 @@ final class OriginalKeys {
         List<String> fileSuffixes = new ArrayList<>(suffixes(exception));
         fileSuffixes.addAll(list(exception, "fileName"));
         String service = text(exception, "microservice").orElse("");
-        String ruleName = "line " + exception.at().line() + ": " + EXCLUSIONS_KEY + (service.isEmpty() ? "" : " " + service);
+        String ruleName = "line " + exception.position().line() + ": " + EXCLUSIONS_KEY + (service.isEmpty() ? "" : " " + service);
         NamePattern pattern = NamePattern.ofSuffixes("", fileSuffixes);
         if (service.isEmpty()) {
             return Stream.of(SweepRule.protecting(ruleName, new RuleScope.Folder(RuleScope.DATA), pattern));
@@ -197,7 +197,7 @@ final class OriginalKeys {
         SweepSchedule schedule = schedule(file);
         return FieldValues.groups(file, TARGETS_KEY).stream()
                 .map(target -> new SweepRule(
-                        "line " + target.at().line() + ": "
+                        "line " + target.position().line() + ": "
                                 + text(target, "name").orElse(""),
                         new RuleScope.Folder(RuleScope.DATA),
                         NamePattern.ofSuffixes("", suffixes(target)),

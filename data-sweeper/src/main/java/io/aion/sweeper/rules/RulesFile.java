@@ -187,30 +187,30 @@ public final class RulesFile {
         for (Fields rule : groups(file, "rules")) {
             // A key without a value is only a warning. Earlier releases accepted such keys, and an error would disable
             // the whole file, including its entries that protect data.
-            rule.empty()
+            rule.emptyKeys()
                     .forEach((key, position) -> faults.warning(
                             position,
                             "'" + key + "' has no value"
                                     + (NARROWING_KEYS.contains(key) ? ", so this rule deletes nothing" : ""),
                             "write one, or remove it"));
             if (has(rule, "folder") && has(rule, "service")) {
-                faults.error(rule.at(), "the rule has both 'folder' and 'service'", "write a rule for each");
+                faults.error(rule.position(), "the rule has both 'folder' and 'service'", "write a rule for each");
             }
             List<String> conflicts =
                     WRITE_TIME_KEYS.stream().filter(key -> has(rule, key)).toList();
             if (has(rule, "unusedFor") && !conflicts.isEmpty()) {
                 faults.error(
-                        rule.at(),
+                        rule.position(),
                         "the rule has both 'unusedFor' and '" + String.join("', '", conflicts) + "'",
                         "keep unusedFor alone, which counts from the last use; the others count from the last write");
             }
             if (!has(rule, "folder") && !has(rule, "service") && !has(rule, "pattern")) {
                 faults.error(
-                        rule.at(), "the rule does not say which files it is for", "add folder, service or pattern");
+                        rule.position(), "the rule does not say which files it is for", "add folder, service or pattern");
             }
             if (LIMIT_KEYS.stream().noneMatch(key -> has(rule, key))) {
                 faults.error(
-                        rule.at(),
+                        rule.position(),
                         "the rule does not say when its files go",
                         "add olderThan, unusedFor, maxFiles, maxSize or whenFull");
             }
@@ -228,7 +228,7 @@ public final class RulesFile {
         // limit, so that no file is deleted too early.
         long unusedForMillis = parseLimit(fields, "unusedFor", text -> parseMillis(text) + SweepRule.USE_GRACE_MILLIS);
         return new SweepRule(
-                "line " + fields.at().line() + ": " + scopeLabel + (pattern.matchesAll() ? "" : " " + pattern.text()),
+                "line " + fields.position().line() + ": " + scopeLabel + (pattern.matchesAll() ? "" : " " + pattern.text()),
                 scope,
                 pattern,
                 new SweepRule.Limits(
@@ -241,7 +241,7 @@ public final class RulesFile {
                 flag(fields, "whenFull"),
                 new SweepSchedule.FixedDelay(
                         text(fields, "every").map(TimeSpans::parse).orElse(DEFAULT_INTERVAL)),
-                flag(fields, "dryRun") || NARROWING_KEYS.stream().anyMatch(fields.empty()::containsKey));
+                flag(fields, "dryRun") || NARROWING_KEYS.stream().anyMatch(fields.emptyKeys()::containsKey));
     }
 
     private static long parseMillis(String time) {

@@ -231,7 +231,7 @@ public final class DesiredFile implements DesiredState, PendingFile, AutoCloseab
         }
         boolean isChanged = !Arrays.equals(content, validText);
         List<Fault> allFaults = new ArrayList<>(next.faults());
-        allFaults.addAll(warningFinder.apply(next.withRenamesFrom(current())));
+        allFaults.addAll(warningFinder.apply(next.withRenamesOf(current())));
         runningFile.edgesToDrain(next.masterFile().get()).ifPresent(movedEdges -> allFaults.add(movedEdges.warning()));
         FileFaults.masterOverwriteWarning(source.name(), validText).filter(_ -> isChanged).ifPresent(allFaults::addFirst);
         return Applied.between(split, next, isChanged, allFaults);
@@ -311,7 +311,7 @@ public final class DesiredFile implements DesiredState, PendingFile, AutoCloseab
         byte[] content = revisions.content(stored.id()).orElse(new byte[0]);
         SplitFile restored = parseAccepted(content);
         if (restored.masterFile().isPresent()) {
-            split = restored.withRenamesFrom(split.masterFile().orElseGet(revisions::readCurrentWithRenames));
+            split = restored.withRenamesOf(split.masterFile().orElseGet(revisions::readCurrentWithRenames));
             validText = content;
             newestRevision = Optional.of(stored);
             runningFile.restore(split.masterFile().orElseThrow());
@@ -398,7 +398,7 @@ public final class DesiredFile implements DesiredState, PendingFile, AutoCloseab
 
     private void accept(SplitFile parsed, byte[] content) {
         // Carry over the previous file's renames of microservices.
-        split = parsed.withRenamesFrom(split.masterFile().orElse(ServicesFile.empty()));
+        split = parsed.withRenamesOf(split.masterFile().orElse(ServicesFile.empty()));
         validText = content;
         activate(true, this::storeRevision);
     }

@@ -84,8 +84,8 @@ public final class AlarmController {
             String text,
             String since,
             Map<String, Object> by,
-            ListedAlarm.@Nullable Seen seen,
-            ListedAlarm.@Nullable Shelved shelved,
+            ListedAlarm.@Nullable Acknowledgement seen,
+            ListedAlarm.@Nullable Shelving shelved,
             String sender,
             @Nullable Object value,
             @Nullable Long measured) {}

@@ -71,7 +71,7 @@ public final class BoardController {
      * @param checked the number of limits that receive valid values
      * @param blind the unchecked limits and the reasons; at most 200 entries
      */
-    public record RuleCoverage(String service, int limits, int checked, List<Coverage.Blind> blind) {}
+    public record RuleCoverage(String service, int limits, int checked, List<Coverage.BlindSpot> blind) {}
 
     /** Reports which limits are being checked. The absence of an alarm is meaningful only for these limits. */
     @GetMapping("/coverage")

@@ -96,7 +96,7 @@ public final class CoverageWatch {
                     // A gap is a "trouble" if it deserves a health alert. Name at most three such gaps.
                     .filter(gap -> gap.trouble() && !(hasUpstreamOutage && gap.tag().isEmpty()))
                     .limit(3)
-                    .map(Coverage.Blind::text)
+                    .map(Coverage.BlindSpot::text)
                     .collect(Collectors.joining(". "));
             long uncheckedMillis = nowMillis - uncheckedSince.computeIfAbsent(rule, _ -> nowMillis);
             if (summary.isEmpty()) {

@@ -104,12 +104,12 @@ final class LimitAudit {
         // and high.
         String condition = terms.referencedTags().findAny().isPresent() || terms.isDiscrete()
                 ? ", " + limit.triggerText() + (terms.hysteresis().signum() > 0 ? ", hysteresis " + terms.hysteresis() : "")
-                : describeBound("low", limit.low(), limit.lowOver()) + describeBound("high", limit.high(), limit.highOver());
+                : describeBound("low", limit.low(), limit.lowClear()) + describeBound("high", limit.high(), limit.highClear());
         return condition.isEmpty()
                 ? "off"
                 : condition.substring(2)
-                        + (limit.delay() > 0 ? ", delay " + limit.delay() + " ms" : "")
-                        + (terms.clearDelay() > 0 ? ", clear delay " + terms.clearDelay() + " ms" : "")
+                        + (limit.delayMillis() > 0 ? ", delay " + limit.delayMillis() + " ms" : "")
+                        + (terms.clearDelayMillis() > 0 ? ", clear delay " + terms.clearDelayMillis() + " ms" : "")
                         + (limit.priority().isEmpty() ? "" : ", priority " + limit.priority());
     }
 

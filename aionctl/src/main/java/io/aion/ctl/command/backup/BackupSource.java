@@ -100,7 +100,7 @@ record BackupSource(Env env, boolean withLog) {
     }
 
     private String storedPassphrase() throws IOException {
-        String text = Files.exists(passphraseFile()) ? TextEncoding.text(Files.readAllBytes(passphraseFile())) : "";
+        String text = Files.exists(passphraseFile()) ? TextEncoding.decode(Files.readAllBytes(passphraseFile())) : "";
         String location = folders().cluster().isPresent()
                 ? "the Secret aion-backup for the nightly one"
                 : passphraseFile().toString();

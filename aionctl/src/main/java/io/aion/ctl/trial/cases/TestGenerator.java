@@ -47,7 +47,7 @@ public record TestGenerator(Wiring wiring, ProgramManager programs, List<String>
                 + formatSection("dead", evaluator.deadLetteredKanban());
         try {
             String existingText = Files.exists(file)
-                    ? TextEncoding.text(Files.readAllBytes(file)).stripTrailing() + "\n\n"
+                    ? TextEncoding.decode(Files.readAllBytes(file)).stripTrailing() + "\n\n"
                     : "";
             Files.writeString(file, existingText + text);
         } catch (IOException e) {

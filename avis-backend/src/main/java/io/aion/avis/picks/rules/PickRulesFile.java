@@ -160,7 +160,7 @@ public final class PickRulesFile {
         Set<String> names = new HashSet<>();
         for (Fields rule : groups(file, "rules")) {
             if (!has(rule, "name")) {
-                faults.error(rule.at(), "the rule has no 'name'", "add one, which the pick shows");
+                faults.error(rule.position(), "the rule has no 'name'", "add one, which the pick shows");
             }
             text(rule, "name")
                     .filter(name -> !names.add(name))
@@ -184,7 +184,7 @@ public final class PickRulesFile {
 
     private static void checkKeyCombinations(Fields rule, Faults faults) {
         if (List.of("from", "level", "pattern", "field").stream().noneMatch(key -> has(rule, key))) {
-            faults.error(rule.at(), "the rule does not say which lines it is for", "add pattern, field, level or from");
+            faults.error(rule.position(), "the rule does not say which lines it is for", "add pattern, field, level or from");
         }
         if (has(rule, "silence") && !has(rule, "from")) {
             faults.error(positionOf(rule, "silence"), "'silence' needs 'from'", "say whose lines are missed");
@@ -228,7 +228,7 @@ public final class PickRulesFile {
 
     private static FilePosition positionOf(Fields rule, String key) {
         Field field = rule.fields().get(key);
-        return field == null ? rule.at() : field.keyAt();
+        return field == null ? rule.position() : field.keyPosition();
     }
 
     private static Map<String, String> fieldPatterns(Fields rule) {
@@ -248,7 +248,7 @@ public final class PickRulesFile {
         String severity = text(fields, "severity").orElse(PickSeverity.WARNING.apiName());
         return new PickRule(
                 name,
-                fields.at().line(),
+                fields.position().line(),
                 text(fields, "from").orElse(""),
                 text(fields, "level").flatMap(LineLevel::fromApiName).orElse(LineLevel.NONE),
                 text(fields, "pattern").map(Pattern::compile),

@@ -21,11 +21,11 @@ import org.yaml.snakeyaml.nodes.Node;
  * {@code nextService} would silently lose kanban. It is also an error if {@link KeyHints} recognizes the key as a
  * feature that AION does not have. In a strict group, every unknown key is an error.
  */
-public final class UnknownKey {
+public final class UnknownKeyReporter {
 
-    private static final String MICROSERVICES = "microservices";
+    private static final String MICROSERVICES_KEY = "microservices";
 
-    private UnknownKey() {}
+    private UnknownKeyReporter() {}
 
     /**
      * Adds an error or a warning for the unknown {@code entry} of a YAML mapping. {@code siblings} holds the mapping's
@@ -46,8 +46,8 @@ public final class UnknownKey {
         Optional<String> synonymMatch = findBySynonym(entry, group);
         boolean isTypo = nearestKey.isPresent() && Spelling.isTypoOf(name, nearestKey.get());
         // A file with 'services' instead of 'microservices' would stop all microservices.
-        boolean wouldStopAll = synonymMatch.equals(Optional.of(MICROSERVICES))
-                && absentKeys.stream().anyMatch(key -> key.name().equals(MICROSERVICES));
+        boolean wouldStopAll = synonymMatch.equals(Optional.of(MICROSERVICES_KEY))
+                && absentKeys.stream().anyMatch(key -> key.name().equals(MICROSERVICES_KEY));
         if (isTypo || wouldStopAll) {
             faults.error(
                     entry.position(),
