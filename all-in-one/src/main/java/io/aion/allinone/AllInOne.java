@@ -39,7 +39,7 @@ public class AllInOne {
 
         @Override
         public String[] selectImports(AnnotationMetadata metadata) {
-            return AionService.all().stream().map(AionService::configuration).toArray(String[]::new);
+            return AionService.all().stream().map(AionService::configurationClass).toArray(String[]::new);
         }
     }
 }

@@ -60,7 +60,7 @@ class ArchitectureTest {
     /** The package of each. */
     private static final List<String> SERVICES = AionService.all().stream()
             .map(service ->
-                    service.configuration().substring(0, service.configuration().lastIndexOf('.')))
+                    service.configurationClass().substring(0, service.configurationClass().lastIndexOf('.')))
             .toList();
 
     private static final int MOST_FEATURES = 12;

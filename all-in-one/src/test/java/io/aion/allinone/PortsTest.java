@@ -38,8 +38,8 @@ class PortsTest {
             row(
                     table,
                     service.name(),
-                    service.http(),
-                    service.actuator(),
+                    service.httpPort(),
+                    service.actuatorPort(),
                     further(service).collect(Collectors.joining(", ")));
         }
         Generated.part(DOC, "ports", table.toString());
@@ -62,7 +62,7 @@ class PortsTest {
     private static String serviceOf(JavaClass controller) {
         String prefix = "io.aion." + controller.getPackageName().split("\\.")[2] + ".";
         return AionService.all().stream()
-                .filter(service -> service.configuration().startsWith(prefix))
+                .filter(service -> service.configurationClass().startsWith(prefix))
                 .findFirst()
                 .orElseThrow()
                 .name();
@@ -95,7 +95,7 @@ class PortsTest {
     }
 
     private static Stream<String> further(AionService service) {
-        return service.further().entrySet().stream()
+        return service.otherPorts().entrySet().stream()
                 .map(port -> port.getKey() + " " + port.getValue())
                 .sorted();
     }

@@ -44,9 +44,9 @@ class ServicesTest {
     void noTwoHaveTheSamePort() {
         List<Integer> ports = new ArrayList<>();
         for (AionService service : AionService.all()) {
-            ports.add(service.http());
-            ports.add(service.actuator());
-            ports.addAll(service.further().values());
+            ports.add(service.httpPort());
+            ports.add(service.actuatorPort());
+            ports.addAll(service.otherPorts().values());
         }
         assertThat(ports).as("ports in config/services.txt").doesNotHaveDuplicates();
     }
@@ -57,10 +57,10 @@ class ServicesTest {
         String imageModule = name.equals("service-broker") ? "service-broker-kubernetes" : name;
         String manifests = "k8s/base/" + name;
         List<String> ports =
-                new ArrayList<>(List.of(port("http", service.http()), port("actuator", service.actuator())));
+                new ArrayList<>(List.of(port("http", service.httpPort()), port("actuator", service.actuatorPort())));
         List<String> properties = new ArrayList<>();
         List<String> open = new ArrayList<>();
-        service.further().forEach((what, port) -> {
+        service.otherPorts().forEach((what, port) -> {
             ports.add(port(what, port));
             open.add("- port: " + what + "\n");
             properties.add("| `aion.%s.%s.port` | `%d` |".formatted(name, what, port));
@@ -73,7 +73,7 @@ class ServicesTest {
                                 "<image.name>" + image + "</image.name>"),
                         lacking("all-in-one/pom.xml", "<artifactId>" + name + "</artifactId>"),
                         lacking(name + "/src/main/java/"
-                                + service.configuration().replace('.', '/') + ".java"),
+                                + service.configurationClass().replace('.', '/') + ".java"),
                         lacking("k8s/base/kustomization.yaml", "  - " + name + "\n"),
                         lacking(
                                 manifests + "/kustomization.yaml",
@@ -84,19 +84,19 @@ class ServicesTest {
                                 "  name: " + image + "\n",
                                 "image: latonaio/" + image + "\n",
                                 "{name: AION_API_ALLOWED_HOSTS, value: " + image + "}",
-                                "limits: {memory: " + service.memory() + "}"),
+                                "limits: {memory: " + service.memoryLimit() + "}"),
                         lacking(manifests + "/deployment.yaml", ports.toArray(String[]::new)),
                         lacking(
                                 manifests + "/service.yaml",
                                 "  name: " + image + "\n",
-                                "{name: http, port: " + service.http() + ", targetPort: http}"),
+                                "{name: http, port: " + service.httpPort() + ", targetPort: http}"),
                         lacking("k8s/base/network-policies.yaml", open.toArray(String[]::new)),
                         lacking("docs/reference/configuration.md", properties.toArray(String[]::new)),
                         lacking(
                                 "docs/operating/containers.md",
                                 "| `" + image + "` |",
-                                service.http() + " HTTP",
-                                service.actuator() + " Actuator"))
+                                service.httpPort() + " HTTP",
+                                service.actuatorPort() + " Actuator"))
                 .flatMap(List::stream);
     }
 

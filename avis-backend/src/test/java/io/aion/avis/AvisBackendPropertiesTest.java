@@ -28,13 +28,13 @@ class AvisBackendPropertiesTest {
             if (!PREFIX.endsWith(name)) {
                 assertThat(addresses)
                         .as("AvisBackendProperties.Gateway")
-                        .containsEntry(name, URI.create("http://127.0.0.1:" + service.http()));
+                        .containsEntry(name, URI.create("http://127.0.0.1:" + service.httpPort()));
                 assertThat(deployment)
                         .contains("{name: AION_AVIS_BACKEND_GATEWAY_%s, value: \"http://%s:%d\"}"
                                 .formatted(
                                         name.replace('-', '_').toUpperCase(Locale.ROOT),
                                         service.image(),
-                                        service.http()));
+                                        service.httpPort()));
             }
         }
     }

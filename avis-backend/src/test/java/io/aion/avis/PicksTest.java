@@ -9,7 +9,7 @@ import io.aion.avis.logs.lines.LogLine;
 import io.aion.avis.logs.lines.StandardStream;
 import io.aion.avis.logs.store.LogWriter;
 import io.aion.spring.erase.Person;
-import io.aion.spring.erase.Wanted;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
 import io.aion.testing.OnMongoDb;
@@ -215,10 +215,10 @@ class PicksTest {
     void whatIsErasedFromTheLogsLeavesThePicksToo() throws Exception {
         write("gate", 1, "ERROR lost", "anna came in", "ERROR no badge", "ERROR unknown face of anna");
         await().until(() -> picks("gate", "").size() == 3);
-        Wanted wanted = new Wanted(
+        ErasureCriteria wanted = new ErasureCriteria(
                 Person.of("key", "anna", List.of()), null, Instant.now().plusSeconds(1), List.of(), false);
         HttpResponse<String> answer =
-                send("POST", Wanted.LOG_LINES_PATH, JsonMapper.shared().writeValueAsString(wanted));
+                send("POST", ErasureCriteria.LOG_LINES_PATH, JsonMapper.shared().writeValueAsString(wanted));
         assertThat(answer.body()).contains("\"gone\":2");
         assertThat(pick("gate").path("text").stringValue()).isEqualTo("lost");
         write("gate", 1, "ERROR no badge");
@@ -227,8 +227,8 @@ class PicksTest {
         // As if the clock had been set back by a day since it was written.
         Instant yesterday = Instant.now().minus(Duration.ofDays(1));
         write("gate", 1, "\u001B[1mben\u001B[0m came in");
-        Wanted ahead = new Wanted(Person.of("key", "ben", List.of()), null, yesterday, List.of(), false);
-        assertThat(send("POST", Wanted.LOG_LINES_PATH, JsonMapper.shared().writeValueAsString(ahead.includingFuture(yesterday)))
+        ErasureCriteria ahead = new ErasureCriteria(Person.of("key", "ben", List.of()), null, yesterday, List.of(), false);
+        assertThat(send("POST", ErasureCriteria.LOG_LINES_PATH, JsonMapper.shared().writeValueAsString(ahead.includingFuture(yesterday)))
                         .body())
                 .contains("\"gone\":1");
     }

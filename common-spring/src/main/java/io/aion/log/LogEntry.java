@@ -66,17 +66,17 @@ public final class LogEntry {
         bodyEnd = body.length;
     }
 
-    private LogEntry(LogEntry parentBatch, LogBatch.IndexEntry located) {
+    private LogEntry(LogEntry parentBatch, LogBatch.IndexEntry indexEntry) {
         wasQueuedInBatch = parentBatch.wasQueuedInBatch;
         offset = parentBatch.offset;
         deliveryTag = parentBatch.deliveryTag;
         properties = null;
         exchange = parentBatch.exchange;
-        routingKey = located.routingKey();
+        routingKey = indexEntry.routingKey();
         messageBody = parentBatch.messageBody;
-        bodyStart = located.bodyStart();
-        bodyEnd = located.bodyEnd();
-        trail = located.trail();
+        bodyStart = indexEntry.bodyStart();
+        bodyEnd = indexEntry.bodyEnd();
+        trail = indexEntry.trail();
     }
 
     /** Returns the stream offset, which all kanban of a batch share. */
@@ -215,7 +215,7 @@ public final class LogEntry {
             List<LogEntry> entries = dereference(cachedBatch);
             if (entries == null) {
                 entries = LogBatch.index(properties(), messageBody).stream()
-                        .map(located -> new LogEntry(this, located))
+                        .map(indexEntry -> new LogEntry(this, indexEntry))
                         .toList();
                 cachedBatch = new WeakReference<>(entries);
             }

@@ -15,21 +15,21 @@ import java.util.regex.Pattern;
  *
  * @param name the module name and {@code spring.application.name}
  * @param image the name of its image and of its Kubernetes Deployment
- * @param http the port of its HTTP API
- * @param actuator the Actuator port
- * @param further its additional ports by name, configurable as {@code aion.<service>.<name>.port}
- * @param memory the memory limit of its pod, such as {@code 320Mi}
- * @param configuration the configuration class through which the module all-in-one runs this service together with the
+ * @param httpPort the port of its HTTP API
+ * @param actuatorPort the Actuator port
+ * @param otherPorts its additional ports by name, configurable as {@code aion.<service>.<name>.port}
+ * @param memoryLimit the memory limit of its pod, such as {@code 320Mi}
+ * @param configurationClass the configuration class through which the module all-in-one runs this service together with the
  *     others
  */
 public record AionService(
         String name,
         String image,
-        int http,
-        int actuator,
-        Map<String, Integer> further,
-        String memory,
-        String configuration) {
+        int httpPort,
+        int actuatorPort,
+        Map<String, Integer> otherPorts,
+        String memoryLimit,
+        String configurationClass) {
 
     private static final String FILE_NAME = "services.txt";
     private static final Pattern NAMED_PORT = Pattern.compile("([a-z]+):(\\d{1,5})");

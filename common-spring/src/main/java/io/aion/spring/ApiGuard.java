@@ -48,13 +48,13 @@ public final class ApiGuard extends OncePerRequestFilter {
             chain.doFilter(request, response);
             return;
         }
-        Refusal reason = refusal.get();
-        response.setStatus(reason.status().value());
+        Refusal rejection = refusal.get();
+        response.setStatus(rejection.status().value());
         response.setContentType("application/problem+json");
         response.setCharacterEncoding("UTF-8");
         response.getWriter()
                 .write("{\"status\":%d,\"title\":\"%s\",\"detail\":\"%s\"}"
-                        .formatted(reason.status().value(), reason.status().getReasonPhrase(), reason.detail()));
+                        .formatted(rejection.status().value(), rejection.status().getReasonPhrase(), rejection.detail()));
     }
 
     /** Returns whether the request has a read-only method. */
@@ -104,7 +104,7 @@ public final class ApiGuard extends OncePerRequestFilter {
      * token, because the server may resolve it to a protected path.
      */
     public boolean isOpenPath(String path) {
-        return openPaths.stream().anyMatch(entry -> entry.matches(path)) && !OpenPath.isAmbiguous(path);
+        return openPaths.stream().anyMatch(openPath -> openPath.matches(path)) && !OpenPath.isAmbiguous(path);
     }
 
     private Optional<Refusal> check(HttpServletRequest request) {
@@ -122,13 +122,13 @@ public final class ApiGuard extends OncePerRequestFilter {
     }
 
     private Optional<Refusal> checkHost(HttpServletRequest request) {
-        if (!isKnownHost(request.getServerName())) {
+        if (!isAllowedHostName(request.getServerName())) {
             return refusal(
                     HttpStatus.MISDIRECTED_REQUEST,
                     "the request does not use a name of this host; if it is one, add it to aion.api.allowed-hosts");
         }
         @Nullable String origin = request.getHeader("Origin");
-        if (origin != null && !isKnownHost(hostOf(origin))) {
+        if (origin != null && !isAllowedHostName(hostOf(origin))) {
             return refusal(
                     HttpStatus.FORBIDDEN,
                     "the request comes from a web page of another host; if it is yours, add the host to"
@@ -150,7 +150,7 @@ public final class ApiGuard extends OncePerRequestFilter {
         return Optional.empty();
     }
 
-    private boolean isKnownHost(String host) {
+    private boolean isAllowedHostName(String host) {
         return isLoopback(host) || properties.allowedHosts().stream().anyMatch(host::equalsIgnoreCase);
     }
 

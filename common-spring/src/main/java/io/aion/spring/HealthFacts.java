@@ -20,12 +20,12 @@ public record HealthFacts(
         Log log,
         Disk disk,
         Avis avis,
-        Map<String, Parked> parked,
+        Map<String, ParkedCount> parked,
         Map<String, String> silent) {
 
     /** The facts before any service has responded. */
     public static final HealthFacts NONE = new HealthFacts(
-            new Broker(List.of(), "", "", null, List.of(), Room.NO_PROBLEMS, Map.of()),
+            new Broker(List.of(), "", "", null, List.of(), RemainingSpace.NO_PROBLEMS, Map.of()),
             new Board(List.of(), List.of(), 0, 0, 0, null, null, true),
             new Log(0, ""),
             new Disk(null, null),
@@ -47,12 +47,12 @@ public record HealthFacts(
             String fileError,
             @Nullable StoppedRollout rollout,
             List<Worker> workers,
-            Room room,
+            RemainingSpace room,
             Map<String, String> refusedPages) {
 
         /** Defaults the components that an older service broker omits. */
         public Broker {
-            room = Objects.requireNonNullElse(room, Room.NO_PROBLEMS);
+            room = Objects.requireNonNullElse(room, RemainingSpace.NO_PROBLEMS);
             refusedPages = Objects.requireNonNullElse(refusedPages, Map.of());
         }
     }
@@ -65,17 +65,17 @@ public record HealthFacts(
      * @param lowDisk a warning that RabbitMQ is about to block publishers; otherwise empty
      * @param overflows the queues named in {@code env} that are full or were full in the last hour
      */
-    public record Room(
-            List<Spilled> spills,
+    public record RemainingSpace(
+            List<SpillStatus> spills,
             Map<String, List<String>> full,
             String lowDisk,
             List<NamedQueueFile.Overflow> overflows) {
 
         /** Nothing to report. */
-        public static final Room NO_PROBLEMS = new Room(List.of(), Map.of(), "", List.of());
+        public static final RemainingSpace NO_PROBLEMS = new RemainingSpace(List.of(), Map.of(), "", List.of());
 
         /** Defaults the overflows, which an older service broker omits. */
-        public Room {
+        public RemainingSpace {
             overflows = Objects.requireNonNullElse(overflows, List.of());
         }
     }
@@ -88,12 +88,12 @@ public record HealthFacts(
      * @param hoursLeft the time until the buffer is full; null without a forecast
      * @param ended when the spill ended; null while it is in use
      */
-    public record Spilled(
+    public record SpillStatus(
             String receiver,
             Instant since,
             long kanban,
             @Nullable Double hoursLeft,
-            SpillFile.@Nullable Dropped dropped,
+            SpillFile.@Nullable DroppedKanban dropped,
             @Nullable Instant ended) {}
 
     /**
@@ -147,7 +147,7 @@ public record HealthFacts(
     public record Worker(String name, String state, String why, long ageMs, List<DeviceTrouble> troubles) {}
 
     /** The number of a microservice's dead or unrouted kanban, and the reason for the latest. */
-    public record Parked(int count, String reason) {}
+    public record ParkedCount(int count, String reason) {}
 
     /**
      * The live status of the kanban traffic, from status-kanban.

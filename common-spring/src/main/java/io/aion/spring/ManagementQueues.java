@@ -65,7 +65,7 @@ public final class ManagementQueues {
     public Map<String, QueueStats> read(String virtualHost) throws IOException {
         Map<String, QueueStats> queues = new HashMap<>();
         for (JsonNode queue :
-                get("/queues/" + UriText.encode(virtualHost) + "?disable_stats=false&columns=" + COLUMNS)) {
+                fetchJson("/queues/" + UriText.encode(virtualHost) + "?disable_stats=false&columns=" + COLUMNS)) {
             queues.put(queue.path("name").asString(""), parseStats(queue));
         }
         return queues;
@@ -73,14 +73,14 @@ public final class ManagementQueues {
 
     /** Returns whether the target's exchange has a binding with exactly the target's routing key. */
     public boolean isBound(PublishTarget target) throws IOException {
-        return get("/bindings/" + UriText.encode(ownVhost))
+        return fetchJson("/bindings/" + UriText.encode(ownVhost))
                 .valueStream()
                 .anyMatch(binding -> target.equals(new PublishTarget(
                         binding.path("source").asString(""),
                         binding.path("routing_key").asString(""))));
     }
 
-    private JsonNode get(String path) throws IOException {
+    private JsonNode fetchJson(String path) throws IOException {
         // For one request every five seconds, the JDK's HttpClient would waste threads and buffers.
         HttpURLConnection connection =
                 (HttpURLConnection) URI.create(apiUrl + path).toURL().openConnection();

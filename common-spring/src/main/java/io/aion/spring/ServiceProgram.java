@@ -32,12 +32,12 @@ public final class ServiceProgram {
                         "spring.threads.virtual.enabled=true",
                         "spring.mvc.problemdetails.enabled=true",
                         "server.address=127.0.0.1",
-                        "server.port=" + service.http(),
+                        "server.port=" + service.httpPort(),
                         "server.shutdown=graceful",
                         // On Kubernetes, Spring would trust forwarding headers from any private address.
                         "server.forward-headers-strategy=none",
                         "management.server.address=127.0.0.1",
-                        "management.server.port=" + service.actuator(),
+                        "management.server.port=" + service.actuatorPort(),
                         "management.endpoints.web.exposure.include=health,info,prometheus",
                         // On Kubernetes, the manifests add INFO_POD and INFO_NODE.
                         "management.info.env.enabled=true",

@@ -53,7 +53,7 @@ public final class SpillFile {
             long packed,
             long intake,
             @Nullable Double hoursLeft,
-            @Nullable Dropped dropped,
+            @Nullable DroppedKanban dropped,
             @Nullable Instant ended) {
         /** Returns the total number of kanban. */
         public long totalKanban() {
@@ -68,10 +68,10 @@ public final class SpillFile {
      * @param from when the first of them was sent
      * @param to when the last of them was sent
      */
-    public record Dropped(long kanban, Instant from, Instant to) {
+    public record DroppedKanban(long kanban, Instant from, Instant to) {
         /** Returns the combined count and time range. */
-        public Dropped plus(Dropped other) {
-            return new Dropped(
+        public DroppedKanban plus(DroppedKanban other) {
+            return new DroppedKanban(
                     kanban + other.kanban,
                     from.isBefore(other.from) ? from : other.from,
                     to.isAfter(other.to) ? to : other.to);

@@ -17,7 +17,7 @@ public final class TroubleReader {
     private final Supplier<Optional<URI>> baseUrl;
     private volatile List<DeviceTrouble> lastAlerts = List.of();
 
-    private record Answer(List<DeviceTrouble> troubles) {}
+    private record HealthResponse(List<DeviceTrouble> troubles) {}
 
     /**
      * Creates a reader.
@@ -36,7 +36,7 @@ public final class TroubleReader {
     public List<DeviceTrouble> read() {
         if (baseUrl.get().orElse(null) instanceof URI uri) {
             try (ServiceResponse response = new ServiceRequest("GET", uri + "/api/health?readDead=false", TIMEOUT).send()) {
-                lastAlerts = response.orThrow().readJson(Answer.class).troubles();
+                lastAlerts = response.orThrow().readJson(HealthResponse.class).troubles();
             } catch (IOException e) {
                 DeviceTrouble alert = PipelineTrouble.UNKNOWN.createAlert("send-anything", String.valueOf(e.getMessage()));
                 return Stream.concat(Stream.of(alert), lastAlerts.stream()).toList();

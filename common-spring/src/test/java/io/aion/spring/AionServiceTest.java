@@ -24,7 +24,7 @@ class AionServiceTest {
                         "320Mi",
                         "io.aion.ab.AbConfiguration"));
         assertThat(AionService.parseLine(LINE.replace("device:11011,logs:24224", "-"))
-                        .further())
+                        .otherPorts())
                 .isEmpty();
     }
 

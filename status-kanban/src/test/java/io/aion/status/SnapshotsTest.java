@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.Trail;
 import io.aion.spring.erase.Person;
-import io.aion.spring.erase.Wanted;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.status.gateway.Wires;
 import io.aion.testing.OnRabbitMq;
 import java.nio.file.Path;
@@ -54,13 +54,13 @@ class SnapshotsTest {
                                 "\"taken\":{\"scanner.1\":2000}",
                                 "B-4711");
 
-                Wanted person = new Wanted(
+                ErasureCriteria person = new ErasureCriteria(
                         Person.of("key", "B-4711", List.of("badge")),
                         null,
                         Instant.now().plusSeconds(60),
                         List.of(),
                         false);
-                Service.json(service.post(Wanted.RULE_STATES_PATH, JsonMapper.shared().writeValueAsString(person)));
+                Service.json(service.post(ErasureCriteria.RULE_STATES_PATH, JsonMapper.shared().writeValueAsString(person)));
 
                 assertThat(service.get(last).body())
                         .contains("\"order\":340123450000000017")

@@ -3,10 +3,10 @@ package io.aion.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.kanban.Kanban;
-import io.aion.spring.erase.Erased;
+import io.aion.spring.erase.ErasureResponse;
 import io.aion.spring.erase.Person;
-import io.aion.spring.erase.Span;
-import io.aion.spring.erase.Wanted;
+import io.aion.spring.erase.ServiceTimeRange;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.status.api.StaticErasureController;
 import io.aion.status.cache.TestTemplates;
 import io.aion.status.statics.StaticStore;
@@ -35,13 +35,13 @@ class StaticErasureTest {
         store.add("b", Kanban.of(Map.of("person", "$\"x\" *")).withFiles("", List.of("Data/x.jpg")));
         store.add("b", Kanban.empty().withFiles("/aion/Data/camera_2", List.of("a.jpg")));
         Person person = Person.of("key", "$\"x\" *", List.of("person"));
-        Wanted wanted = new Wanted(person, null, later, List.of(), false);
-        assertThat(erasure.erase(wanted.asDryRun())).isEqualTo(new Erased(16, "", List.of("Data/x.jpg")));
+        ErasureCriteria wanted = new ErasureCriteria(person, null, later, List.of(), false);
+        assertThat(erasure.erase(wanted.asDryRun())).isEqualTo(new ErasureResponse(16, "", List.of("Data/x.jpg")));
         assertThat(erasure.erase(wanted).gone()).isEqualTo(16);
         assertThat(erasure.erase(wanted).gone()).isZero();
-        Span span = new Span("camera", Instant.EPOCH, later);
-        assertThat(erasure.erase(new Wanted(null, span, later, List.of(), false)))
-                .isEqualTo(new Erased(1, "", List.of("/aion/Data/camera_2/a.jpg")));
+        ServiceTimeRange span = new ServiceTimeRange("camera", Instant.EPOCH, later);
+        assertThat(erasure.erase(new ErasureCriteria(null, span, later, List.of(), false)))
+                .isEqualTo(new ErasureResponse(1, "", List.of("/aion/Data/camera_2/a.jpg")));
         assertThat(store.topics()).containsExactly("a");
         assertThat(store.read("a", StaticStore.START_ID, 1_000)).hasSize(135);
     }

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogCalls {
 
-    /** Finds matching kanban. Takes a {@link Question} and returns an {@link Answer}. */
+    /** Finds matching kanban. Takes a {@link SearchRequest} and returns an {@link SearchResponse}. */
     public static final String FIND_PATH = "/api/erasures/log/find";
-    /** Marks the {@link Chosen} kanban for an erasure, and removes them if requested. Returns {@link Erased}. */
+    /** Marks the {@link MarkRequest} kanban for an erasure, and removes them if requested. Returns {@link ErasureResponse}. */
     public static final String MARK_PATH = "/api/erasures/log/take";
-    /** Removes all kanban in a {@link Span}, and returns {@link Erased}. */
+    /** Removes all kanban in a {@link ServiceTimeRange}, and returns {@link ErasureResponse}. */
     public static final String REMOVE_SPAN_PATH = "/api/erasures/log/old";
     /** Takes the IDs of the open erasures, and deletes the marks of all other erasures. */
     public static final String DELETE_MARKS_PATH = "/api/erasures/log/forget";
@@ -33,7 +33,7 @@ public final class LogCalls {
      *     match
      * @param next the cursor from the previous response; empty for the first page
      */
-    public record Question(String erasure, Wanted wanted, String next) {}
+    public record SearchRequest(String erasure, ErasureCriteria wanted, String next) {}
 
     /**
      * A page of matching kanban.
@@ -43,14 +43,14 @@ public final class LogCalls {
      * @param begin the time of the oldest kanban in the log. It is set only on the first page of a search for a person,
      *     and is {@code null} otherwise
      */
-    public record Answer(
+    public record SearchResponse(
             List<Item> kanban,
             String next,
             boolean more,
             @Nullable Instant begin) {
 
         /** Creates a page without the start time of the log. */
-        public Answer(List<Item> kanban, String next, boolean more) {
+        public SearchResponse(List<Item> kanban, String next, boolean more) {
             this(kanban, next, more, null);
         }
     }
@@ -89,8 +89,8 @@ public final class LogCalls {
     /**
      * Requests that kanban be marked as part of an erasure, so that kanban derived from them later are found too.
      *
-     * @param kanban at most {@link Wanted#MAX_IDS} entries
+     * @param kanban at most {@link ErasureCriteria#MAX_IDS} entries
      * @param remove whether to also remove the kanban from the log. The caller sets this once their files are deleted
      */
-    public record Chosen(String erasure, List<Ref> kanban, boolean remove) {}
+    public record MarkRequest(String erasure, List<Ref> kanban, boolean remove) {}
 }

@@ -6,7 +6,7 @@ import io.aion.spring.TimeParameter;
 import io.aion.spring.audit.AuditEntry;
 import io.aion.spring.audit.AuditFilter;
 import io.aion.spring.erase.Person;
-import io.aion.spring.erase.Span;
+import io.aion.spring.erase.ServiceTimeRange;
 import io.aion.sweeper.erase.ErasedCounts;
 import io.aion.sweeper.erase.Eraser;
 import io.aion.sweeper.erase.Erasure;
@@ -163,7 +163,7 @@ public final class ErasureController {
         if (!from.isBefore(to) || to.isAfter(now)) {
             throw ProblemException.badRequest("from must be before to, and to must not be in the future");
         }
-        return new Eraser.Request(person, new Span(service, from, to));
+        return new Eraser.Request(person, new ServiceTimeRange(service, from, to));
     }
 
     private static Instant parseTime(String parameter, @Nullable String value, Instant defaultValue, Instant now) {

@@ -4,11 +4,11 @@ import io.aion.messaging.receiving.Delivery;
 import io.aion.services.ServicesFile;
 import io.aion.spring.AtomicFile;
 import io.aion.spring.ServicesView;
-import io.aion.spring.erase.Erased;
+import io.aion.spring.erase.ErasureResponse;
 import io.aion.spring.erase.LogCalls;
 import io.aion.spring.erase.LogCalls.Ref;
-import io.aion.spring.erase.Span;
-import io.aion.spring.erase.Wanted;
+import io.aion.spring.erase.ServiceTimeRange;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.sweeper.sweep.FileEraser;
 import io.aion.sweeper.watch.DataPaths;
 import io.aion.time.SteadyClock;
@@ -144,7 +144,7 @@ public final class Eraser implements AutoCloseable {
      * @param person ID of a person, or empty
      * @param span the microservice and time range to erase if {@code person} is empty
      */
-    public record Request(String person, Span span) {}
+    public record Request(String person, ServiceTimeRange span) {}
 
     /** Counts the data that the request would erase, without changing anything. */
     public Future<Erasure> dryRun(Request request) {
@@ -201,7 +201,7 @@ public final class Eraser implements AutoCloseable {
         servicesView.reload();
         ServicesFile services = servicesView.current();
         // Select only data from before the request. If the clock was set back, such data may be dated in the future.
-        Wanted criteria = erasure.cappedAt(requestTimes.requestTime(erasure))
+        ErasureCriteria criteria = erasure.cappedAt(requestTimes.requestTime(erasure))
                 .toCriteria(personKey.readOrCreate(), formerServices.personFields(services), dryRun)
                 .includingFuture(clock.instant());
         ErasureAttempt attempt = new ErasureAttempt(client, fileEraser, dataPaths, notices, erasure, criteria);
@@ -275,12 +275,12 @@ public final class Eraser implements AutoCloseable {
         String id = notice.get().erasure();
         try {
             // Mark the kanban in the log, but do not remove them yet. The next attempt erases them.
-            for (List<Ref> batch : Wanted.batches(notice.get().kanban())) {
+            for (List<Ref> batch : ErasureCriteria.batches(notice.get().kanban())) {
                 client.post(
                         PersonalDataService.KANBAN_REPLICATOR,
                         LogCalls.MARK_PATH,
-                        new LogCalls.Chosen(id, batch, false),
-                        Erased.class);
+                        new LogCalls.MarkRequest(id, batch, false),
+                        ErasureResponse.class);
             }
             erasures.put(erasures.get(id)
                     .orElseGet(() -> Erasure.of(id, clock.instant().truncatedTo(ChronoUnit.MILLIS), null, null))

@@ -1,8 +1,8 @@
 package io.aion.sweeper.erase;
 
 import io.aion.spring.erase.Person;
-import io.aion.spring.erase.Span;
-import io.aion.spring.erase.Wanted;
+import io.aion.spring.erase.ServiceTimeRange;
+import io.aion.spring.erase.ErasureCriteria;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -29,7 +29,7 @@ public record Erasure(
         String id,
         Instant asked,
         @Nullable HashedId person,
-        @Nullable Span span,
+        @Nullable ServiceTimeRange span,
         Set<String> devices,
         ErasedCounts gone,
         List<String> waits,
@@ -76,7 +76,7 @@ public record Erasure(
         return hashedId.usesKey(deviceKey) ? deviceKey : hashKey(erasureId, deviceKey);
     }
 
-    static Erasure of(String id, Instant asked, @Nullable HashedId person, @Nullable Span span) {
+    static Erasure of(String id, Instant asked, @Nullable HashedId person, @Nullable ServiceTimeRange span) {
         return new Erasure(id, asked, person, span, Set.of(), ErasedCounts.ZERO, List.of(), null, null, List.of());
     }
 
@@ -86,15 +86,15 @@ public record Erasure(
      * @param deviceKey the device's key
      * @param fields the metadata fields that currently identify a person
      */
-    Wanted toCriteria(String deviceKey, List<String> fields, boolean dryRun) {
+    ErasureCriteria toCriteria(String deviceKey, List<String> fields, boolean dryRun) {
         Person subject =
                 person == null ? null : new Person(hashKey(person, id, deviceKey), person.hash(), person.length(), fields);
-        return new Wanted(subject, span, asked, List.of(), dryRun);
+        return new ErasureCriteria(subject, span, asked, List.of(), dryRun);
     }
 
     /** Returns a copy that covers no data later than the given time. */
     Erasure cappedAt(Instant limit) {
-        Span cappedSpan = span == null ? null : new Span(span.service(), earlier(span.from(), limit), earlier(span.to(), limit));
+        ServiceTimeRange cappedSpan = span == null ? null : new ServiceTimeRange(span.service(), earlier(span.from(), limit), earlier(span.to(), limit));
         return new Erasure(id, earlier(asked, limit), person, cappedSpan, devices, gone, waits, tried, done, remains);
     }
 

@@ -4,12 +4,12 @@ import io.aion.kanban.Kanban;
 import io.aion.services.Microservice;
 import io.aion.services.PersonalData;
 import io.aion.services.ServicesFile;
-import io.aion.spring.erase.Erased;
+import io.aion.spring.erase.ErasureResponse;
 import io.aion.spring.erase.LogCalls;
 import io.aion.spring.erase.LogCalls.Item;
 import io.aion.spring.erase.LogCalls.Ref;
-import io.aion.spring.erase.Span;
-import io.aion.spring.erase.Wanted;
+import io.aion.spring.erase.ServiceTimeRange;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.sweeper.sweep.FileEraser;
 import io.aion.sweeper.sweep.RetryReasons;
 import io.aion.sweeper.waiting.PathHash;
@@ -39,7 +39,7 @@ final class ErasureAttempt {
     private final ErasureNotices notices;
     private final Set<String> notifiedDevices;
     private final String erasureId;
-    private final Wanted criteria;
+    private final ErasureCriteria criteria;
     private final FileEraser.ErasureRun fileRun;
     private final RetryReasons retryReasons;
     private final RemoteErasure remote;
@@ -64,7 +64,7 @@ final class ErasureAttempt {
             DataPaths dataPaths,
             ErasureNotices notices,
             Erasure erasureId,
-            Wanted criteria) {
+            ErasureCriteria criteria) {
         this.notices = notices;
         this.notifiedDevices = new TreeSet<>(erasureId.devices());
         this.client = client;
@@ -94,7 +94,7 @@ final class ErasureAttempt {
         if (!criteria.dryRun()) {
             retryReasons.attempt(this::checkNoticeDelivery);
         }
-        Span span = criteria.span();
+        ServiceTimeRange span = criteria.span();
         if (span != null) {
             List<String> folders = services.microservice(span.service())
                     .flatMap(Microservice::personalData)
@@ -123,7 +123,7 @@ final class ErasureAttempt {
                         "device " + device + " may not know of it yet: messages wait for it, or no way leads there"));
     }
 
-    private static boolean isWithin(Span span, long epochMillis) {
+    private static boolean isWithin(ServiceTimeRange span, long epochMillis) {
         return epochMillis >= span.from().toEpochMilli() && epochMillis < span.to().toEpochMilli();
     }
 
@@ -150,17 +150,17 @@ final class ErasureAttempt {
     private void eraseFromLog() throws IOException {
         String cursor = "";
         do {
-            LogCalls.Answer page = client.post(
+            LogCalls.SearchResponse page = client.post(
                     PersonalDataService.KANBAN_REPLICATOR,
                     LogCalls.FIND_PATH,
-                    new LogCalls.Question(erasureId, criteria, cursor),
-                    LogCalls.Answer.class);
+                    new LogCalls.SearchRequest(erasureId, criteria, cursor),
+                    LogCalls.SearchResponse.class);
             Instant logStart = page.begin();
             if (needsOldFilesNote && logStart != null) {
                 unerasable.add(OLD_FILES_NOTE + logStart.truncatedTo(ChronoUnit.SECONDS)
                         + " name: the log begins there; for older files use 'aionctl erase service'");
             }
-            for (List<Item> batch : Wanted.batches(page.kanban())) {
+            for (List<Item> batch : ErasureCriteria.batches(page.kanban())) {
                 eraseBatch(batch);
             }
             if (page.more()) {
@@ -203,9 +203,9 @@ final class ErasureAttempt {
                 : client.post(
                                 PersonalDataService.KANBAN_REPLICATOR,
                                 LogCalls.MARK_PATH,
-                                new LogCalls.Chosen(
+                                new LogCalls.MarkRequest(
                                         erasureId, batch.stream().map(Item::ref).toList(), remove),
-                                Erased.class)
+                                ErasureResponse.class)
                         .gone();
     }
 

@@ -5,8 +5,8 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import static java.util.Objects.requireNonNullElse;
 
 import io.aion.spring.erase.Person;
-import io.aion.spring.erase.Span;
-import io.aion.spring.erase.Wanted;
+import io.aion.spring.erase.ServiceTimeRange;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.sweeper.rules.RuleScope;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -49,13 +49,13 @@ record HandlerJournals(Path dataFolder) {
      *
      * @param onUnerasable receives a message for each journal in which matching data may remain
      */
-    void erase(Wanted criteria, Consumer<String> onUnerasable) {
+    void erase(ErasureCriteria criteria, Consumer<String> onUnerasable) {
         String[] names = dataFolder.toFile().list();
         for (String name : names == null ? new String[0] : names) {
             Path folder = dataFolder.resolve(name).resolve(".state");
             String instancePath = RuleScope.DATA + "/" + name;
             boolean isAffected =
-                    !(criteria.span() instanceof Span span) || new RuleScope.Service(span.service()).covers(instancePath);
+                    !(criteria.span() instanceof ServiceTimeRange span) || new RuleScope.Service(span.service()).covers(instancePath);
             if (isAffected && Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
                 try {
                     if (erase(folder, criteria)) {
@@ -70,7 +70,7 @@ record HandlerJournals(Path dataFolder) {
     }
 
     /** Erases the sent outputs of one journal, and returns whether matching data may remain. */
-    private static boolean erase(Path folder, Wanted criteria) throws IOException {
+    private static boolean erase(Path folder, ErasureCriteria criteria) throws IOException {
         if (!criteria.dryRun()) {
             Files.deleteIfExists(folder.resolve("journal.damaged"));
         }

@@ -1,8 +1,8 @@
 package io.aion.sweeper.erase;
 
 import io.aion.kanban.Kanban;
-import io.aion.spring.erase.Erased;
-import io.aion.spring.erase.Wanted;
+import io.aion.spring.erase.ErasureResponse;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.sweeper.rules.RuleScope;
 import io.aion.sweeper.sweep.FileEraser;
 import io.aion.sweeper.sweep.RetryReasons;
@@ -11,8 +11,8 @@ import java.io.IOException;
 
 /**
  * Asks AION's other services to erase personal data: rule states, parked (dead or unrouted) kanban, static kanban
- * (stored values) and log lines. Each service answers with the number of erased items ({@link Erased#gone}), and with
- * the reason why any remain ({@link Erased#left}). Those reasons and any failures are collected, and cause a retry.
+ * (stored values) and log lines. Each service answers with the number of erased items ({@link ErasureResponse#gone}), and with
+ * the reason why any remain ({@link ErasureResponse#left}). Those reasons and any failures are collected, and cause a retry.
  */
 final class RemoteErasure {
 
@@ -33,29 +33,29 @@ final class RemoteErasure {
     }
 
     /** Erases the matching data in every service that is available. */
-    void erase(Wanted criteria) {
+    void erase(ErasureCriteria criteria) {
         eraseParked(criteria);
         retryReasons.attempt(() -> {
-            ruleStateCount += post(PersonalDataService.STATUS_KANBAN, Wanted.RULE_STATES_PATH, criteria)
+            ruleStateCount += post(PersonalDataService.STATUS_KANBAN, ErasureCriteria.RULE_STATES_PATH, criteria)
                     .gone();
             staticKanbanCount += eraseStaticKanban(criteria);
         });
         retryReasons.attempt(() -> logLineCount +=
-                post(PersonalDataService.AVIS_BACKEND, Wanted.LOG_LINES_PATH, criteria).gone());
+                post(PersonalDataService.AVIS_BACKEND, ErasureCriteria.LOG_LINES_PATH, criteria).gone());
     }
 
     /** Erases only parked kanban, which would otherwise protect their files from deletion. */
-    void eraseParked(Wanted criteria) {
+    void eraseParked(ErasureCriteria criteria) {
         retryReasons.attempt(() -> parkedCount +=
-                post(PersonalDataService.SERVICE_BROKER, Wanted.PARKED_PATH, criteria).gone());
+                post(PersonalDataService.SERVICE_BROKER, ErasureCriteria.PARKED_PATH, criteria).gone());
     }
 
     /**
      * Erases static kanban, and returns their number. First finds their files with a dry run, and deletes the files.
      * The kanban stay until all files are gone, because a retry could not find the files without the kanban.
      */
-    private long eraseStaticKanban(Wanted criteria) throws IOException {
-        Erased preview = post(PersonalDataService.STATUS_KANBAN, Wanted.STATIC_KANBAN_PATH, criteria.asDryRun());
+    private long eraseStaticKanban(ErasureCriteria criteria) throws IOException {
+        ErasureResponse preview = post(PersonalDataService.STATUS_KANBAN, ErasureCriteria.STATIC_KANBAN_PATH, criteria.asDryRun());
         boolean allFilesDeleted = true;
         for (String path : dataPaths.pathsOf(Kanban.empty().withFiles(RuleScope.DATA, preview.files()), "")) {
             // Never delete an instance's whole folder, even if a kanban names it.
@@ -67,12 +67,12 @@ final class RemoteErasure {
             return preview.gone();
         }
         return allFilesDeleted
-                ? post(PersonalDataService.STATUS_KANBAN, Wanted.STATIC_KANBAN_PATH, criteria).gone()
+                ? post(PersonalDataService.STATUS_KANBAN, ErasureCriteria.STATIC_KANBAN_PATH, criteria).gone()
                 : 0;
     }
 
-    private Erased post(PersonalDataService service, String path, Wanted criteria) throws IOException {
-        Erased erased = client.post(service, path, criteria, Erased.class);
+    private ErasureResponse post(PersonalDataService service, String path, ErasureCriteria criteria) throws IOException {
+        ErasureResponse erased = client.post(service, path, criteria, ErasureResponse.class);
         retryReasons.add(erased.left());
         return erased;
     }

@@ -2,10 +2,10 @@ package io.aion.sweeper.erase;
 
 import io.aion.services.PersonalData;
 import io.aion.services.ServicesFile;
-import io.aion.spring.erase.Erased;
+import io.aion.spring.erase.ErasureResponse;
 import io.aion.spring.erase.LogCalls;
-import io.aion.spring.erase.Span;
-import io.aion.spring.erase.Wanted;
+import io.aion.spring.erase.ServiceTimeRange;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.sweeper.rules.SweepTime;
 import io.aion.sweeper.sweep.FileEraser;
 import io.aion.sweeper.watch.DataPaths;
@@ -73,16 +73,16 @@ final class RetentionEnforcer {
         });
         // The range ends at the trusted time minus the retention period, so that a wrong forward jump of the clock does
         // not empty the log. The start of the range excludes data that only looks old because the clock was not set.
-        Span expired =
-                new Span(service, now.earliestDeletable(retention.toMillis()), Instant.ofEpochMilli(now.trustedNow() - retention.toMillis()));
+        ServiceTimeRange expired =
+                new ServiceTimeRange(service, now.earliestDeletable(retention.toMillis()), Instant.ofEpochMilli(now.trustedNow() - retention.toMillis()));
         // Erase the expired kanban from the log, and count them. A failure is recorded as a reason to retry.
         long[] kanbanCount = {0};
         run.retryReasons()
                 .attempt(() -> kanbanCount[0] = client.post(
-                                PersonalDataService.KANBAN_REPLICATOR, LogCalls.REMOVE_SPAN_PATH, expired, Erased.class)
+                                PersonalDataService.KANBAN_REPLICATOR, LogCalls.REMOVE_SPAN_PATH, expired, ErasureResponse.class)
                         .gone());
         RemoteErasure remote = new RemoteErasure(client, dataPaths, run);
-        Wanted criteria = new Wanted(null, expired, expired.to(), List.of(), false);
+        ErasureCriteria criteria = new ErasureCriteria(null, expired, expired.to(), List.of(), false);
         remote.erase(criteria);
         new HandlerJournals(fileEraser.dataFolder()).erase(criteria, run::addUnerasable);
         // A removed microservice's settings are needed as long as it has files, or an erasure must be retried.

@@ -11,7 +11,7 @@ import io.aion.services.parser.ServicesParser;
 import io.aion.spring.AionHome;
 import io.aion.spring.ApiToken;
 import io.aion.spring.AtomicFile;
-import io.aion.spring.erase.Erased;
+import io.aion.spring.erase.ErasureResponse;
 import io.aion.spring.erase.LogCalls;
 import io.aion.spring.erase.LogCalls.Item;
 import io.aion.sweeper.files.KeptFiles;
@@ -60,7 +60,7 @@ class ErasureAttemptTest {
     @TempDir
     Path home;
 
-    private final List<LogCalls.Chosen> noted = new CopyOnWriteArrayList<>();
+    private final List<LogCalls.MarkRequest> noted = new CopyOnWriteArrayList<>();
 
     private final FilesInUse waiting = new FilesInUse() {
         @Override
@@ -86,15 +86,15 @@ class ErasureAttemptTest {
     }
 
     /** Answers for all services that keep something of people. */
-    private HttpServer keepers(LogCalls.Answer found) throws IOException {
+    private HttpServer keepers(LogCalls.SearchResponse found) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", call -> {
             byte[] asked = call.getRequestBody().readAllBytes();
-            Object answer = new Erased(0, "");
+            Object answer = new ErasureResponse(0, "");
             if (call.getRequestURI().getPath().equals(LogCalls.FIND_PATH)) {
                 answer = found;
             } else if (call.getRequestURI().getPath().equals(LogCalls.MARK_PATH)) {
-                noted.add(JsonMapper.shared().readValue(asked, LogCalls.Chosen.class));
+                noted.add(JsonMapper.shared().readValue(asked, LogCalls.MarkRequest.class));
             }
             byte[] said = JsonMapper.shared().writeValueAsBytes(answer);
             call.sendResponseHeaders(200, said.length);
@@ -118,7 +118,7 @@ class ErasureAttemptTest {
         Files.createSymbolicLink(home.resolve("Data/door_1/usb"), usb);
         Item linked = new Item("linked", "f", "door", "default", "", "door_1/usb", List.of("picture"), List.of());
         HttpServer server = keepers(
-                new LogCalls.Answer(List.of(kanban("free"), kanban("needed"), outside, linked), "", false, BEGIN));
+                new LogCalls.SearchResponse(List.of(kanban("free"), kanban("needed"), outside, linked), "", false, BEGIN));
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         try (TestVirtualHost host = TestBroker.get().newVirtualHost();
                 Connection connection = host.connect();

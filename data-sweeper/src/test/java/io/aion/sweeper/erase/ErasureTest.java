@@ -3,7 +3,7 @@ package io.aion.sweeper.erase;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.spring.erase.Person;
-import io.aion.spring.erase.Span;
+import io.aion.spring.erase.ServiceTimeRange;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -45,10 +45,10 @@ class ErasureTest {
     void whatWasAskedForByAClockThatWasAheadEndsAtThePresent() {
         Instant present = Instant.parse("2026-12-21T10:00:00Z");
         Instant ahead = present.plusSeconds(9 * 3_600);
-        Span span = new Span("camera", present.minusSeconds(60), ahead);
+        ServiceTimeRange span = new ServiceTimeRange("camera", present.minusSeconds(60), ahead);
         Erasure cut = Erasure.of("one", ahead, null, span).cappedAt(present);
         assertThat(cut.asked()).isEqualTo(present);
-        assertThat(cut.span()).isEqualTo(new Span("camera", span.from(), present));
+        assertThat(cut.span()).isEqualTo(new ServiceTimeRange("camera", span.from(), present));
         assertThat(cut.cappedAt(ahead)).isEqualTo(cut);
     }
 

@@ -1,11 +1,11 @@
 package io.aion.fleet.health;
 
 import io.aion.spring.DeviceTrouble;
-import io.aion.spring.HealthFacts.Room;
-import io.aion.spring.HealthFacts.Spilled;
+import io.aion.spring.HealthFacts.RemainingSpace;
+import io.aion.spring.HealthFacts.SpillStatus;
 import io.aion.spring.NamedQueueFile.Overflow;
 import io.aion.spring.PipelineTrouble;
-import io.aion.spring.SpillFile.Dropped;
+import io.aion.spring.SpillFile.DroppedKanban;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,7 +24,7 @@ final class DiskSpaceTroubles {
      * Returns the alerts for the service broker's storage report: full queues, full or active disk buffers, low disk
      * space, and dropped messages. An alarm rule is "blind" if a full buffer keeps its input from arriving.
      */
-    static List<DeviceTrouble> of(Room storage) {
+    static List<DeviceTrouble> of(RemainingSpace storage) {
         List<DeviceTrouble> alerts = new ArrayList<>();
         storage.overflows().forEach(overflow -> alerts.add(ofOverflow(overflow)));
         storage.full()
@@ -39,11 +39,11 @@ final class DiskSpaceTroubles {
         }
         storage.spills().stream()
                 .filter(spill -> spill.ended() == null)
-                .collect(Collectors.groupingBy(Spilled::receiver, TreeMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(SpillStatus::receiver, TreeMap::new, Collectors.toList()))
                 .forEach((receiver, spills) -> alerts.addAll(ofSpills(receiver, spills)));
         // A spill that has ended is reported only if it dropped messages.
-        for (Spilled spill : storage.spills()) {
-            if (spill.ended() instanceof Instant ended && spill.dropped() instanceof Dropped dropped) {
+        for (SpillStatus spill : storage.spills()) {
+            if (spill.ended() instanceof Instant ended && spill.dropped() instanceof DroppedKanban dropped) {
                 alerts.add(PipelineTrouble.DROPPED
                         .createAlert(spill.receiver(), dropped.describe())
                         .withStart(ended.toString()));
@@ -64,12 +64,12 @@ final class DiskSpaceTroubles {
     }
 
     /** Combines the spills of one receiver into alerts. A receiver has one spill for each of its queues. */
-    private static List<DeviceTrouble> ofSpills(String receiver, List<Spilled> spills) {
-        long kanbanCount = spills.stream().mapToLong(Spilled::kanban).sum();
+    private static List<DeviceTrouble> ofSpills(String receiver, List<SpillStatus> spills) {
+        long kanbanCount = spills.stream().mapToLong(SpillStatus::kanban).sum();
         Optional<Double> hoursLeft =
-                spills.stream().map(Spilled::hoursLeft).filter(Objects::nonNull).findAny();
+                spills.stream().map(SpillStatus::hoursLeft).filter(Objects::nonNull).findAny();
         Instant since = spills.stream()
-                .map(Spilled::since)
+                .map(SpillStatus::since)
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
         List<DeviceTrouble> alerts = new ArrayList<>();
@@ -82,9 +82,9 @@ final class DiskSpaceTroubles {
                 .withFigures(hoursLeft.map(hours -> Map.of("hours", hours)).orElse(Map.of()))
                 .withStart(since.toString()));
         spills.stream()
-                .map(Spilled::dropped)
+                .map(SpillStatus::dropped)
                 .filter(Objects::nonNull)
-                .reduce(Dropped::plus)
+                .reduce(DroppedKanban::plus)
                 .ifPresent(dropped -> alerts.add(PipelineTrouble.DROPS.createAlert(receiver, dropped.describe())));
         return alerts;
     }

@@ -27,7 +27,7 @@ final class HealthTally {
 
     private final Map<String, ServiceCounters> countersByService = new HashMap<>();
     /** The previous dead-letter counts. Null until first read, so that old dead letters do not count as new. */
-    private @Nullable Map<String, HealthFacts.Parked> lastDeadLetters;
+    private @Nullable Map<String, HealthFacts.ParkedCount> lastDeadLetters;
 
     /** The current number of dead letters; -1 until first read. */
     private long deadLetterCount = -1;
@@ -130,8 +130,8 @@ final class HealthTally {
         // The per-service counts may omit some dead letters. If none of them has grown, keep the previous alert: the
         // cause is probably the same.
         long maxGrowth = 0;
-        for (Map.Entry<String, HealthFacts.Parked> entry : facts.parked().entrySet()) {
-            HealthFacts.Parked previous = lastDeadLetters == null ? null : lastDeadLetters.get(entry.getKey());
+        for (Map.Entry<String, HealthFacts.ParkedCount> entry : facts.parked().entrySet()) {
+            HealthFacts.ParkedCount previous = lastDeadLetters == null ? null : lastDeadLetters.get(entry.getKey());
             long growth = entry.getValue().count() - (previous == null ? 0L : previous.count());
             if (growth > 0 && countersByService.get(entry.getKey()) instanceof ServiceCounters counters) {
                 counters.deadLettered += lastDeadLetters == null ? 0 : growth;

@@ -125,7 +125,7 @@ public final class HealthWatch {
         var log = fetchFacts("kanban-replicator", facts.log(), unreachable);
         var disk = fetchFacts("data-sweeper", facts.disk(), unreachable);
         var avis = fetchFacts("avis-backend", facts.avis(), unreachable);
-        Map<String, HealthFacts.Parked> deadLetters = fetchDeadLetters(board.join(), includeDeadLetters);
+        Map<String, HealthFacts.ParkedCount> deadLetters = fetchDeadLetters(board.join(), includeDeadLetters);
         facts = new HealthFacts(broker.join(), board.join(), log.join(), disk.join(), avis.join(), deadLetters, unreachable);
         if (unreachable.containsKey("avis-backend")) {
             // Requests to the other services go through avis-backend, so their failures are only a consequence.
@@ -164,7 +164,7 @@ public final class HealthWatch {
      * asks for them or an earlier check has fetched them. {@code uncountedMs} is null while RabbitMQ reports its queue
      * lengths.
      */
-    private Map<String, HealthFacts.Parked> fetchDeadLetters(HealthFacts.Board board, boolean includeDeadLetters) {
+    private Map<String, HealthFacts.ParkedCount> fetchDeadLetters(HealthFacts.Board board, boolean includeDeadLetters) {
         if (board.uncountedMs() == null && board.parked() == 0) {
             // The total is 0, so do not fetch the list. The list could contain dead letters that the total does not
             // count yet. If those were then deleted, the total would never change, and the cached list would stay
@@ -176,8 +176,8 @@ public final class HealthWatch {
             return facts.parked();
         }
         try {
-            Map<String, HealthFacts.Parked> deadLetters = JsonMapper.shared()
-                    .readerForMapOf(HealthFacts.Parked.class)
+            Map<String, HealthFacts.ParkedCount> deadLetters = JsonMapper.shared()
+                    .readerForMapOf(HealthFacts.ParkedCount.class)
                     .readValue(api.get("/api/dead/by/service", TIMEOUT));
             deadLettersAtLastRead = board.parked();
             return deadLetters;

@@ -183,7 +183,7 @@ final class Troubles {
         }
     }
 
-    private void checkLiveStatus(HealthFacts.Board board, Map<String, HealthFacts.Parked> deadLetters) {
+    private void checkLiveStatus(HealthFacts.Board board, Map<String, HealthFacts.ParkedCount> deadLetters) {
         addIf(board.lostAgoMs() instanceof Long agoMs && agoMs < ALERT_RETENTION_MS, PipelineTrouble.LOST.createAlert("", ""));
         if (board.uncountedMs() instanceof Long missingForMs && missingForMs >= QUEUE_LENGTHS_TIMEOUT_MS) {
             alerts.add(PipelineTrouble.UNKNOWN.createAlert("RabbitMQ", "it does not report its queue lengths"));

@@ -2,10 +2,10 @@ package io.aion.fleet.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.spring.HealthFacts.Room;
-import io.aion.spring.HealthFacts.Spilled;
+import io.aion.spring.HealthFacts.RemainingSpace;
+import io.aion.spring.HealthFacts.SpillStatus;
 import io.aion.spring.NamedQueueFile.Overflow;
-import io.aion.spring.SpillFile.Dropped;
+import io.aion.spring.SpillFile.DroppedKanban;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -17,32 +17,32 @@ class DiskSpaceTroublesTest {
 
     @Test
     void theSpillsOfAReceiverAreOneTroubleThatSaysHowLongTheRoomLasts() {
-        List<Spilled> spills = List.of(
-                new Spilled("history", NINE, 200, 31.4, null, null),
-                new Spilled("history", EIGHT, 1_000, 31.4, null, null));
+        List<SpillStatus> spills = List.of(
+                new SpillStatus("history", NINE, 200, 31.4, null, null),
+                new SpillStatus("history", EIGHT, 1_000, 31.4, null, null));
 
-        assertThat(said(new Room(spills, Map.of(), "", List.of())))
+        assertThat(said(new RemainingSpace(spills, Map.of(), "", List.of())))
                 .containsExactly(
                         "spill " + EIGHT + ": 1200 kanban wait on disk; the disk buffer lasts for about 31 hours");
     }
 
     @Test
     void aFullQueueNamesTheBlindAlarms() {
-        assertThat(said(new Room(List.of(), Map.of("history", List.of("hot", "silent")), "", List.of())))
+        assertThat(said(new RemainingSpace(List.of(), Map.of("history", List.of("hot", "silent")), "", List.of())))
                 .containsExactly("full : its disk buffer is full. These alarms are blind: hot, silent");
     }
 
     @Test
     void droppedKanbanAreReportedWhileItLastsAndAtItsEnd() {
-        Dropped dropped = new Dropped(512, EIGHT, NINE);
+        DroppedKanban dropped = new DroppedKanban(512, EIGHT, NINE);
         String text = "AION has dropped 512 kanban that were sent from " + EIGHT + " to " + NINE;
 
-        assertThat(said(new Room(
-                        List.of(new Spilled("history", EIGHT, 9, 0.0, dropped, null)), Map.of(), "", List.of())))
+        assertThat(said(new RemainingSpace(
+                        List.of(new SpillStatus("history", EIGHT, 9, 0.0, dropped, null)), Map.of(), "", List.of())))
                 .containsExactly(
                         "spill " + EIGHT + ": 9 kanban wait on disk; the disk buffer is full", "drops : " + text);
-        assertThat(said(new Room(
-                        List.of(new Spilled("history", EIGHT, 0, null, dropped, NINE)), Map.of(), "", List.of())))
+        assertThat(said(new RemainingSpace(
+                        List.of(new SpillStatus("history", EIGHT, 0, null, dropped, NINE)), Map.of(), "", List.of())))
                 .containsExactly("dropped " + NINE + ": " + text);
     }
 
@@ -50,7 +50,7 @@ class DiskSpaceTroublesTest {
     void aFullNamedQueueSaysSinceWhenAndThatTheLossIsUnknown() {
         var overflows =
                 List.of(new Overflow("a", "v", "now", EIGHT, null), new Overflow("b", "v", "past", EIGHT, NINE));
-        assertThat(said(new Room(List.of(), Map.of(), "", overflows)))
+        assertThat(said(new RemainingSpace(List.of(), Map.of(), "", overflows)))
                 .satisfiesExactly(
                         full -> assertThat(full)
                                 .startsWith("full " + EIGHT)
@@ -60,7 +60,7 @@ class DiskSpaceTroublesTest {
                                 .contains("past was full from " + EIGHT + " to " + NINE));
     }
 
-    private static List<String> said(Room room) {
+    private static List<String> said(RemainingSpace room) {
         return DiskSpaceTroubles.of(room).stream()
                 .map(one -> one.code() + " " + one.since() + ": " + one.reason())
                 .toList();

@@ -123,7 +123,7 @@ class HealthTallyTest {
         answers.put("/api/facts/service-broker", HealthFacts.NONE.broker());
         answers.put("/api/facts/avis-backend", HealthFacts.NONE.avis());
         answers.put("/api/facts/status-kanban", boardWithParked(1));
-        answers.put("/api/dead/by/service", Map.of("press", new HealthFacts.Parked(1, "too small")));
+        answers.put("/api/dead/by/service", Map.of("press", new HealthFacts.ParkedCount(1, "too small")));
         WorkerHealth first = watch.current(true);
         assertThat(first.troubles()).extracting(DeviceTrouble::code).contains("dead");
 
@@ -148,12 +148,12 @@ class HealthTallyTest {
         var traffic = new HealthFacts.Traffic("press", 1, handled, 0, 0, 0, 0, 0, false);
         HealthFacts facts = new HealthFacts(
                 new HealthFacts.Broker(
-                        List.of(RUNNING, second), "", "", null, workers, HealthFacts.Room.NO_PROBLEMS, Map.of()),
+                        List.of(RUNNING, second), "", "", null, workers, HealthFacts.RemainingSpace.NO_PROBLEMS, Map.of()),
                 new HealthFacts.Board(List.of(traffic), List.of(), 0, dead, 0, null, null, true),
                 HealthFacts.NONE.log(),
                 HealthFacts.NONE.disk(),
                 HealthFacts.NONE.avis(),
-                dead == 0 ? Map.of() : Map.of("press", new HealthFacts.Parked(dead, "too small")),
+                dead == 0 ? Map.of() : Map.of("press", new HealthFacts.ParkedCount(dead, "too small")),
                 silent);
         troubles = Troubles.evaluate(facts, List.of(), troubles, Instant.ofEpochMilli(now));
         return tally.buildReport(facts, troubles, now);

@@ -9,14 +9,14 @@ import io.aion.replicator.store.KanbanStore;
 import io.aion.replicator.store.PageCursor;
 import io.aion.replicator.store.LogSelection;
 import io.aion.replicator.store.StoredKanban;
-import io.aion.spring.erase.LogCalls.Answer;
-import io.aion.spring.erase.LogCalls.Chosen;
+import io.aion.spring.erase.LogCalls.SearchResponse;
+import io.aion.spring.erase.LogCalls.MarkRequest;
 import io.aion.spring.erase.LogCalls.Item;
-import io.aion.spring.erase.LogCalls.Question;
+import io.aion.spring.erase.LogCalls.SearchRequest;
 import io.aion.spring.erase.LogCalls.Ref;
 import io.aion.spring.erase.Person;
-import io.aion.spring.erase.Span;
-import io.aion.spring.erase.Wanted;
+import io.aion.spring.erase.ServiceTimeRange;
+import io.aion.spring.erase.ErasureCriteria;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,11 +79,11 @@ public final class LogErasure {
      *
      * @throws DataAccessException if the store is unreachable
      */
-    Answer find(Question request) {
-        Answer page = nextPage(request);
+    SearchResponse find(SearchRequest request) {
+        SearchResponse page = nextPage(request);
         // The first response for a person also says how far back the log reaches.
         return request.next().isEmpty() && request.wanted().person() != null
-                ? new Answer(
+                ? new SearchResponse(
                         page.kanban(),
                         page.next(),
                         page.more(),
@@ -91,8 +91,8 @@ public final class LogErasure {
                 : page;
     }
 
-    private Answer nextPage(Question request) {
-        Wanted criteria = request.wanted();
+    private SearchResponse nextPage(SearchRequest request) {
+        ErasureCriteria criteria = request.wanted();
         Person person = criteria.person();
         boolean isFirstPhase =
                 (criteria.span() != null || (person != null && !person.fields().isEmpty()))
@@ -111,9 +111,9 @@ public final class LogErasure {
         return cursor.startsWith(FIRST_PHASE_PREFIX) ? new PageCursor(Long.parseLong(words[1]), words[2]) : PageCursor.NEWEST;
     }
 
-    private Answer findMatches(Wanted criteria, PageCursor from) {
-        Span span = criteria.span();
-        Wanted.ItemMatcher matcher = criteria.includingFuture(clock.instant()).new ItemMatcher();
+    private SearchResponse findMatches(ErasureCriteria criteria, PageCursor from) {
+        ServiceTimeRange span = criteria.span();
+        ErasureCriteria.ItemMatcher matcher = criteria.includingFuture(clock.instant()).new ItemMatcher();
         List<StoredKanban> matches = new ArrayList<>();
         long bytes = 0;
         long startNanos = System.nanoTime();
@@ -137,11 +137,11 @@ public final class LogErasure {
             hasMore = !page.isComplete();
         }
         // Descendants beyond the limit are found in the second phase.
-        return new Answer(
+        return new SearchResponse(
                 toItems(withDescendants(matches).kanban()), hasMore ? FIRST_PHASE_PREFIX + cursor.at() + " " + cursor.id() : SECOND_PHASE_PREFIX, false);
     }
 
-    private static LogSelection toSelection(Span span) {
+    private static LogSelection toSelection(ServiceTimeRange span) {
         return LogSelection.ALL
                 .ofServices(Set.of(span.service()))
                 .since(toMicros(span.from()))
@@ -153,10 +153,10 @@ public final class LogErasure {
     }
 
     /** Finds new descendants of erased kanban, and erased kanban that have been stored again. */
-    private Answer findLateArrivals(String erasureId, String afterId) {
+    private SearchResponse findLateArrivals(String erasureId, String afterId) {
         List<Ref> refs = store.erasedKanban().findPage(erasureId, afterId, PAGE_SIZE);
         if (refs.isEmpty()) {
-            return new Answer(List.of(), "", false);
+            return new SearchResponse(List.of(), "", false);
         }
         Set<String> ids = refs.stream().map(Ref::id).collect(Collectors.toSet());
         KanbanResult storedAgain = store.findByRefs(refs);
@@ -164,7 +164,7 @@ public final class LogErasure {
         KanbanResult all = withDescendants(Stream.concat(storedAgain.kanban().stream(), children.kanban().stream())
                 .toList());
         // If a limit cut this page short, tell the caller that more matches follow once these are erased.
-        return new Answer(
+        return new SearchResponse(
                 toItems(all.kanban()),
                 SECOND_PHASE_PREFIX + refs.getLast().id(),
                 !storedAgain.isComplete() || !children.isComplete() || !all.isComplete());
@@ -231,7 +231,7 @@ public final class LogErasure {
      * @return the number of kanban removed
      * @throws DataAccessException if the store is unreachable
      */
-    long markErased(Chosen request) {
+    long markErased(MarkRequest request) {
         // Only stored kanban count as waiting for removal. A request from another device may list many kanban that this
         // device never stored.
         Set<String> waitingIds = request.remove() ? Set.of() : store.storedIds(request.kanban());
@@ -244,7 +244,7 @@ public final class LogErasure {
      *
      * @throws DataAccessException if the store is unreachable
      */
-    long removeSpan(Span span) {
+    long removeSpan(ServiceTimeRange span) {
         LogSelection expired = toSelection(span);
         long removedCount = 0;
         // Remove full pages until a shorter page shows that nothing is left.

@@ -2,10 +2,10 @@ package io.aion.replicator.erase;
 
 import io.aion.replicator.store.LogConvertingException;
 import io.aion.spring.ProblemException;
-import io.aion.spring.erase.Erased;
+import io.aion.spring.erase.ErasureResponse;
 import io.aion.spring.erase.LogCalls;
-import io.aion.spring.erase.Span;
-import io.aion.spring.erase.Wanted;
+import io.aion.spring.erase.ServiceTimeRange;
+import io.aion.spring.erase.ErasureCriteria;
 import java.util.List;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -36,31 +36,31 @@ public final class LogErasureController {
 
     /** Returns the next kanban that an erasure covers. */
     @PostMapping(LogCalls.FIND_PATH)
-    LogCalls.Answer find(@RequestBody LogCalls.Question question) {
+    LogCalls.SearchResponse find(@RequestBody LogCalls.SearchRequest question) {
         return callStore(() -> erasure.find(question));
     }
 
     /** Records kanban as erased and, if requested, removes them. */
     @PostMapping(LogCalls.MARK_PATH)
-    Erased take(@RequestBody LogCalls.Chosen chosen) {
-        if (chosen.kanban().size() > Wanted.MAX_IDS) {
-            throw ProblemException.badRequest("give at most " + Wanted.MAX_IDS + " kanban at once");
+    ErasureResponse take(@RequestBody LogCalls.MarkRequest chosen) {
+        if (chosen.kanban().size() > ErasureCriteria.MAX_IDS) {
+            throw ProblemException.badRequest("give at most " + ErasureCriteria.MAX_IDS + " kanban at once");
         }
-        return callStore(() -> new Erased(erasure.markErased(chosen), ""));
+        return callStore(() -> new ErasureResponse(erasure.markErased(chosen), ""));
     }
 
     /** Removes kanban of a microservice that are too old. */
     @PostMapping(LogCalls.REMOVE_SPAN_PATH)
-    Erased old(@RequestBody Span span) {
-        return callStore(() -> new Erased(erasure.removeSpan(span), ""));
+    ErasureResponse old(@RequestBody ServiceTimeRange span) {
+        return callStore(() -> new ErasureResponse(erasure.removeSpan(span), ""));
     }
 
     /** Deletes the records of erased kanban, except those of the given open erasures. */
     @PostMapping(LogCalls.DELETE_MARKS_PATH)
-    Erased forget(@RequestBody List<String> open) {
+    ErasureResponse forget(@RequestBody List<String> open) {
         return callStore(() -> {
             erasure.deleteRecordsExcept(open);
-            return new Erased(0, "");
+            return new ErasureResponse(0, "");
         });
     }
 

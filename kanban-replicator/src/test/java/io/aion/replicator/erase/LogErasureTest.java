@@ -12,8 +12,8 @@ import io.aion.replicator.store.StoredKanban;
 import io.aion.spring.erase.LogCalls;
 import io.aion.spring.erase.LogCalls.Ref;
 import io.aion.spring.erase.Person;
-import io.aion.spring.erase.Span;
-import io.aion.spring.erase.Wanted;
+import io.aion.spring.erase.ServiceTimeRange;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
 import io.aion.testing.OnMongoDb;
@@ -57,23 +57,23 @@ class LogErasureTest {
         return Entries.document(Entries.trail(id, flow, flow.equals("f3") ? "door" : "camera", at, parents), metadata);
     }
 
-    private static Wanted person(String id) {
-        return new Wanted(Person.of("key", id, List.of("person.id", "names")), null, END, List.of(), false);
+    private static ErasureCriteria person(String id) {
+        return new ErasureCriteria(Person.of("key", id, List.of("person.id", "names")), null, END, List.of(), false);
     }
 
-    private static Wanted span(long from, long to) {
-        return new Wanted(null, new Span("camera", at(from), at(to)), END, List.of(), false);
+    private static ErasureCriteria span(long from, long to) {
+        return new ErasureCriteria(null, new ServiceTimeRange("camera", at(from), at(to)), END, List.of(), false);
     }
 
     private static Instant at(long micros) {
         return Instant.EPOCH.plus(Entries.START + micros, ChronoUnit.MICROS);
     }
 
-    private static List<Ref> found(LogErasure erasure, Wanted wanted) {
+    private static List<Ref> found(LogErasure erasure, ErasureCriteria wanted) {
         List<Ref> found = new ArrayList<>();
         String next = "";
         do {
-            LogCalls.Answer answer = erasure.find(new LogCalls.Question("e1", wanted, next));
+            LogCalls.SearchResponse answer = erasure.find(new LogCalls.SearchRequest("e1", wanted, next));
             answer.kanban().forEach(one -> found.add(new Ref(one.id(), one.flow())));
             next = answer.next();
         } while (!next.isEmpty());
@@ -119,9 +119,9 @@ class LogErasureTest {
             assertThat(ids(odd)).as("not the frame before").containsExactly("b", "c", "h");
             assertThat(ids(found(erasure, person("4711")))).containsExactly("g");
             assertThat(found(erasure, person("x\"}"))).isEmpty();
-            assertThat(erasure.markErased(new LogCalls.Chosen("e1", odd, true))).isEqualTo(3);
+            assertThat(erasure.markErased(new LogCalls.MarkRequest("e1", odd, true))).isEqualTo(3);
             assertThat(left(store)).containsExactly("a", "d", "e", "g");
-            assertThat(erasure.markErased(new LogCalls.Chosen("e1", odd, true))).isZero();
+            assertThat(erasure.markErased(new LogCalls.MarkRequest("e1", odd, true))).isZero();
         });
     }
 
@@ -132,7 +132,7 @@ class LogErasureTest {
             LogErasure erasure = new LogErasure(store, AT_END);
             List<Ref> flow = found(erasure, person("operator 47"));
 
-            assertThat(erasure.markErased(new LogCalls.Chosen("e1", flow, true)))
+            assertThat(erasure.markErased(new LogCalls.MarkRequest("e1", flow, true)))
                     .isEqualTo(3);
             assertThat(left(store)).hasSize(237).doesNotContainAnyElementsOf(ids(flow));
             assertThat(found(erasure, person("operator 47"))).isEmpty();
@@ -145,10 +145,10 @@ class LogErasureTest {
         onEachStore(store -> {
             write(store);
             LogErasure erasure = new LogErasure(store, AT_END);
-            erasure.markErased(new LogCalls.Chosen("e1", found(erasure, person(ODD)), true));
+            erasure.markErased(new LogCalls.MarkRequest("e1", found(erasure, person(ODD)), true));
             Document again = kanban("b", "a", 2, Map.of("person", Map.of("id", ODD)), "a");
             Documents.write(store, List.of(again, kanban("late", "a", 90, Map.of("crop", 1), "c")));
-            Wanted nobody = new Wanted(null, null, END, List.of(), false);
+            ErasureCriteria nobody = new ErasureCriteria(null, null, END, List.of(), false);
             List<Ref> late = found(erasure, nobody);
             assertThat(ids(late)).containsExactly("b", "late");
             erasure.deleteRecordsExcept(List.of("e1"));
@@ -165,19 +165,19 @@ class LogErasureTest {
             write(store);
             LogErasure erasure = new LogErasure(store, AT_END);
             List<Ref> odd = found(erasure, person(ODD));
-            erasure.markErased(new LogCalls.Chosen("e1", odd, false));
-            assertThat(erasure.removeSpan(new Span("camera", Instant.EPOCH, at(100))))
+            erasure.markErased(new LogCalls.MarkRequest("e1", odd, false));
+            assertThat(erasure.removeSpan(new ServiceTimeRange("camera", Instant.EPOCH, at(100))))
                     .isEqualTo(3);
             assertThat(store.removeOldest(LogSelection.ALL, 100)).isEqualTo(1);
             assertThat(left(store)).containsExactly("b", "c", "h");
-            assertThat(ids(found(erasure, new Wanted(null, null, END, List.of(), false))))
+            assertThat(ids(found(erasure, new ErasureCriteria(null, null, END, List.of(), false))))
                     .containsExactly("b", "c", "h");
             List<Ref> many = IntStream.range(0, 600)
                     .mapToObj(i -> new Ref("many" + i, "f"))
                     .toList();
-            erasure.markErased(new LogCalls.Chosen("e1", many, false));
+            erasure.markErased(new LogCalls.MarkRequest("e1", many, false));
             assertThat(store.removeOldest(LogSelection.ALL, 100)).isZero();
-            erasure.markErased(new LogCalls.Chosen("e1", odd.subList(0, 1), true));
+            erasure.markErased(new LogCalls.MarkRequest("e1", odd.subList(0, 1), true));
             erasure.deleteRecordsExcept(List.of("another"));
             assertThat(store.removeOldest(LogSelection.ALL, 100)).isEqualTo(2);
         });
@@ -195,7 +195,7 @@ class LogErasureTest {
             LogErasure erasure = new LogErasure(store, AT_END);
             assertThat(ids(found(erasure, span(4, 5)))).containsExactly("e", "h");
             assertThat(ids(found(erasure, span(1_000, 3_000)))).hasSize(1_200);
-            assertThat(erasure.removeSpan(new Span("camera", Instant.EPOCH, at(2_100))))
+            assertThat(erasure.removeSpan(new ServiceTimeRange("camera", Instant.EPOCH, at(2_100))))
                     .isEqualTo(6 + 1_100);
             assertThat(left(store)).contains("g", "m1150").doesNotContain("a", "m1");
         });
@@ -233,12 +233,12 @@ class LogErasureTest {
                 Documents.write(store, List.of(kanban("k" + i, "f", i, Map.of("text", text), "frame")));
             }
             LogErasure erasure = new LogErasure(store, AT_END);
-            erasure.markErased(new LogCalls.Chosen("e1", List.of(new Ref("frame", "f")), true));
-            LogCalls.Question question = new LogCalls.Question("e1", new Wanted(null, null, END, List.of(), false), "");
+            erasure.markErased(new LogCalls.MarkRequest("e1", List.of(new Ref("frame", "f")), true));
+            LogCalls.SearchRequest question = new LogCalls.SearchRequest("e1", new ErasureCriteria(null, null, END, List.of(), false), "");
             int answers = 0;
-            for (LogCalls.Answer answer = erasure.find(question); ; answer = erasure.find(question)) {
+            for (LogCalls.SearchResponse answer = erasure.find(question); ; answer = erasure.find(question)) {
                 answers++;
-                erasure.markErased(new LogCalls.Chosen(
+                erasure.markErased(new LogCalls.MarkRequest(
                         "e1", answer.kanban().stream().map(LogCalls.Item::ref).toList(), true));
                 if (!answer.more()) {
                     break;
@@ -260,7 +260,7 @@ class LogErasureTest {
             });
             LogErasure erasure = new LogErasure(store, AT_END);
             assertThat(ids(found(erasure, person("4711")))).containsExactly("ahead", "before");
-            assertThat(erasure.find(new LogCalls.Question("e1", person("4711"), ""))
+            assertThat(erasure.find(new LogCalls.SearchRequest("e1", person("4711"), ""))
                             .kanban())
                     .as("names of files count from the folder of the instance")
                     .extracting(LogCalls.Item::dataPath)

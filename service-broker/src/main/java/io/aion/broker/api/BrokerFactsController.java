@@ -85,7 +85,7 @@ public final class BrokerFactsController {
      * Collects the storage facts: spills (disk buffers for stalled receivers), queues that stay full, low disk space,
      * and the queue overflows of the last hour. Each full queue is listed with the alarm rules whose input it blocks.
      */
-    private HealthFacts.Room storageFacts(SpillReport report) {
+    private HealthFacts.RemainingSpace storageFacts(SpillReport report) {
         Map<String, List<String>> blockedAlarmsByReceiver = new TreeMap<>();
         report.fullQueues().stream()
                 .filter(SpillReport.FullQueue::staysFull)
@@ -93,9 +93,9 @@ public final class BrokerFactsController {
                         FullQueueEffects.receiverOf(entry.queue()),
                         FullQueueEffects.blindAlarms(file.current(), entry.queue())));
         // List the backlogs of named queues, which microservices name in their `env`, together with the spills.
-        List<HealthFacts.Spilled> spills = new ArrayList<>(namedQueueSpace.backlogs());
+        List<HealthFacts.SpillStatus> spills = new ArrayList<>(namedQueueSpace.backlogs());
         report.spills()
-                .forEach(entry -> spills.add(new HealthFacts.Spilled(
+                .forEach(entry -> spills.add(new HealthFacts.SpillStatus(
                         FullQueueEffects.receiverOf(entry.target()),
                         entry.since(),
                         entry.totalKanban(),
@@ -103,7 +103,7 @@ public final class BrokerFactsController {
                         entry.dropped(),
                         entry.ended())));
         Instant hourAgo = clock.instant().minus(Duration.ofHours(1));
-        return new HealthFacts.Room(
+        return new HealthFacts.RemainingSpace(
                 spills,
                 blockedAlarmsByReceiver,
                 report.diskSpace().warning(),

@@ -57,13 +57,13 @@ public final class DeadController {
      * unrouted one for its sender.
      */
     @GetMapping("/by/service")
-    public Map<String, HealthFacts.Parked> byService() throws IOException {
-        Map<String, HealthFacts.Parked> counts = new TreeMap<>();
+    public Map<String, HealthFacts.ParkedCount> byService() throws IOException {
+        Map<String, HealthFacts.ParkedCount> counts = new TreeMap<>();
         for (Parked kanban : list("unrouted,dead", "")) {
             counts.merge(
                     kanban.service().isEmpty() ? kanban.trail().service() : kanban.service(),
-                    new HealthFacts.Parked(1, kanban.reason()),
-                    (earlier, later) -> new HealthFacts.Parked(earlier.count() + 1, later.reason()));
+                    new HealthFacts.ParkedCount(1, kanban.reason()),
+                    (earlier, later) -> new HealthFacts.ParkedCount(earlier.count() + 1, later.reason()));
         }
         return counts;
     }

@@ -3,8 +3,8 @@ package io.aion.broker.api;
 import io.aion.broker.dead.DeadLetters;
 import io.aion.broker.dead.Parked;
 import io.aion.kanban.Trail;
-import io.aion.spring.erase.Erased;
-import io.aion.spring.erase.Wanted;
+import io.aion.spring.erase.ErasureResponse;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.topology.Names;
 import java.io.IOException;
 import java.time.Instant;
@@ -30,9 +30,9 @@ public final class ParkedErasureController {
     }
 
     /** Erases the matching kanban from {@code dead} and {@code unrouted} in all virtual hosts. */
-    @PostMapping(Wanted.PARKED_PATH)
-    public Erased erase(@RequestBody Wanted wanted) throws IOException {
-        Wanted.ItemMatcher matcher = wanted.new ItemMatcher();
+    @PostMapping(ErasureCriteria.PARKED_PATH)
+    public ErasureResponse erase(@RequestBody ErasureCriteria wanted) throws IOException {
+        ErasureCriteria.ItemMatcher matcher = wanted.new ItemMatcher();
         Set<String> ids = new HashSet<>(wanted.kanban());
         long erasedCount = 0;
         long previousCount;
@@ -47,14 +47,14 @@ public final class ParkedErasureController {
             }
             // list() returns only the oldest kanban of each queue, up to a limit. Erasing some of them may reveal more.
         } while (erasedCount > previousCount && !wanted.dryRun());
-        return new Erased(
+        return new ErasureResponse(
                 erasedCount,
                 deadLetters.hasMore()
                         ? "more kanban are parked than AION looks at; send or drop some of them ('aionctl dead')"
                         : "");
     }
 
-    private static boolean matches(Wanted.ItemMatcher matcher, Set<String> ids, Parked parked) {
+    private static boolean matches(ErasureCriteria.ItemMatcher matcher, Set<String> ids, Parked parked) {
         Trail trail = parked.trail();
         Instant sentAt = Instant.EPOCH.plus(trail.sent(), ChronoUnit.MICROS);
         return ids.contains(trail.id())

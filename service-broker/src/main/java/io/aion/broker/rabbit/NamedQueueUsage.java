@@ -5,7 +5,7 @@ import io.aion.broker.named.NamedQueueLoad;
 import io.aion.broker.named.NamedTopology;
 import io.aion.broker.named.QueueId;
 import io.aion.broker.topology.QueueSize;
-import io.aion.spring.HealthFacts.Spilled;
+import io.aion.spring.HealthFacts.SpillStatus;
 import io.aion.spring.NamedQueueFile.Overflow;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,14 +38,14 @@ public final class NamedQueueUsage {
     /** Recent samples of the queues' total size, from which their growth is estimated. */
     private final NavigableMap<Instant, QueueSize> sizeHistory = new TreeMap<>();
 
-    private volatile Map<QueueId, Spilled> backlogs = Map.of();
+    private volatile Map<QueueId, SpillStatus> backlogs = Map.of();
     private volatile List<Overflow> overflows = List.of();
 
     /**
-     * Returns the queues that have a backlog. Each is described by a {@link Spilled}, the same record that describes
+     * Returns the queues that have a backlog. Each is described by a {@link SpillStatus}, the same record that describes
      * AION's own disk buffers.
      */
-    public Collection<Spilled> backlogs() {
+    public Collection<SpillStatus> backlogs() {
         return backlogs.values();
     }
 
@@ -99,7 +99,7 @@ public final class NamedQueueUsage {
                         new Overflow(previous.receiver(), id.virtualHost(), id.name(), previous.since(), isFull ? null : endedAt));
             }
         }
-        Map<QueueId, Spilled> nextBacklogs = new TreeMap<>(backlogs);
+        Map<QueueId, SpillStatus> nextBacklogs = new TreeMap<>(backlogs);
         nextBacklogs.keySet().retainAll(uncountedQueues);
         loads.forEach((id, load) -> {
             if (load.isFull()) {
@@ -107,10 +107,10 @@ public final class NamedQueueUsage {
                         id, new Overflow(topology.receiverName(id), id.virtualHost(), id.name(), timestamp, null));
             }
             if (load.limit().isPresent() && budget.isBacklog(load.size())) {
-                Instant since = backlogs.get(id) instanceof Spilled previous ? previous.since() : timestamp;
+                Instant since = backlogs.get(id) instanceof SpillStatus previous ? previous.since() : timestamp;
                 nextBacklogs.put(
                         id,
-                        new Spilled(topology.receiverName(id), since, load.size().messages(), hoursLeft, null, null));
+                        new SpillStatus(topology.receiverName(id), since, load.size().messages(), hoursLeft, null, null));
             }
         });
         backlogs = nextBacklogs;

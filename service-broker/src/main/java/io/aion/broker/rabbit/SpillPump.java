@@ -7,7 +7,7 @@ import io.aion.broker.topology.SpillPlan.Spill;
 import io.aion.log.PurgeNotice;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.message.TrailHeaders;
-import io.aion.spring.SpillFile.Dropped;
+import io.aion.spring.SpillFile.DroppedKanban;
 import io.aion.threads.Threads;
 import io.aion.topology.Names;
 import java.io.IOException;
@@ -100,7 +100,7 @@ final class SpillPump {
      * @param receivedBytes the bytes received from the intake queue since the start
      * @param compressionRatio the compressed size of the last pack as a fraction of its original size
      */
-    record PumpStats(long packedCount, @Nullable Dropped dropped, long receivedBytes, double compressionRatio) {}
+    record PumpStats(long packedCount, @Nullable DroppedKanban dropped, long receivedBytes, double compressionRatio) {}
 
     SpillPump(Spill spill, PumpStats stats, ConnectionFactory connectionFactory, TopologySettings settings, Clock clock) {
         this.spill = spill;
@@ -272,10 +272,10 @@ final class SpillPump {
             // Without this notice, the service status-kanban would report these kanban as lost.
             PurgeNotice.publish(channel, Names.instanceOf(instructions.target()).service(), clock);
             spillChannel.acknowledge(oldest);
-            Dropped dropped = new Dropped(discarded.size(), sentAt(discarded.getFirst()), sentAt(discarded.getLast()));
+            DroppedKanban dropped = new DroppedKanban(discarded.size(), sentAt(discarded.getFirst()), sentAt(discarded.getLast()));
             stats = new PumpStats(
                     Math.max(0, stats.packedCount() - discarded.size()),
-                    stats.dropped() instanceof Dropped earlier ? earlier.plus(dropped) : dropped,
+                    stats.dropped() instanceof DroppedKanban earlier ? earlier.plus(dropped) : dropped,
                     stats.receivedBytes(),
                     compressionRatio);
         }

@@ -4,7 +4,7 @@ import io.aion.broker.rabbit.SpillPump.PumpStats;
 import io.aion.broker.topology.SpillBudget;
 import io.aion.broker.topology.SpillPlan;
 import io.aion.spring.SpillFile;
-import io.aion.spring.SpillFile.Dropped;
+import io.aion.spring.SpillFile.DroppedKanban;
 import io.aion.spring.SpillFile.Spill;
 import java.io.IOException;
 import java.time.Clock;
@@ -102,7 +102,7 @@ public final class SpillReport {
                 if (Duration.between(previous.ended(), clock.instant()).abs().compareTo(ENDED_SPILL_RETENTION) < 0) {
                     all.add(previous);
                 }
-            } else if (previous.dropped() instanceof Dropped dropped
+            } else if (previous.dropped() instanceof DroppedKanban dropped
                     && activeSpills.stream().noneMatch(entry -> entry.queue().equals(previous.queue()))) {
                 log.warn("for {}, {}", previous.target(), dropped.describe());
                 all.add(new Spill(previous.queue(), previous.target(), previous.since(), 0, 0, null, dropped, clock.instant()));

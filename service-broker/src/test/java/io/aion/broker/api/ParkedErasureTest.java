@@ -11,10 +11,10 @@ import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.Trail;
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.message.TrailHeaders;
-import io.aion.spring.erase.Erased;
+import io.aion.spring.erase.ErasureResponse;
 import io.aion.spring.erase.Person;
-import io.aion.spring.erase.Span;
-import io.aion.spring.erase.Wanted;
+import io.aion.spring.erase.ServiceTimeRange;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestBroker;
 import io.aion.testing.TestVirtualHost;
@@ -65,14 +65,14 @@ class ParkedErasureTest {
             channel.waitForConfirmsOrDie(20_000);
             ParkedErasureController erasure = new ParkedErasureController(letters);
             Person person = Person.of("key", "4711", List.of("person"));
-            Erased gone = erasure.erase(new Wanted(person, null, LATER, List.of(), false));
+            ErasureResponse gone = erasure.erase(new ErasureCriteria(person, null, LATER, List.of(), false));
             assertThat(gone.gone()).isEqualTo(5);
             assertThat(gone.left()).contains("more kanban are parked");
-            assertThat(erasure.erase(new Wanted(null, null, LATER, List.of("k1"), false)))
-                    .isEqualTo(new Erased(1, ""));
-            Span span = new Span("camera", Instant.EPOCH, LATER);
-            assertThat(erasure.erase(new Wanted(null, span, LATER, List.of(), false)))
-                    .isEqualTo(new Erased(1, ""));
+            assertThat(erasure.erase(new ErasureCriteria(null, null, LATER, List.of("k1"), false)))
+                    .isEqualTo(new ErasureResponse(1, ""));
+            ServiceTimeRange span = new ServiceTimeRange("camera", Instant.EPOCH, LATER);
+            assertThat(erasure.erase(new ErasureCriteria(null, span, LATER, List.of(), false)))
+                    .isEqualTo(new ErasureResponse(1, ""));
             assertThat(letters.list(Names.DEAD))
                     .extracting(parked -> parked.trail().id())
                     .containsExactly("stays");

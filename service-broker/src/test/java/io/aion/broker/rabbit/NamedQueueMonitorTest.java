@@ -9,7 +9,7 @@ import io.aion.broker.named.QueueId;
 import io.aion.broker.topology.Files;
 import io.aion.messaging.BrokerAddress;
 import io.aion.spring.AionHome;
-import io.aion.spring.HealthFacts.Spilled;
+import io.aion.spring.HealthFacts.SpillStatus;
 import io.aion.spring.NamedQueueFile;
 import io.aion.spring.NamedQueueFile.Overflow;
 import io.aion.testing.OnRabbitMq;
@@ -85,7 +85,7 @@ class NamedQueueMonitorTest {
     void warnsBeforeTheBudgetEndsAndRemembersTheOverflowOverARestart() throws Exception {
         publish(20);
         SOON.untilAsserted(() -> assertThat(watch.usage().backlogs())
-                .extracting(Spilled::receiver)
+                .extracting(SpillStatus::receiver)
                 .containsExactly("reader"));
         assertThat(watch.usage().overflows()).isEmpty();
 

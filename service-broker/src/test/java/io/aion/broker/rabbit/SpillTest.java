@@ -7,7 +7,7 @@ import io.aion.broker.dead.Drain;
 import io.aion.broker.rabbit.SpillReport.FullQueue;
 import io.aion.broker.topology.Files;
 import io.aion.services.Microservice;
-import io.aion.spring.SpillFile.Dropped;
+import io.aion.spring.SpillFile.DroppedKanban;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestBroker;
 import io.aion.topology.StuckQueue;
@@ -176,7 +176,7 @@ class SpillTest {
 
             SpillScene.Reader store = scene.read(STORE);
             soon("the spill has ended", () -> scene.noted().spills().stream().anyMatch(one -> one.ended() != null));
-            Dropped dropped =
+            DroppedKanban dropped =
                     Objects.requireNonNull(scene.noted().spills().getFirst().dropped());
             assertThat(dropped.kanban()).isGreaterThan(300);
             assertThat(store.numbers()).isSorted().endsWith(1_499).hasSize(1_500 - (int) dropped.kanban());

@@ -1,8 +1,8 @@
 package io.aion.status.api;
 
 import io.aion.spring.RulesRevision;
-import io.aion.spring.erase.Erased;
-import io.aion.spring.erase.Wanted;
+import io.aion.spring.erase.ErasureResponse;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.status.rules.RuleHost;
 import io.aion.status.rules.group.RuleTrouble;
 import io.aion.status.snapshots.SnapshotScheduler;
@@ -43,9 +43,9 @@ public final class RuleController {
     }
 
     /** Erases the rule state that concerns a person, or a microservice within a time range. */
-    @PostMapping(Wanted.RULE_STATES_PATH)
-    public Erased erase(@RequestBody Wanted wanted) {
-        Erased erased = rules.erase(wanted);
+    @PostMapping(ErasureCriteria.RULE_STATES_PATH)
+    public ErasureResponse erase(@RequestBody ErasureCriteria wanted) {
+        ErasureResponse erased = rules.erase(wanted);
         if (!wanted.dryRun()) {
             snapshots.erase(wanted);
         }

@@ -1,8 +1,8 @@
 package io.aion.status.api;
 
 import io.aion.kanban.Kanban;
-import io.aion.spring.erase.Erased;
-import io.aion.spring.erase.Wanted;
+import io.aion.spring.erase.ErasureResponse;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.status.statics.StaticEntry;
 import io.aion.status.statics.StaticStore;
 import java.time.Instant;
@@ -41,9 +41,9 @@ public final class StaticErasureController {
      * Erases the matching static kanban and returns their files. A dry run returns the files too, so that the caller
      * can delete them first.
      */
-    @PostMapping(Wanted.STATIC_KANBAN_PATH)
-    public Erased erase(@RequestBody Wanted wanted) {
-        Wanted.ItemMatcher matcher = wanted.new ItemMatcher();
+    @PostMapping(ErasureCriteria.STATIC_KANBAN_PATH)
+    public ErasureResponse erase(@RequestBody ErasureCriteria wanted) {
+        ErasureCriteria.ItemMatcher matcher = wanted.new ItemMatcher();
         List<String> files = new ArrayList<>();
         long matchCount = 0;
         for (String topic : store.topics().stream().sorted().toList()) {
@@ -62,7 +62,7 @@ public final class StaticErasureController {
                 entries = store.read(topic, entries.getLast().id(), PAGE_SIZE);
             }
         }
-        return new Erased(matchCount, "", files);
+        return new ErasureResponse(matchCount, "", files);
     }
 
     private static List<String> filePaths(Kanban kanban) {
@@ -78,7 +78,7 @@ public final class StaticErasureController {
                 .toList();
     }
 
-    private static boolean matches(Wanted.ItemMatcher matcher, StaticEntry entry) {
+    private static boolean matches(ErasureCriteria.ItemMatcher matcher, StaticEntry entry) {
         Kanban kanban = entry.kanban();
         // A Redis stream ID is <milliseconds>-<sequence>.
         Instant storedAt = Instant.ofEpochMilli(

@@ -11,8 +11,8 @@ import io.aion.services.ServicesFile;
 import io.aion.spring.AionHome;
 import io.aion.spring.ServicesView;
 import io.aion.spring.SpillFile;
-import io.aion.spring.erase.Erased;
-import io.aion.spring.erase.Wanted;
+import io.aion.spring.erase.ErasureResponse;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.status.rules.group.GroupContext;
 import io.aion.status.rules.group.ResentOutputs;
 import io.aion.status.rules.group.RuleConnections;
@@ -219,7 +219,7 @@ public final class RuleHost implements AutoCloseable {
     }
 
     /** Erases the matching data from the state of all rules, and returns the number of changed entries. */
-    public Erased erase(Wanted request) {
+    public ErasureResponse erase(ErasureCriteria request) {
         StateErasure erasure = new StateErasure(request, services.current());
         // Run on the host's thread, so that no group is replaced meanwhile.
         List<Optional<Integer>> changedCounts = CompletableFuture.supplyAsync(
@@ -231,7 +231,7 @@ public final class RuleHost implements AutoCloseable {
                         executor)
                 .join();
         boolean isComplete = initialized && changedCounts.stream().allMatch(Optional::isPresent);
-        return new Erased(
+        return new ErasureResponse(
                 changedCounts.stream().mapToLong(count -> count.orElse(0)).sum(),
                 isComplete ? "" : "the state of a rule can't be changed now; 'aionctl get services' says why");
     }

@@ -5,8 +5,8 @@ import io.aion.services.Microservice;
 import io.aion.services.PersonalData;
 import io.aion.services.ServicesFile;
 import io.aion.spring.erase.Person;
-import io.aion.spring.erase.Span;
-import io.aion.spring.erase.Wanted;
+import io.aion.spring.erase.ServiceTimeRange;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.status.rules.plan.RuleGroupPlanner;
 import java.time.Instant;
 import java.util.List;
@@ -18,21 +18,21 @@ import java.util.List;
  */
 public final class StateErasure {
 
-    private final Wanted request;
+    private final ErasureCriteria request;
     private final ServicesFile file;
 
     /** Creates the translation. {@code file} determines which microservices feed which rules. */
-    public StateErasure(Wanted request, ServicesFile file) {
+    public StateErasure(ErasureCriteria request, ServicesFile file) {
         this.request = request;
         this.file = file;
     }
 
     /** Returns the filter that selects what to erase from the named rule's state. The filter is not thread-safe. */
     public ErasureFilter forRule(String ruleName) {
-        Span span = request.span();
+        ServiceTimeRange span = request.span();
         if (span == null) {
             // The request names a person.
-            Wanted.ItemMatcher matcher = request.new ItemMatcher();
+            ErasureCriteria.ItemMatcher matcher = request.new ItemMatcher();
             return (metadata, time) -> matcher.matchesKanban(metadata, ruleName, Instant.ofEpochMilli(time));
         }
         // The state does not record which microservice sent a value. So erase a value only if it has one of the fields

@@ -4,7 +4,7 @@ import io.aion.rules.RuleState;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.spring.ServicesView;
-import io.aion.spring.erase.Wanted;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.status.rules.RuleHost;
 import io.aion.status.rules.StateErasure;
 import io.aion.status.rules.group.RuleSnapshot;
@@ -87,7 +87,7 @@ public final class SnapshotScheduler implements AutoCloseable {
     }
 
     /** Erases the requested personal data from all stored snapshots. */
-    public synchronized void erase(Wanted request) {
+    public synchronized void erase(ErasureCriteria request) {
         ServicesFile currentFile = services.current();
         StateErasure erasure = new StateErasure(request, currentFile);
         for (SnapshotSummary snapshot : store.list()) {

@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.Connection;
 import io.aion.kanban.KanbanId;
-import io.aion.spring.erase.Erased;
+import io.aion.spring.erase.ErasureResponse;
 import io.aion.spring.erase.Person;
-import io.aion.spring.erase.Span;
-import io.aion.spring.erase.Wanted;
+import io.aion.spring.erase.ServiceTimeRange;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.status.gateway.Wires;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestRedis;
@@ -45,14 +45,14 @@ class RuleStateTest extends HostedRules {
                     .until(() -> stored(host, "lone").contains("B-stays")
                             && stored(host, "recipes").contains("oats"));
 
-            Wanted person =
-                    new Wanted(Person.of("key", "B-erased", List.of("badge")), null, Instant.now(), List.of(), false);
-            assertThat(host.host.erase(person.asDryRun())).isEqualTo(new Erased(1, ""));
-            assertThat(host.host.erase(person)).isEqualTo(new Erased(1, ""));
+            ErasureCriteria person =
+                    new ErasureCriteria(Person.of("key", "B-erased", List.of("badge")), null, Instant.now(), List.of(), false);
+            assertThat(host.host.erase(person.asDryRun())).isEqualTo(new ErasureResponse(1, ""));
+            assertThat(host.host.erase(person)).isEqualTo(new ErasureResponse(1, ""));
             assertThat(stored(host, "lone")).contains("B-old").doesNotContain("B-erased");
 
-            Span old = new Span("door", Instant.EPOCH, at(1_000).instant());
-            host.host.erase(new Wanted(null, old, old.to(), List.of(), false));
+            ServiceTimeRange old = new ServiceTimeRange("door", Instant.EPOCH, at(1_000).instant());
+            host.host.erase(new ErasureCriteria(null, old, old.to(), List.of(), false));
             assertThat(stored(host, "lone")).contains("B-stays").doesNotContain("B-old");
             assertThat(stored(host, "recipes")).contains("oats");
         }

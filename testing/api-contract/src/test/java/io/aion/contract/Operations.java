@@ -55,7 +55,7 @@ record Operations(SourceComments comments) implements GlobalOperationComponentsC
     private static List<String> serviceOf(Class<?> controller) {
         String prefix = "io.aion." + controller.getPackageName().split("\\.")[2] + ".";
         return AionService.all().stream()
-                .filter(service -> service.configuration().startsWith(prefix))
+                .filter(service -> service.configurationClass().startsWith(prefix))
                 .map(AionService::name)
                 .toList();
     }

@@ -7,9 +7,9 @@ import io.aion.avis.logs.lines.VisibleText;
 import io.aion.avis.logs.store.LineErasure;
 import io.aion.avis.logs.store.LogWriter;
 import io.aion.spring.ProblemException;
-import io.aion.spring.erase.Erased;
-import io.aion.spring.erase.Span;
-import io.aion.spring.erase.Wanted;
+import io.aion.spring.erase.ErasureResponse;
+import io.aion.spring.erase.ServiceTimeRange;
+import io.aion.spring.erase.ErasureCriteria;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -40,12 +40,12 @@ public final class LineErasureController {
     }
 
     /** Erases the matching log lines, and responds when it has finished. Searching all lines can take a while. */
-    @PostMapping(Wanted.LOG_LINES_PATH)
-    Erased erase(@RequestBody Wanted wanted) throws InterruptedException {
+    @PostMapping(ErasureCriteria.LOG_LINES_PATH)
+    ErasureResponse erase(@RequestBody ErasureCriteria wanted) throws InterruptedException {
         if (!writer.indexLoaded().isDone() || !writer.problem().isEmpty()) {
             throw ProblemException.unavailable("MongoDB does not answer");
         }
-        Wanted.ItemMatcher matcher = wanted.new ItemMatcher();
+        ErasureCriteria.ItemMatcher matcher = wanted.new ItemMatcher();
         Predicate<LogLine> isErased = line -> VisibleText.matchesRawOrVisible(
                 line.text(), text -> matcher.matchesLine(text, line.service(), Instant.ofEpochMilli(line.timestamp())));
         try {
@@ -57,7 +57,7 @@ public final class LineErasureController {
                     copyHolders.forEach(holder -> holder.erasePerson(wanted::isBeforeCutoff));
                 }
             }
-            return new Erased(count, "");
+            return new ErasureResponse(count, "");
         } catch (DataAccessException | ExecutionException | TimeoutException e) {
             LOG.warn("no lines can be erased now: {}", e.getMessage());
             throw ProblemException.unavailable("MongoDB does not answer");
@@ -72,8 +72,8 @@ public final class LineErasureController {
      * <p>For a person, the block's earliest or latest timestamp must pass {@code isBeforeCutoff}. The latest one
      * matters because that method also accepts timestamps in the future, from a clock that was ahead.
      */
-    private static boolean mayContain(Block block, Wanted request) {
-        Span span = request.span();
+    private static boolean mayContain(Block block, ErasureCriteria request) {
+        ServiceTimeRange span = request.span();
         return span == null
                 ? request.person() != null
                         && (request.isBeforeCutoff(Instant.ofEpochMilli(block.minTimestamp()))

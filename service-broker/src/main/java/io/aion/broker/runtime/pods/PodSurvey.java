@@ -51,7 +51,7 @@ public final class PodSurvey {
 
     private static PodHealth probe(AionService service, PodFinder.FoundPod pod, boolean standby) {
         String host = pod.address().contains(":") ? "[" + pod.address() + "]" : pod.address();
-        String actuatorUrl = "http://" + host + ":" + service.actuator() + "/actuator/";
+        String actuatorUrl = "http://" + host + ":" + service.actuatorPort() + "/actuator/";
         JsonNode info = fetchJson(actuatorUrl + "info");
         // Skip the second request if the first one failed.
         JsonNode health = info.isMissingNode() ? info : fetchJson(actuatorUrl + "health");

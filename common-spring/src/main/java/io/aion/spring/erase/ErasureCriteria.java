@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * @param ahead a time in the future, or {@code null}. A person's data also matches if it is dated after this time,
  *     because such a date shows that the data was written before the clock was set back
  */
-public record Wanted(
+public record ErasureCriteria(
         @Nullable Person person,
-        @Nullable Span span,
+        @Nullable ServiceTimeRange span,
         Instant until,
         List<String> kanban,
         boolean dryRun,
@@ -30,7 +30,7 @@ public record Wanted(
 
     /**
      * The HTTP path for erasing static kanban (values stored under a topic). Like the following paths, it takes this
-     * record and returns {@link Erased}.
+     * record and returns {@link ErasureResponse}.
      */
     public static final String STATIC_KANBAN_PATH = "/api/erasures/static";
     /** The path for erasing the states of rules. */
@@ -46,7 +46,7 @@ public record Wanted(
     /** The tolerance for other clocks that run ahead. */
     private static final Duration CLOCK_SKEW = Duration.ofHours(1);
 
-    public Wanted {
+    public ErasureCriteria {
         kanban = Objects.requireNonNullElse(kanban, List.<String>of());
         if (until == null || kanban.size() > MAX_IDS || (person != null && span != null)) {
             throw ProblemException.badRequest("give until, person or span, and at most " + MAX_IDS + " kanban");
@@ -54,7 +54,7 @@ public record Wanted(
     }
 
     /** Creates criteria that do not match data dated in the future. */
-    public Wanted(@Nullable Person person, @Nullable Span span, Instant until, List<String> kanban, boolean dryRun) {
+    public ErasureCriteria(@Nullable Person person, @Nullable ServiceTimeRange span, Instant until, List<String> kanban, boolean dryRun) {
         this(person, span, until, kanban, dryRun, null);
     }
 
@@ -65,9 +65,9 @@ public record Wanted(
      * <p>This applies only during the first hour after {@link #until}. Later, data with a future date may have been
      * written after the erasure was requested, and must stay.
      */
-    public Wanted includingFuture(Instant now) {
+    public ErasureCriteria includingFuture(Instant now) {
         Instant futureThreshold = now.isBefore(until.plus(CLOCK_SKEW)) ? now.plus(CLOCK_SKEW) : null;
-        return new Wanted(person, span, until, kanban, dryRun, futureThreshold);
+        return new ErasureCriteria(person, span, until, kanban, dryRun, futureThreshold);
     }
 
     /** Returns whether data with this timestamp counts as written before {@link #until}. */
@@ -81,13 +81,13 @@ public record Wanted(
     }
 
     /** Returns criteria that match only the given kanban. */
-    public Wanted forKanban(List<String> ids) {
-        return new Wanted(null, null, until, ids, dryRun);
+    public ErasureCriteria forKanban(List<String> ids) {
+        return new ErasureCriteria(null, null, until, ids, dryRun);
     }
 
     /** Returns a dry-run copy. */
-    public Wanted asDryRun() {
-        return new Wanted(person, span, until, kanban, true, ahead);
+    public ErasureCriteria asDryRun() {
+        return new ErasureCriteria(person, span, until, kanban, true, ahead);
     }
 
     /** Tests single items against the criteria. Not thread-safe. */

@@ -10,14 +10,14 @@ import java.util.Objects;
  * @param left the reason why some data could not be erased yet; empty if none remains. It contains no personal data
  * @param files the files that the matching data refers to, which the caller deletes
  */
-public record Erased(long gone, String left, List<String> files) {
+public record ErasureResponse(long gone, String left, List<String> files) {
 
-    public Erased {
+    public ErasureResponse {
         files = Objects.requireNonNullElse(files, List.<String>of());
     }
 
     /** Creates a response without files. */
-    public Erased(long gone, String left) {
+    public ErasureResponse(long gone, String left) {
         this(gone, left, List.of());
     }
 }

@@ -9,7 +9,7 @@ import java.time.Instant;
  * @param from the start, inclusive
  * @param to the end, exclusive
  */
-public record Span(String service, Instant from, Instant to) {
+public record ServiceTimeRange(String service, Instant from, Instant to) {
 
     /** Returns whether the time lies in the range. */
     public boolean contains(Instant time) {
