@@ -10,7 +10,7 @@ import io.aion.spring.erase.ServiceTimeRange;
 import io.aion.sweeper.erase.ErasedCounts;
 import io.aion.sweeper.erase.Eraser;
 import io.aion.sweeper.erase.Erasure;
-import io.aion.sweeper.erase.Term;
+import io.aion.sweeper.erase.RetentionStatus;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -47,7 +47,7 @@ public final class ErasureController {
      * @param erasures the requested erasures, newest first
      * @param terms the status of each microservice whose personal data has a retention period
      */
-    record Report(List<View> erasures, List<Term> terms) {}
+    record Report(List<View> erasures, List<RetentionStatus> terms) {}
 
     /**
      * An erasure, without any data that identifies a person.
@@ -131,13 +131,13 @@ public final class ErasureController {
      *
      * @param erasures the number of restarted erasures
      */
-    record Begun(int erasures) {}
+    record RestartResponse(int erasures) {}
 
     /** Repeats all erasures, for use after a restored backup has brought erased data back. */
     @PostMapping("/api/erasures/again")
-    @ResponseType(Begun.class)
+    @ResponseType(RestartResponse.class)
     void again(HttpServletResponse response) throws IOException {
-        KeepAliveResponse.write(eraser.restartAll(), Begun::new, response);
+        KeepAliveResponse.write(eraser.restartAll(), RestartResponse::new, response);
     }
 
     private Eraser.Request validate(Request request) {

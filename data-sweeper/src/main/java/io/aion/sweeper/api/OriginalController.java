@@ -7,7 +7,7 @@ import io.aion.sweeper.files.HomePath;
 import io.aion.sweeper.rules.NamePattern;
 import io.aion.sweeper.rules.RuleScope;
 import io.aion.sweeper.sweep.Sweeper;
-import io.aion.sweeper.sweep.Swept;
+import io.aion.sweeper.sweep.SweepResult;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
@@ -38,7 +38,7 @@ public final class OriginalController {
 
     /** Deletes the files in a folder, and responds when the deletion is complete. */
     @PostMapping(PATH)
-    @ResponseType(Swept.class)
+    @ResponseType(SweepResult.class)
     void sweep(@RequestBody JsonNode asked, HttpServletResponse response) throws IOException {
         JsonNode recursive = asked.path("is_recursive");
         if (!recursive.isMissingNode() && !recursive.isNull() && !recursive.isBoolean()) {

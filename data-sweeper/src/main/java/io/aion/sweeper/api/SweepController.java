@@ -9,7 +9,7 @@ import io.aion.sweeper.rules.DiskUsage;
 import io.aion.sweeper.sweep.DiskWatch;
 import io.aion.sweeper.sweep.SweepPlan;
 import io.aion.sweeper.sweep.Sweeper;
-import io.aion.sweeper.sweep.Swept;
+import io.aion.sweeper.sweep.SweepResult;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Collection;
@@ -42,7 +42,7 @@ public final class SweepController {
 
     /** Lists the most recent sweeps, newest first. */
     @GetMapping("/api/sweeps")
-    List<Swept> sweeps() {
+    List<SweepResult> sweeps() {
         return sweeper.history();
     }
 
@@ -75,7 +75,7 @@ public final class SweepController {
 
     /** Runs a sweep, and responds when it is complete. */
     @PostMapping("/api/sweeps")
-    @ResponseType(Swept.class)
+    @ResponseType(SweepResult.class)
     void sweep(HttpServletResponse response) throws IOException {
         KeepAliveResponse.write(sweeper.sweep(), response);
     }
@@ -88,13 +88,13 @@ public final class SweepController {
 
     /** Protects a file or folder from all deletion rules. */
     @PutMapping("/api/sweeps/kept")
-    Kept keep(@RequestParam("path") String path) {
+    KeptPath keep(@RequestParam("path") String path) {
         return applyChange(() -> keptFiles.protect(path));
     }
 
     /** Removes the protection of a path, so that the rules apply to it again. */
     @DeleteMapping("/api/sweeps/kept")
-    Kept release(@RequestParam("path") String path) {
+    KeptPath release(@RequestParam("path") String path) {
         return applyChange(() -> keptFiles.unprotect(path));
     }
 
@@ -103,16 +103,16 @@ public final class SweepController {
      *
      * @param path relative to AION's home
      */
-    record Kept(String path) {}
+    record KeptPath(String path) {}
 
     /** Adds or removes a protected path, and returns the normalized path. */
     private interface Change {
         String apply() throws KeptPathException, IOException;
     }
 
-    private static Kept applyChange(Change change) {
+    private static KeptPath applyChange(Change change) {
         try {
-            return new Kept(change.apply());
+            return new KeptPath(change.apply());
         } catch (KeptPathException e) {
             throw ProblemException.badRequest(String.valueOf(e.getMessage()));
         } catch (IOException e) {

@@ -121,7 +121,7 @@ public final class Eraser implements AutoCloseable {
     }
 
     /** Returns the status of each microservice that has a retention period. */
-    public List<Term> retentionStatuses() {
+    public List<RetentionStatus> retentionStatuses() {
         return retention.statuses();
     }
 

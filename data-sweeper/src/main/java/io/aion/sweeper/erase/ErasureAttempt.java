@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  */
 final class ErasureAttempt {
 
-    private static final String OLD_FILES_NOTE = "files that only kanban from before ";
+    private static final String OLD_FILES_NOTE_PREFIX = "files that only kanban from before ";
 
     private final ErasureClient client;
     private final DataPaths dataPaths;
@@ -63,14 +63,14 @@ final class ErasureAttempt {
             FileEraser fileEraser,
             DataPaths dataPaths,
             ErasureNotices notices,
-            Erasure erasureId,
+            Erasure erasure,
             ErasureCriteria criteria) {
         this.notices = notices;
-        this.notifiedDevices = new TreeSet<>(erasureId.devices());
+        this.notifiedDevices = new TreeSet<>(erasure.devices());
         this.client = client;
         this.dataPaths = dataPaths;
-        this.erasureId = erasureId.id();
-        this.needsOldFilesNote = erasureId.remains().stream().noneMatch(note -> note.startsWith(OLD_FILES_NOTE));
+        this.erasureId = erasure.id();
+        this.needsOldFilesNote = erasure.remains().stream().noneMatch(note -> note.startsWith(OLD_FILES_NOTE_PREFIX));
         this.criteria = criteria;
         this.fileRun = fileEraser.startRun(criteria.dryRun());
         this.retryReasons = this.fileRun.retryReasons();
@@ -157,7 +157,7 @@ final class ErasureAttempt {
                     LogCalls.SearchResponse.class);
             Instant logStart = page.begin();
             if (needsOldFilesNote && logStart != null) {
-                unerasable.add(OLD_FILES_NOTE + logStart.truncatedTo(ChronoUnit.SECONDS)
+                unerasable.add(OLD_FILES_NOTE_PREFIX + logStart.truncatedTo(ChronoUnit.SECONDS)
                         + " name: the log begins there; for older files use 'aionctl erase service'");
             }
             for (List<Item> batch : ErasureCriteria.batches(page.kanban())) {

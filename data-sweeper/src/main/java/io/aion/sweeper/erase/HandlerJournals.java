@@ -81,11 +81,11 @@ record HandlerJournals(Path dataFolder) {
         try (FileChannel file = FileChannel.open(folder.resolve("journal"), READ, WRITE, LinkOption.NOFOLLOW_LINKS)) {
             JournalContents contents = new JournalContents(matcher);
             contents.read(file);
-            if (!criteria.dryRun() && !contents.sent.isEmpty()) {
+            if (!criteria.dryRun() && !contents.sentBodies.isEmpty()) {
                 // Sync before overwriting. If a power cut lost the record that marks an output as sent, the client
                 // would send the overwritten output again.
                 file.force(true);
-                for (OutputBody body : contents.sent) {
+                for (OutputBody body : contents.sentBodies) {
                     ByteBuffer text = ByteBuffer.allocate(body.length());
                     file.read(text, body.position());
                     file.write(ByteBuffer.wrap(redact(text.array())), body.position());
@@ -133,7 +133,7 @@ record HandlerJournals(Path dataFolder) {
 
         private final Predicate<String> matcher;
         private final Map<String, List<OutputBody>> unsentById = new HashMap<>();
-        private final List<OutputBody> sent = new ArrayList<>();
+        private final List<OutputBody> sentBodies = new ArrayList<>();
         /** Whether the handler's state or timers contain matching data, which this class can't erase. */
         private boolean hasMatchInState;
 
@@ -165,19 +165,19 @@ record HandlerJournals(Path dataFolder) {
          */
         private void onString(JsonParser in, List<OutputBody> recordBodies) {
             // The offset of the string's content, after the opening quote.
-            long begin = in.currentTokenLocation().getByteOffset() + 1;
+            long contentOffset = in.currentTokenLocation().getByteOffset() + 1;
             String text = in.getString();
             String path = in.streamReadContext().pathAsPointer().toString();
             if (path.startsWith("/state/") || path.startsWith("/timers/")) {
                 hasMatchInState = hasMatchInState || matcher.test(in.currentName()) || matcher.test(text);
             } else if (path.equals("/unsent/id")) {
-                sent.addAll(requireNonNullElse(unsentById.put(text, recordBodies), List.of()));
+                sentBodies.addAll(requireNonNullElse(unsentById.put(text, recordBodies), List.of()));
             } else if (path.equals("/sent")) {
-                sent.addAll(requireNonNullElse(unsentById.remove(text), List.of()));
+                sentBodies.addAll(requireNonNullElse(unsentById.remove(text), List.of()));
             } else if (path.endsWith("/body") && text.contains("\"")) {
                 // A body is JSON text, and so contains quotes. A body without any has already been overwritten.
                 recordBodies.add(
-                        new OutputBody(begin, (int) (in.currentLocation().getByteOffset() - 1 - begin), matcher.test(text)));
+                        new OutputBody(contentOffset, (int) (in.currentLocation().getByteOffset() - 1 - contentOffset), matcher.test(text)));
             }
         }
     }

@@ -27,6 +27,6 @@ public enum PersonalDataService {
 
     /** Resolves the address of a service. In all-in-one mode, the result is empty until the web server has started. */
     public interface Addresses {
-        Optional<URI> of(PersonalDataService target);
+        Optional<URI> of(PersonalDataService service);
     }
 }

@@ -55,16 +55,16 @@ final class RemoteErasure {
      * The kanban stay until all files are gone, because a retry could not find the files without the kanban.
      */
     private long eraseStaticKanban(ErasureCriteria criteria) throws IOException {
-        ErasureResponse preview = post(PersonalDataService.STATUS_KANBAN, ErasureCriteria.STATIC_KANBAN_PATH, criteria.asDryRun());
+        ErasureResponse dryRunResult = post(PersonalDataService.STATUS_KANBAN, ErasureCriteria.STATIC_KANBAN_PATH, criteria.asDryRun());
         boolean allFilesDeleted = true;
-        for (String path : dataPaths.pathsOf(Kanban.empty().withFiles(RuleScope.DATA, preview.files()), "")) {
+        for (String path : dataPaths.pathsOf(Kanban.empty().withFiles(RuleScope.DATA, dryRunResult.files()), "")) {
             // Never delete an instance's whole folder, even if a kanban names it.
             allFilesDeleted &= !DataPaths.isBelowInstance(path) || fileRun.erasePath(path);
         }
         // Report files outside the data folder, where AION deletes nothing.
-        fileRun.addUnerasable(dataPaths.noteIfOutsideData("", preview.files()));
+        fileRun.addUnerasable(dataPaths.noteIfOutsideData("", dryRunResult.files()));
         if (criteria.dryRun()) {
-            return preview.gone();
+            return dryRunResult.gone();
         }
         return allFilesDeleted
                 ? post(PersonalDataService.STATUS_KANBAN, ErasureCriteria.STATIC_KANBAN_PATH, criteria).gone()

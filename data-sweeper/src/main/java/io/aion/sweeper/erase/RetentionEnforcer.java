@@ -26,7 +26,7 @@ final class RetentionEnforcer {
     private final ErasureClient client;
     private final DataPaths dataPaths;
     private final Clock clock;
-    private volatile Map<String, Term> statuses = Map.of();
+    private volatile Map<String, RetentionStatus> statuses = Map.of();
 
     RetentionEnforcer(FormerServices formerServices, FileEraser fileEraser, ErasureClient client, DataPaths dataPaths, Clock clock) {
         this.formerServices = formerServices;
@@ -37,7 +37,7 @@ final class RetentionEnforcer {
     }
 
     /** Returns the status of each microservice that has a retention period. */
-    List<Term> statuses() {
+    List<RetentionStatus> statuses() {
         return List.copyOf(statuses.values());
     }
 
@@ -47,7 +47,7 @@ final class RetentionEnforcer {
      */
     void enforce(ServicesFile services) {
         dataPaths.refresh();
-        Map<String, Term> updated = new TreeMap<>();
+        Map<String, RetentionStatus> updated = new TreeMap<>();
         formerServices.update(services, trustedNow())
                 .forEach((service, data) ->
                         data.keep().ifPresent(retention -> updated.put(service, enforce(service, data, retention))));
@@ -63,7 +63,7 @@ final class RetentionEnforcer {
      * Erases one microservice's expired data, and returns the new status. This covers its files, its logged kanban, the
      * copies in AION's other services, and the outputs in its {@linkplain HandlerJournals journals}.
      */
-    private Term enforce(String service, PersonalData data, Duration retention) {
+    private RetentionStatus enforce(String service, PersonalData data, Duration retention) {
         SweepTime now = fileEraser.now();
         FileEraser.ErasureRun run = fileEraser.startRun(false);
         boolean[] hasFiles = {false};
@@ -89,8 +89,8 @@ final class RetentionEnforcer {
         if (!hasFiles[0] && run.retryReasons().count() == 0) {
             formerServices.forgetIfExpired(service, trustedNow());
         }
-        Term previous = statuses.get(service);
-        return new Term(
+        RetentionStatus previous = statuses.get(service);
+        return new RetentionStatus(
                 service,
                 retention.toSeconds(),
                 remote.counts(kanbanCount[0]).plus(previous == null ? ErasedCounts.ZERO : previous.gone()),

@@ -187,17 +187,17 @@ public final class TreeWalker<F> {
      * Walks the tree.
      *
      * @param root the top folder. Links in this path are followed, because the operator created them
-     * @param name the root's path as reported to the visitor
+     * @param rootPath the root's path as reported to the visitor
      */
-    public void walk(Path root, String name) {
+    public void walk(Path root, String rootPath) {
         try (OpenFolder folder = opener.open(root);
                 DeletionThreads threads = new DeletionThreads()) {
             rootDevice = folder.id().device();
-            visitFolder(folder, name, 0, threads);
+            visitFolder(folder, rootPath, 0, threads);
         } catch (NoSuchFileException e) {
             // The root does not exist yet.
         } catch (IOException e) {
-            visitor.onUnreadable(name, reason(e, ACCESS_DENIED));
+            visitor.onUnreadable(rootPath, reason(e, ACCESS_DENIED));
         }
     }
 
@@ -259,8 +259,8 @@ public final class TreeWalker<F> {
             }
         }
         for (Subfolder child : subfolders) {
-            String name = path + "/" + folder.name(child.index());
-            F childContext = descend(folder, child, name, depth + 1, threads);
+            String childPath = path + "/" + folder.name(child.index());
+            F childContext = descend(folder, child, childPath, depth + 1, threads);
             if (childContext != null && visitor.shouldDeleteIfEmpty(childContext, child.writtenAt())) {
                 // Fails harmlessly if the folder is not empty, even if a file has just arrived.
                 threads.delete(folder, new int[] {child.index()}, 1, visitor.shouldThrottle());

@@ -102,9 +102,9 @@ final class OriginalKeys {
         return new WholeNumber(min, MAX_MILLIS, "it is in milliseconds", 1);
     }
 
-    private static Key suffixes(String name) {
+    private static Key suffixes(String keyName) {
         return Key.of(
-                name,
+                keyName,
                 new ListOf(SUFFIX, MAX_ITEMS, "[jpg, png]"),
                 "none",
                 "how the names of the files end",
@@ -172,11 +172,11 @@ final class OriginalKeys {
                 .toList();
     }
 
-    private static Stream<SweepRule> toExclusionRules(Fields exception) {
-        List<String> fileSuffixes = new ArrayList<>(suffixes(exception));
-        fileSuffixes.addAll(list(exception, "fileName"));
-        String service = text(exception, "microservice").orElse("");
-        String ruleName = "line " + exception.position().line() + ": " + EXCLUSIONS_KEY + (service.isEmpty() ? "" : " " + service);
+    private static Stream<SweepRule> toExclusionRules(Fields exclusion) {
+        List<String> fileSuffixes = new ArrayList<>(suffixes(exclusion));
+        fileSuffixes.addAll(list(exclusion, "fileName"));
+        String service = text(exclusion, "microservice").orElse("");
+        String ruleName = "line " + exclusion.position().line() + ": " + EXCLUSIONS_KEY + (service.isEmpty() ? "" : " " + service);
         NamePattern pattern = NamePattern.ofSuffixes("", fileSuffixes);
         if (service.isEmpty()) {
             return Stream.of(SweepRule.protecting(ruleName, new RuleScope.Folder(RuleScope.DATA), pattern));

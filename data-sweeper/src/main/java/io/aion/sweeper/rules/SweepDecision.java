@@ -40,13 +40,13 @@ public final class SweepDecision {
     /**
      * Starts a decision.
      *
-     * @param ruleStates all rules; other methods refer to them by index
+     * @param rules all rules; other methods refer to them by index
      * @param isDue selects the rules that apply in this sweep
      * @param spaceToFree the space to free because the disk is full
      */
-    public SweepDecision(List<SweepRule> ruleStates, IntPredicate isDue, SpaceToFree spaceToFree, SweepTime now) {
-        for (int i = 0; i < ruleStates.size(); i++) {
-            this.ruleStates.add(new RuleState(ruleStates.get(i), isDue.test(i)));
+    public SweepDecision(List<SweepRule> rules, IntPredicate isDue, SpaceToFree spaceToFree, SweepTime now) {
+        for (int i = 0; i < rules.size(); i++) {
+            this.ruleStates.add(new RuleState(rules.get(i), isDue.test(i)));
         }
         this.spaceToFree = spaceToFree;
         this.now = now;

@@ -54,10 +54,10 @@ public final class SweepTimetable {
         return IntStream.range(0, rules.size())
                 .filter(index -> rules.get(index).limits().hasAny())
                 .filter(index -> switch (rules.get(index).schedule()) {
-                    case SweepSchedule.FixedDelay(Duration pause) ->
+                    case SweepSchedule.FixedDelay(Duration delay) ->
                         !monotonicNow.isBefore(lastRun.getOrDefault(rules.get(index), Instant.MIN)
-                                .plus(pause));
-                    case SweepSchedule.Daily(LocalTime at) -> hasPassed(at, since, wallNow);
+                                .plus(delay));
+                    case SweepSchedule.Daily(LocalTime timeOfDay) -> hasPassed(timeOfDay, since, wallNow);
                 })
                 .boxed()
                 .collect(Collectors.toUnmodifiableSet());

@@ -77,9 +77,9 @@ public final class DiskWatch implements AutoCloseable {
      *
      * @param sweeps the recent sweeps, newest first
      */
-    public synchronized Disks disks(List<Swept> sweeps) {
+    public synchronized Disks disks(List<SweepResult> sweeps) {
         List<Disk> disks =
-                volumes().stream().map(volume -> toView(volume, sweeps)).toList();
+                volumes().stream().map(volume -> toDisk(volume, sweeps)).toList();
         return new Disks(settings.fullPercent(), settings.targetPercent(), disks);
     }
 
@@ -88,7 +88,7 @@ public final class DiskWatch implements AutoCloseable {
      *
      * @param sweeps the recent sweeps, newest first
      */
-    public double secondsUntilFull(List<Swept> sweeps) {
+    public double secondsUntilFull(List<SweepResult> sweeps) {
         return disks(sweeps).disks().stream()
                 .flatMap(disk -> Stream.ofNullable(disk.hoursUntilFull()))
                 .mapToDouble(hours -> hours * 3600)
@@ -112,7 +112,7 @@ public final class DiskWatch implements AutoCloseable {
         }
     }
 
-    private Disk toView(Volume volume, List<Swept> sweeps) {
+    private Disk toDisk(Volume volume, List<SweepResult> sweeps) {
         DiskUsage usage = volume.usage();
         DiskTrend trend = trendsByFolders.getOrDefault(volume.folders(), new DiskTrend());
         OptionalDouble hours = didLastSweepFreeEnough(usage, sweeps) ? OptionalDouble.empty() : trend.hoursUntilFull();
@@ -131,10 +131,10 @@ public final class DiskWatch implements AutoCloseable {
      * Returns whether the last sweep of a full disk freed enough, so that the next sweep is expected to succeed too.
      * Enough is half of the space between the two thresholds: with 80% and 70%, that is 5% of the disk.
      */
-    private boolean didLastSweepFreeEnough(DiskUsage usage, List<Swept> sweeps) {
+    private boolean didLastSweepFreeEnough(DiskUsage usage, List<SweepResult> sweeps) {
         double minFreedFraction = (settings.fullPercent() - settings.targetPercent()) / 100 / 2;
         return sweeps.stream()
-                .filter(sweep -> sweep.cause() == Swept.Cause.full)
+                .filter(sweep -> sweep.cause() == SweepResult.Cause.full)
                 .findFirst()
                 .filter(sweep -> sweep.bytes() >= minFreedFraction * usage.totalBytes()
                         || (usage.totalInodes() > 0 && sweep.files() >= minFreedFraction * usage.totalInodes()))

@@ -218,8 +218,8 @@ public final class FileEraser {
 
         @Override
         public @Nullable FolderContext enter(String folder) {
-            boolean isOnOrBelowPath = isInTarget(folder) || targetPath.startsWith(folder + "/");
-            return isOnOrBelowPath && !RuleSet.isNeededByAion(folder)
+            boolean isInOrAboveTarget = isInTarget(folder) || targetPath.startsWith(folder + "/");
+            return isInOrAboveTarget && !RuleSet.isNeededByAion(folder)
                     ? new FolderContext(
                             folder, keptFiles.protectsFolder(folder), keptFiles.protectedNamesIn(folder), run.inUseChecker.usageOf(folder))
                     : null;

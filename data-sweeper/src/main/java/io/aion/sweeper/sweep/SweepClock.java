@@ -71,7 +71,7 @@ final class SweepClock {
         this.jumpSavedAtFile = new AtomicFile(TrustedTimeFiles.sweeperFile(dataFolder).resolveSibling("doubted"));
         this.clock = clock;
         this.steadyClock = steadyClock;
-        Optional<TrustedClock.UntrustedJump> pendingJump = jumpSavedAtFile.lastModified().map(date -> new TrustedClock.UntrustedJump(date, storedJumpDuration()));
+        Optional<TrustedClock.UntrustedJump> pendingJump = jumpSavedAtFile.lastModified().map(savedAt -> new TrustedClock.UntrustedJump(savedAt, storedJumpDuration()));
         this.trustedTime = TrustedClock.forPlausibleDates(trustedTimeFile.lastModified().or(unsetClockFile::lastModified), pendingJump, steadyClock.now());
         this.unsetClockTime = new TrustedClock(unsetClockFile.lastModified(), pendingJump, steadyClock.now());
         // Sample the clock now, because a time server may set it before the first sweep.

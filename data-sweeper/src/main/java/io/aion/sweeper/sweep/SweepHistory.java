@@ -17,28 +17,28 @@ final class SweepHistory {
     private static final int MAX_SWEEPS = 150;
 
     private final AtomicFile file;
-    private final Deque<Swept> sweeps = new ArrayDeque<>();
+    private final Deque<SweepResult> sweeps = new ArrayDeque<>();
 
     SweepHistory(AtomicFile file) {
         this.file = file;
         try {
-            file.read().lines().limit(MAX_SWEEPS).forEach(line -> Swept.parseLine(line).ifPresent(sweeps::addLast));
+            file.read().lines().limit(MAX_SWEEPS).forEach(line -> SweepResult.parseLine(line).ifPresent(sweeps::addLast));
         } catch (IOException e) {
             log.warn("the earlier sweeps can't be read: {}", e.toString());
         }
     }
 
-    synchronized List<Swept> all() {
+    synchronized List<SweepResult> all() {
         return List.copyOf(sweeps);
     }
 
-    synchronized void add(Swept sweep) {
+    synchronized void add(SweepResult sweep) {
         sweeps.addFirst(sweep);
         if (sweeps.size() > MAX_SWEEPS) {
             sweeps.removeLast();
         }
         try {
-            file.write(sweeps.stream().map(Swept::toLine).collect(Collectors.joining("\n", "", "\n")));
+            file.write(sweeps.stream().map(SweepResult::toLine).collect(Collectors.joining("\n", "", "\n")));
         } catch (IOException e) {
             log.debug("the sweeps were not written down", e);
         }

@@ -13,7 +13,7 @@ import java.util.List;
  * @param note further information for the user; usually empty
  */
 public record SweepPlan(
-        List<Fullness> disks, List<Line> files, List<String> faults, List<String> troubles, String note) {
+        List<DiskUsage> disks, List<Line> files, List<String> faults, List<String> troubles, String note) {
 
     /**
      * The usage of a disk.
@@ -23,7 +23,7 @@ public record SweepPlan(
      * @param usedInodesPercent percentage of used inodes
      * @param freeBytes the available bytes
      */
-    public record Fullness(List<String> folders, double usedPercent, double usedInodesPercent, long freeBytes) {}
+    public record DiskUsage(List<String> folders, double usedPercent, double usedInodesPercent, long freeBytes) {}
 
     /**
      * A group of files with the same rule and verdict.

@@ -26,7 +26,7 @@ final class SweepTally {
     /** Limits the distinct in-use reasons, so that the plan stays readable with hundreds of microservices. */
     private static final int MAX_USE_REASONS = 50;
 
-    private final Map<LineKey, LineTotals> counts = new LinkedHashMap<>();
+    private final Map<LineKey, LineTotals> totalsByLine = new LinkedHashMap<>();
     private final List<String> failureMessages = new ArrayList<>();
     private long deletedFiles;
     private long deletedBytes;
@@ -65,7 +65,7 @@ final class SweepTally {
         matchedRules.add(matchingRule);
         // Beyond the limit, a new reason is dropped, and the line shows the verdict's general reason.
         String shownReason = useReasons.contains(useReason) || (useReasons.size() < MAX_USE_REASONS && useReasons.add(useReason)) ? useReason : "";
-        LineTotals totals = counts.computeIfAbsent(new LineKey(decidingRule, verdict, shownReason), key -> new LineTotals());
+        LineTotals totals = totalsByLine.computeIfAbsent(new LineKey(decidingRule, verdict, shownReason), key -> new LineTotals());
         totals.files++;
         totals.bytes += size;
         if (totals.examplePath.isEmpty()) {
@@ -135,7 +135,7 @@ final class SweepTally {
     }
 
     private Stream<SweepPlan.Line> linesWithFiles(List<String> ruleNames) {
-        return counts.entrySet().stream()
+        return totalsByLine.entrySet().stream()
                 .sorted(Comparator.comparing((Map.Entry<LineKey, LineTotals> entry) ->
                                 !entry.getKey().verdict().isDeletion())
                         .thenComparingInt(entry -> entry.getKey().rule())

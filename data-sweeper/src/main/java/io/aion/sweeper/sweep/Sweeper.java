@@ -121,10 +121,10 @@ public final class Sweeper implements AutoCloseable {
     }
 
     /** Runs a sweep with all rules now. */
-    public Future<Swept> sweep() {
+    public Future<SweepResult> sweep() {
         return executor.submit(() -> {
             rulesSource.reload();
-            Swept result = runSweep(Swept.Cause.asked, currentRuleSet(), rule -> true, scanVolumes(), sweepClock.now());
+            SweepResult result = runSweep(SweepResult.Cause.asked, currentRuleSet(), rule -> true, scanVolumes(), sweepClock.now());
             rulesSource.save();
             return result;
         });
@@ -137,13 +137,13 @@ public final class Sweeper implements AutoCloseable {
      * @param recursive whether to include subfolders
      * @param excluded names of the files to keep
      */
-    public Future<Swept> emptyFolder(String folder, boolean recursive, NamePattern excluded) {
+    public Future<SweepResult> emptyFolder(String folder, boolean recursive, NamePattern excluded) {
         return executor.submit(() -> {
             rulesSource.reload();
             RuleSet ruleSet = RuleSet.forEmptyingFolder(
                     folder, recursive, excluded, rulesSource.rules(), settings.payloadMinAge(), settings.minAge());
             List<Volume> volumes = scanVolumes().stream().map(Volume::withoutSpaceToFree).toList();
-            return runSweep(Swept.Cause.asked, ruleSet, rule -> rule < ruleSet.userRuleCount(), volumes, sweepClock.now());
+            return runSweep(SweepResult.Cause.asked, ruleSet, rule -> rule < ruleSet.userRuleCount(), volumes, sweepClock.now());
         });
     }
 
@@ -155,7 +155,7 @@ public final class Sweeper implements AutoCloseable {
     }
 
     /** Returns the most recent sweeps, newest first. */
-    public List<Swept> history() {
+    public List<SweepResult> history() {
         return history.all();
     }
 
@@ -219,10 +219,10 @@ public final class Sweeper implements AutoCloseable {
     }
 
     private void sweepFullDisk(RuleSet ruleSet, List<Volume> volumes, SweepTime now, double usedPercent) {
-        Swept result = runSweep(Swept.Cause.full, ruleSet, rule -> true, volumes, now);
+        SweepResult result = runSweep(SweepResult.Cause.full, ruleSet, rule -> true, volumes, now);
         // Pause for at least ten times the sweep's duration, so that sweeps do not keep the disk busy.
-        Duration minPause = Duration.ofMillis(Math.max(settings.fullDiskPause().toMillis(), 10 * result.millis()));
-        fullDiskPause.start(usedPercent, steadyClock.now().plus(minPause));
+        Duration pause = Duration.ofMillis(Math.max(settings.fullDiskPause().toMillis(), 10 * result.millis()));
+        fullDiskPause.start(usedPercent, steadyClock.now().plus(pause));
         if (result.files() == 0 && !wasUnableToFreeSpace) {
             log.warn("the disk of {} is full, and no file may go; 'aionctl sweep plan' says why", home);
         }
@@ -233,15 +233,15 @@ public final class Sweeper implements AutoCloseable {
         Set<Integer> dueRules = timetable.dueRules(ruleSet.rules().subList(0, ruleSet.userRuleCount()), clock.instant(), steadyClock.now());
         if (!dueRules.isEmpty()) {
             List<Volume> withoutSpaceToFree = volumes.stream().map(Volume::withoutSpaceToFree).toList();
-            runSweep(Swept.Cause.rule, ruleSet, dueRules::contains, withoutSpaceToFree, now);
+            runSweep(SweepResult.Cause.rule, ruleSet, dueRules::contains, withoutSpaceToFree, now);
         }
     }
 
-    private Swept runSweep(Swept.Cause cause, RuleSet ruleSet, IntPredicate isDue, List<Volume> volumes, SweepTime now) {
+    private SweepResult runSweep(SweepResult.Cause cause, RuleSet ruleSet, IntPredicate isDue, List<Volume> volumes, SweepTime now) {
         Instant monotonicStart = steadyClock.now();
         Instant startedAt = clock.instant();
         // A sweep of a full disk passes 0 as fullSpeedPercent, so it is never throttled.
-        SweepTally tally = newRun(ruleSet, isDue, now, readDatabasePaths(ruleSet, isDue), cause == Swept.Cause.full ? 0 : settings.fullPercent())
+        SweepTally tally = newRun(ruleSet, isDue, now, readDatabasePaths(ruleSet, isDue), cause == SweepResult.Cause.full ? 0 : settings.fullPercent())
                 .run(SweepPass.Purpose.DELETE, volumes);
         timetable.markRun(
                 IntStream.range(0, ruleSet.userRuleCount())
@@ -253,12 +253,12 @@ public final class Sweeper implements AutoCloseable {
         deletedFiles.addAndGet(tally.deletedFiles());
         deletedBytes.addAndGet(tally.deletedBytes());
         long millis = Duration.between(monotonicStart, steadyClock.now()).toMillis();
-        Swept result = new Swept(startedAt, cause, tally.deletedFiles(), tally.deletedBytes(), millis, tally.failureCount(), tally.failureMessages());
+        SweepResult result = new SweepResult(startedAt, cause, tally.deletedFiles(), tally.deletedBytes(), millis, tally.failureCount(), tally.failureMessages());
         report(result);
         return result;
     }
 
-    private void report(Swept result) {
+    private void report(SweepResult result) {
         if (result.belongsInHistory()) {
             history.add(result);
         }
@@ -294,7 +294,7 @@ public final class Sweeper implements AutoCloseable {
         DatabasePaths databasePaths = readDatabasePaths(ruleSet, rule -> true);
         SweepTally tally = newRun(ruleSet, rule -> true, now, databasePaths, settings.fullPercent()).run(SweepPass.Purpose.PLAN, volumes);
         return new SweepPlan(
-                volumes.stream().map(Volume::toView).toList(),
+                volumes.stream().map(Volume::toFullness).toList(),
                 tally.planLines(ruleSet.rules().stream().map(SweepRule::name).toList(), ruleSet.userRuleCount()),
                 rulesSource.faults().stream().map(Fault::toString).toList(),
                 tally.failureMessages(),

@@ -83,8 +83,8 @@ record Volume(List<String> folders, DiskUsage usage, SpaceToFree spaceToFree, Li
         return new Volume(folders, usage, SpaceToFree.NONE, links);
     }
 
-    SweepPlan.Fullness toView() {
-        return new SweepPlan.Fullness(folders, roundToTenth(usage.usedBytesPercent()), roundToTenth(usage.usedInodesPercent()), usage.freeBytes());
+    SweepPlan.DiskUsage toFullness() {
+        return new SweepPlan.DiskUsage(folders, roundToTenth(usage.usedBytesPercent()), roundToTenth(usage.usedInodesPercent()), usage.freeBytes());
     }
 
     private static double roundToTenth(double percent) {

@@ -182,9 +182,9 @@ final class KanbanLogWatch implements LogHandler, AutoCloseable {
     }
 
     /** Records the kanban that an entry reports as handled, and the files that the entry's own kanban needs. */
-    private void track(LogEntry entry, boolean mayHaveFiles, boolean caughtUp) {
+    private void track(LogEntry entry, boolean mayHaveFiles, boolean wasCaughtUp) {
         LogEntryFacts facts = LogEntryFacts.read(entry);
-        Set<Integer> queueIds = state.onEntry(facts, !caughtUp);
+        Set<Integer> queueIds = state.onEntry(facts, !wasCaughtUp);
         if (!queueIds.isEmpty() && mayHaveFiles) {
             // This accesses the disk, so it runs outside QueuedKanbanState's lock.
             Map<String, Long> writeTimes = LogEntryFacts.decodeKanban(entry)

@@ -118,10 +118,10 @@ final class QueuedKanbanState {
      * @param writeTimes the write time of each file, by path; see {@link DataPaths#writeTimesOf}
      */
     synchronized void addQueued(String id, Map<String, Long> writeTimes, Set<Integer> queueIds) {
-        writeTimes.forEach((file, writtenAt) -> {
+        writeTimes.forEach((path, writtenAt) -> {
             long graceMillis = LastUses.remainingGraceMillis(writtenAt, clock.millis(), jumpDetector.uptimeMillis());
-            for (int queue : queueIds) {
-                if (!index.add(id, PathHash.of(file), queue, monotonicMillis(), graceMillis)) {
+            for (int queueId : queueIds) {
+                if (!index.add(id, PathHash.of(path), queueId, monotonicMillis(), graceMillis)) {
                     markUnseen();
                 }
             }

@@ -111,7 +111,7 @@ class RetentionEnforcerTest {
         RetentionEnforcer terms = terms(new KeptFiles(home, new AtomicFile(home.resolve("Data/.sweeper/kept"))));
         former.update(services("{door: {personalData: {keep: 1h}}}"), start);
         terms.enforce(services("{gate: {renamedFrom: door}}"));
-        assertThat(terms.statuses()).extracting(Term::service).contains("door");
+        assertThat(terms.statuses()).extracting(RetentionStatus::service).contains("door");
         assertThat(home.resolve("Data/door_1/x")).doesNotExist();
     }
 
@@ -165,8 +165,8 @@ class RetentionEnforcerTest {
                         "plain_1/e",
                         "unsaid_1/g",
                         "unsure_1/f");
-        Term camera = terms.statuses().getFirst();
-        assertThat(terms.statuses()).extracting(Term::service).containsExactly("camera", "door", "unsaid", "unsure");
+        RetentionStatus camera = terms.statuses().getFirst();
+        assertThat(terms.statuses()).extracting(RetentionStatus::service).containsExactly("camera", "door", "unsaid", "unsure");
         assertThat(terms.statuses().getLast().waits()).anyMatch(reason -> reason.startsWith("all files of unsure stay"));
         assertThat(camera.gone().files()).isEqualTo(2);
         assertThat(camera.waits())

@@ -34,7 +34,7 @@ class ClockTest {
 
     private final SetClock clock = new SetClock();
 
-    private Swept sweep(Sweeper sweeper) throws Exception {
+    private SweepResult sweep(Sweeper sweeper) throws Exception {
         return sweeper.sweep().get(50, TimeUnit.SECONDS);
     }
 

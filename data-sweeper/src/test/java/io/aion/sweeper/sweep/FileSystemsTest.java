@@ -32,7 +32,7 @@ class FileSystemsTest {
         return Sweepers.of(home, CALM, Clock.offset(Clock.systemUTC(), Duration.ofDays(30)));
     }
 
-    private static Swept sweep(Sweeper sweeper) throws Exception {
+    private static SweepResult sweep(Sweeper sweeper) throws Exception {
         return sweeper.sweep().get(50, TimeUnit.SECONDS);
     }
 
@@ -53,7 +53,7 @@ class FileSystemsTest {
             try (Sweeper sweeper = sweeper()) {
                 assertThat(Mounts.run("mount", "-o", "remount,ro", data.toString()))
                         .isTrue();
-                Swept swept = sweep(sweeper);
+                SweepResult swept = sweep(sweeper);
                 assertThat(swept.files()).isZero();
                 assertThat(swept.troubles()).first().asString().contains("can't be deleted", "read-only");
                 assertThat(Mounts.run("mount", "-o", "remount,rw", data.toString()))
@@ -79,7 +79,7 @@ class FileSystemsTest {
             try (Sweeper sweeper = sweeper();
                     RandomAccessFile card = new RandomAccessFile(image.toFile(), "rw")) {
                 card.setLength(0);
-                Swept swept = sweep(sweeper);
+                SweepResult swept = sweep(sweeper);
                 assertThat(swept.files()).isZero();
                 assertThat(swept.troubles()).first().asString().contains("Data", "the disk");
                 mounts.unmount(data);

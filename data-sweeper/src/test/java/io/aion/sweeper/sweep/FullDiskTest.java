@@ -151,7 +151,7 @@ class FullDiskTest {
             assertThat(new DiskMeter(home).usage().freeInodes()).isZero();
         }
         try (Sweeper sweeper = sweeper()) {
-            Swept swept = sweeper.sweep().get(50, TimeUnit.SECONDS);
+            SweepResult swept = sweeper.sweep().get(50, TimeUnit.SECONDS);
             assertThat(swept.files()).isBetween(300L, 310L);
             assertThat(new DiskMeter(home).usage().usedInodesPercent()).isBetween(69.0, 71.0);
             assertThat(sweeper.history()).hasSize(1);

@@ -32,7 +32,7 @@ record SweepScene(Path home) {
         return new KeptFiles(home, new AtomicFile(home.resolve("Data/.sweeper/kept")));
     }
 
-    Swept sweep() throws Exception {
+    SweepResult sweep() throws Exception {
         try (Sweeper sweeper = Sweepers.of(home, CALM, LATER)) {
             return sweeper.sweep().get(50, TimeUnit.SECONDS);
         }

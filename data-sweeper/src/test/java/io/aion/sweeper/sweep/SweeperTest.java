@@ -95,7 +95,7 @@ class SweeperTest {
         return Files.writeString(camera.resolve(name), "12345");
     }
 
-    private Swept sweep() throws Exception {
+    private SweepResult sweep() throws Exception {
         return sweeper.sweep().get(3, TimeUnit.MINUTES);
     }
 
@@ -260,7 +260,7 @@ class SweeperTest {
         file("open/a");
         Files.setPosixFilePermissions(camera.resolve("closed"), PosixFilePermissions.fromString("---------"));
         later(MONTH);
-        Swept swept = sweep();
+        SweepResult swept = sweep();
         Files.setPosixFilePermissions(camera.resolve("closed"), PosixFilePermissions.fromString("rwx------"));
         assertThat(swept.files()).isEqualTo(1);
         assertThat(swept.troubles()).singleElement().asString().contains("closed");

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param failed number of files and folders that could not be deleted or read
  * @param troubles some of these failures, with the reasons
  */
-public record Swept(Instant at, Cause cause, long files, long bytes, long millis, long failed, List<String> troubles) {
+public record SweepResult(Instant at, Cause cause, long files, long bytes, long millis, long failed, List<String> troubles) {
 
     /** The trigger of a sweep. */
     public enum Cause {
@@ -28,7 +28,7 @@ public record Swept(Instant at, Cause cause, long files, long bytes, long millis
         asked
     }
 
-    public Swept {
+    public SweepResult {
         at = at.truncatedTo(ChronoUnit.MILLIS);
         troubles = List.copyOf(troubles);
     }
@@ -49,10 +49,10 @@ public record Swept(Instant at, Cause cause, long files, long bytes, long millis
                 Long.toString(failed));
     }
 
-    static Optional<Swept> parseLine(String line) {
+    static Optional<SweepResult> parseLine(String line) {
         String[] parts = line.split("\t");
         try {
-            return Optional.of(new Swept(
+            return Optional.of(new SweepResult(
                     Instant.parse(parts[0]),
                     Cause.valueOf(parts[1]),
                     Long.parseLong(parts[2]),
