@@ -105,18 +105,18 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
                         + " MiB; give it a limit, or an order that an index has");
     }
 
-    private Stream<StoredDocument> findMatches(Document query, @Nullable IndexScan scan, boolean backwards) {
-        return findCandidates(scan, backwards).filter(stored -> documentMatchesQuery(stored.document(), query));
+    private Stream<StoredDocument> findMatches(Document query, @Nullable IndexScan scan, boolean isReversed) {
+        return findCandidates(scan, isReversed).filter(stored -> documentMatchesQuery(stored.document(), query));
     }
 
     /**
      * Streams the documents of an index scan. Without a scan, streams all documents in insertion order or its reverse.
      */
-    private Stream<StoredDocument> findCandidates(@Nullable IndexScan scan, boolean backwards) {
+    private Stream<StoredDocument> findCandidates(@Nullable IndexScan scan, boolean isReversed) {
         Stream<Long> positions;
         if (scan != null) {
             positions = scan.positions();
-        } else if (backwards) {
+        } else if (isReversed) {
             positions = IndexScan.stream(documents.cursor(documents.lastKey(), null, true));
         } else {
             positions = IndexScan.stream(documents.keyIterator(null));

@@ -66,8 +66,8 @@ final class StoreIndex extends Index<Long> {
         return index >= 0 ? index : -index - 1;
     }
 
-    Iterator<Long> positions(Range range, boolean backwards) {
-        var cursor = backwards
+    Iterator<Long> positions(Range range, boolean isReversed) {
+        var cursor = isReversed
                 ? entries.cursor(range.to(), range.from(), true)
                 : entries.cursor(range.from(), range.to(), false);
         return new Iterator<>() {
