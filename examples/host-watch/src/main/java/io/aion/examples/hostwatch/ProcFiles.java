@@ -66,9 +66,9 @@ final class ProcFiles {
     }
 
     /** Returns the bytes received and sent by every network interface, with keys such as {@code net.eth0.in}. */
-    static Map<String, Double> network(List<String> dev) {
+    static Map<String, Double> network(List<String> netDev) {
         Map<String, Double> bytes = new LinkedHashMap<>();
-        for (String line : dev) {
+        for (String line : netDev) {
             int colon = line.indexOf(':');
             if (colon > 0) {
                 String name = line.substring(0, colon).strip();

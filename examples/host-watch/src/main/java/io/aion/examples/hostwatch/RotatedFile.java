@@ -11,24 +11,24 @@ import java.nio.file.StandardOpenOption;
 final class RotatedFile {
 
     private final Path file;
-    private final long limitBytes;
+    private final long maxBytes;
     private final int maxRotatedFiles;
 
     /**
      * Creates the file's folder.
      *
-     * @param limitBytes the size at which the file is renamed to {@code <name>.1}
+     * @param maxBytes the size at which the file is renamed to {@code <name>.1}
      * @param maxRotatedFiles the number of rotated files to keep
      */
-    RotatedFile(Path file, long limitBytes, int maxRotatedFiles) throws IOException {
+    RotatedFile(Path file, long maxBytes, int maxRotatedFiles) throws IOException {
         this.file = file;
-        this.limitBytes = limitBytes;
+        this.maxBytes = maxBytes;
         this.maxRotatedFiles = maxRotatedFiles;
         Files.createDirectories(file.toAbsolutePath().getParent());
     }
 
     void append(String line) throws IOException {
-        if (Files.exists(file) && Files.size(file) >= limitBytes) {
+        if (Files.exists(file) && Files.size(file) >= maxBytes) {
             rotate();
         }
         Files.writeString(
