@@ -54,7 +54,7 @@ public final class DesiredFile implements DesiredState, PendingFile, AutoCloseab
     /** Whether the source still holds a text whose roll-out was rolled back. */
     private boolean isSourceRolledBack;
     /** The value of {@link FleetFacts#isRolledBack} at the last check. */
-    private boolean lastRollbackFlag;
+    private boolean wasRolledBack;
 
     private List<Worker> lastWorkers = List.of();
     private volatile Optional<Revision> newestRevision = Optional.empty();
@@ -223,18 +223,18 @@ public final class DesiredFile implements DesiredState, PendingFile, AutoCloseab
     }
 
     /** Previews the changes that a new file would make. */
-    public Applied preview(byte[] text) {
+    public ApplyResult preview(byte[] text) {
         byte[] content = ServicesText.toUtf8(text, maxBytes);
         SplitFile next = parse(content);
         if (next.masterFile().isEmpty()) {
-            return new Applied(false, next.faults());
+            return new ApplyResult(false, next.faults());
         }
         boolean isChanged = !Arrays.equals(content, validText);
         List<Fault> allFaults = new ArrayList<>(next.faults());
         allFaults.addAll(warningFinder.apply(next.withRenamesOf(current())));
         runningFile.edgesToDrain(next.masterFile().get()).ifPresent(movedEdges -> allFaults.add(movedEdges.warning()));
         FileFaults.masterOverwriteWarning(source.name(), validText).filter(_ -> isChanged).ifPresent(allFaults::addFirst);
-        return Applied.between(split, next, isChanged, allFaults);
+        return ApplyResult.between(split, next, isChanged, allFaults);
     }
 
     /**
@@ -243,7 +243,7 @@ public final class DesiredFile implements DesiredState, PendingFile, AutoCloseab
      *
      * @throws ApplyException if the file or its revision cannot be written, or the source is read-only
      */
-    public Applied apply(byte[] text) throws ApplyException {
+    public ApplyResult apply(byte[] text) throws ApplyException {
         return apply(text, current -> true, Author.UNKNOWN);
     }
 
@@ -253,16 +253,16 @@ public final class DesiredFile implements DesiredState, PendingFile, AutoCloseab
      * @param isExpectedText tests whether the current text is the one on which the new text is based
      * @throws ConcurrentChangeException if that test fails
      */
-    public synchronized Applied apply(byte[] text, Predicate<byte[]> isExpectedText, Author author) throws ApplyException {
+    public synchronized ApplyResult apply(byte[] text, Predicate<byte[]> isExpectedText, Author author) throws ApplyException {
         byte[] content = ServicesText.toUtf8(text, maxBytes);
         if (!isExpectedText.test(sourceText())) {
             throw new ConcurrentChangeException(source.name());
         }
-        Applied applied = preview(content);
+        ApplyResult applied = preview(content);
         if (applied.wasRejected()) {
             return applied;
         }
-        if (applied.changed() || Applied.containsError(faults)) {
+        if (applied.changed() || ApplyResult.containsError(faults)) {
             source.replace(content);
             // Applying a rolled-back file again requests a new roll-out.
             fleet.clearRollback(content);
@@ -323,10 +323,10 @@ public final class DesiredFile implements DesiredState, PendingFile, AutoCloseab
      * invalid, so that AION does not overwrite what the user wrote.
      */
     private void syncRollback() {
-        if (lastRollbackFlag == fleet.isRolledBack()) {
+        if (wasRolledBack == fleet.isRolledBack()) {
             return;
         }
-        lastRollbackFlag = !lastRollbackFlag;
+        wasRolledBack = !wasRolledBack;
         fleet.rollbackOf(validText).ifPresent(rollback -> {
             byte[] earlierText = rollback.earlierText().getBytes(StandardCharsets.UTF_8);
             SplitFile parsed = parseAccepted(earlierText);
@@ -380,7 +380,7 @@ public final class DesiredFile implements DesiredState, PendingFile, AutoCloseab
             log.error("{} has errors and changes nothing:\n  {}", location, FileFaults.format(parsed.faults()));
             return;
         }
-        if (Applied.removesAllMicroservices(split.overview(), parsed.overview())) {
+        if (ApplyResult.removesAllMicroservices(split.overview(), parsed.overview())) {
             faults = FileFaults.withRemovesAllWarning(faults, source.name(), split.overview());
         }
         if (!faults.isEmpty()) {

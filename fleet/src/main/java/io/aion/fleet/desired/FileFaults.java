@@ -17,7 +17,7 @@ final class FileFaults {
     /** aionctl recognises the warning by these words. */
     private static final String REMOVES_ALL_PREFIX = "THIS FILE ENDS EVERY MICROSERVICE THAT RAN BEFORE: ";
 
-    private static final int MAX_NAMES = 10;
+    private static final int MAX_LISTED_NAMES = 10;
 
     private FileFaults() {}
 
@@ -33,8 +33,8 @@ final class FileFaults {
      */
     static List<Fault> withRemovesAllWarning(List<Fault> faults, String fileName, ServicesFile before) {
         List<String> names = List.copyOf(before.microservices().keySet());
-        String nameList = String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMES)))
-                + (names.size() > MAX_NAMES ? ", ..." : "");
+        String nameList = String.join(", ", names.subList(0, Math.min(names.size(), MAX_LISTED_NAMES)))
+                + (names.size() > MAX_LISTED_NAMES ? ", ..." : "");
         Fault warning = new Fault(
                 Severity.WARNING, fileName, 1, 1, REMOVES_ALL_PREFIX + nameList, "if that was not meant: aionctl rollback");
         return Stream.concat(Stream.of(warning), faults.stream()).toList();

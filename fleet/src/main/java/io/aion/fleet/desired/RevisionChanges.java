@@ -26,11 +26,11 @@ public final class RevisionChanges {
         // The IDs are sorted newest first, so the next ID is the previous revision.
         return parseRevision(file, ids.get(index + 1))
                 .flatMap(
-                        oldFile -> newFile.map(next -> withWorkerChanges(Applied.between(oldFile, next, true, List.of()))));
+                        oldFile -> newFile.map(next -> withWorkerChanges(ApplyResult.between(oldFile, next, true, List.of()))));
     }
 
     /** Returns the changes on worker devices, followed by those on this device. Identical changes appear only once. */
-    private static List<Change> withWorkerChanges(Applied applied) {
+    private static List<Change> withWorkerChanges(ApplyResult applied) {
         Stream<Change> workerChanges = applied.workers().stream().flatMap(worker -> worker.changes().stream());
         return Stream.concat(workerChanges, applied.changes().stream()).distinct().toList();
     }

@@ -74,7 +74,7 @@ public final class ServicesText {
             return SplitFile.invalid(Stream.concat(lostWorkerErrors.stream(), otherFaults).toList());
         }
         // masterFile() is this device's part, and is empty if the whole file is invalid.
-        if (split.masterFile().isEmpty() || !Applied.containsError(split.faults())) {
+        if (split.masterFile().isEmpty() || !ApplyResult.containsError(split.faults())) {
             return split;
         }
         // Only the workers' files have errors. Accept the file if it is unchanged, or if those errors are not new.

@@ -34,10 +34,10 @@ final class HealthTally {
 
     private long totalDeadLettered;
     /** The time of the last new dead letter. The initial value is old enough to raise no alert. */
-    private long lastDeadLetterAt = -Troubles.ALERT_RETENTION_MS;
+    private long lastDeadLetterAtMs = -Troubles.ALERT_RETENTION_MS;
     private DeviceTrouble deadLetterAlert = PipelineTrouble.GIVES_UP.createAlert("", "");
     private DeviceTrouble worstAlert = HEALTHY;
-    private long worstAlertSince;
+    private long worstAlertSinceMs;
 
     /** Sums per-instance counters, allowing for resets when a process restarts. */
     private static final class InstanceSum {
@@ -74,9 +74,9 @@ final class HealthTally {
             countDeadLetters(facts, now);
         }
         List<DeviceTrouble> pipelineAlerts =
-                Troubles.pipelineAlerts(troubles, deadLetterAlert, deadLetterCount, now - lastDeadLetterAt);
+                Troubles.pipelineAlerts(troubles, deadLetterAlert, deadLetterCount, now - lastDeadLetterAtMs);
         DeviceTrouble worst = pipelineAlerts.isEmpty() ? HEALTHY : pipelineAlerts.getFirst();
-        worstAlertSince = worst.identity().equals(worstAlert.identity()) ? worstAlertSince : now;
+        worstAlertSinceMs = worst.identity().equals(worstAlert.identity()) ? worstAlertSinceMs : now;
         worstAlert = worst;
         return new WorkerHealth(
                 now,
@@ -86,7 +86,7 @@ final class HealthTally {
                 worst.subject(),
                 worst.text(),
                 worst.reason(),
-                now - worstAlertSince,
+                now - worstAlertSinceMs,
                 facts.board().waiting(),
                 Math.max(0, deadLetterCount),
                 facts.board().lost(),
@@ -124,7 +124,7 @@ final class HealthTally {
     private void countDeadLetters(HealthFacts facts, long now) {
         if (deadLetterCount >= 0 && facts.board().parked() > deadLetterCount) {
             totalDeadLettered += facts.board().parked() - deadLetterCount;
-            lastDeadLetterAt = now;
+            lastDeadLetterAtMs = now;
         }
         deadLetterCount = facts.board().parked();
         // The per-service counts may omit some dead letters. If none of them has grown, keep the previous alert: the

@@ -37,8 +37,8 @@ public final class HomeWatch {
     private final Supplier<ServicesFile> servicesFile;
     private final Optional<BlockDevice> disk;
     private final WriteHistory writeHistory = new WriteHistory();
-    private final Map<Notices.Notice, Long> firstSeenAt = new HashMap<>();
-    private long sampledAt = -SAMPLE_INTERVAL_MS;
+    private final Map<Notices.Notice, Long> firstSeenAtMs = new HashMap<>();
+    private long sampledAtMs = -SAMPLE_INTERVAL_MS;
 
     public HomeWatch(AionHome home, Supplier<ServicesFile> servicesFile) {
         this(home, servicesFile, BlockDevice.containing(watchedFolder(home), Path.of("/sys")));
@@ -58,15 +58,15 @@ public final class HomeWatch {
      * @param now milliseconds since startup
      */
     public synchronized void sample(long now) {
-        if (now - sampledAt < SAMPLE_INTERVAL_MS) {
+        if (now - sampledAtMs < SAMPLE_INTERVAL_MS) {
             return;
         }
-        sampledAt = now;
+        sampledAtMs = now;
         List<Notices.Notice> currentNotices = notices.readAll();
-        firstSeenAt.keySet().retainAll(currentNotices);
+        firstSeenAtMs.keySet().retainAll(currentNotices);
         for (Notices.Notice notice : currentNotices) {
             if (toTrouble(notice).kind().isEvent()
-                    && now - firstSeenAt.computeIfAbsent(notice, _ -> now) >= EVENT_RETENTION_MS) {
+                    && now - firstSeenAtMs.computeIfAbsent(notice, _ -> now) >= EVENT_RETENTION_MS) {
                 notices.remove(notice.name());
             }
         }

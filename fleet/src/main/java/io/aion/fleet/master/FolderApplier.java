@@ -1,6 +1,6 @@
 package io.aion.fleet.master;
 
-import io.aion.fleet.desired.Applied;
+import io.aion.fleet.desired.ApplyResult;
 import io.aion.fleet.desired.ApplyException;
 import io.aion.fleet.desired.Author;
 import io.aion.fleet.desired.DesiredFile;
@@ -55,7 +55,7 @@ public final class FolderApplier {
      *
      * @param uploadId the ID of the manifest that a client has uploaded; empty for none
      */
-    public Applied preview(byte[] text, String uploadId, boolean isRollback) throws IOException {
+    public ApplyResult preview(byte[] text, String uploadId, boolean isRollback) throws IOException {
         return withFileSteps(programApplier.preview(pinUpload(text, uploadId), isRollback), planFileSteps(text, uploadId, isRollback));
     }
 
@@ -65,13 +65,13 @@ public final class FolderApplier {
      *
      * @param isExpectedText tests whether the current text is the one on which the new text is based
      */
-    public synchronized Applied apply(
+    public synchronized ApplyResult apply(
             byte[] text, String uploadId, boolean isRollback, Predicate<byte[]> isExpectedText, Author author)
             throws ApplyException, IOException {
         byte[] pinnedText = pinUpload(text, uploadId);
         List<FileStep> steps = planFileSteps(text, uploadId, isRollback);
         if (!steps.isEmpty() && isExpectedText.test(desiredFile.sourceText())) {
-            Applied preview = programApplier.preview(pinnedText, isRollback);
+            ApplyResult preview = programApplier.preview(pinnedText, isRollback);
             if (preview.wasRejected()) {
                 return preview;
             }
@@ -134,7 +134,7 @@ public final class FolderApplier {
         return store.readManifest(manifestId).map(ProgramManifest::files).orElse(List.of());
     }
 
-    private static Applied withFileSteps(Applied applied, List<FileStep> steps) {
+    private static ApplyResult withFileSteps(ApplyResult applied, List<FileStep> steps) {
         List<Change> changes = new ArrayList<>(applied.changes());
         List<Fault> faults = new ArrayList<>(applied.faults());
         for (FileStep step : steps) {

@@ -1,6 +1,6 @@
 package io.aion.fleet.master;
 
-import io.aion.fleet.desired.Applied;
+import io.aion.fleet.desired.ApplyResult;
 import io.aion.fleet.desired.ApplyException;
 import io.aion.fleet.desired.Author;
 import io.aion.fleet.desired.DesiredFile;
@@ -47,7 +47,7 @@ public final class ProgramApplier {
      * @param isRollback whether the text is an earlier revision. If so, its pinned programs are used instead of the
      *     current folders
      */
-    public Applied preview(byte[] text, boolean isRollback) {
+    public ApplyResult preview(byte[] text, boolean isRollback) {
         PinnedText pinned = pin(text, isRollback ? PinMode.LEAVE : PinMode.PLAN);
         return withPinFaults(desiredFile.preview(pinned.text()), pinned);
     }
@@ -56,10 +56,10 @@ public final class ProgramApplier {
      * Pins the programs and calls {@link DesiredFile#apply(byte[], Predicate, Author)}. A folder that cannot be
      * distributed is an error.
      */
-    public Applied apply(byte[] text, boolean isRollback, Predicate<byte[]> isExpectedText, Author author)
+    public ApplyResult apply(byte[] text, boolean isRollback, Predicate<byte[]> isExpectedText, Author author)
             throws ApplyException {
         PinnedText pinned = pin(text, isRollback ? PinMode.LEAVE : PinMode.STORE);
-        boolean isRejected = Applied.containsError(List.copyOf(pinned.faults().values()));
+        boolean isRejected = ApplyResult.containsError(List.copyOf(pinned.faults().values()));
         return withPinFaults(
                 isRejected ? desiredFile.preview(pinned.text()) : desiredFile.apply(pinned.text(), isExpectedText, author), pinned);
     }
@@ -88,11 +88,11 @@ public final class ProgramApplier {
                         ProgramPins.read(desiredFile.validText()).keySet());
     }
 
-    private Applied withPinFaults(Applied applied, PinnedText pinned) {
+    private ApplyResult withPinFaults(ApplyResult applied, PinnedText pinned) {
         List<Fault> allFaults = Stream.of(applied.faults(), pinned.faults().values(), unknownPartWarnings())
                 .flatMap(Collection::stream)
                 .toList();
-        return Applied.containsError(allFaults) ? new Applied(false, allFaults) : applied.withFaults(allFaults);
+        return ApplyResult.containsError(allFaults) ? new ApplyResult(false, allFaults) : applied.withFaults(allFaults);
     }
 
     /**

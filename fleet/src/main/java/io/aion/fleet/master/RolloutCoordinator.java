@@ -105,8 +105,8 @@ final class RolloutCoordinator {
     /** Returns the part that the worker should run now, or null while the master has no valid file. */
     @Nullable
     DevicePart currentPart(String worker) {
-        return isWaiting(worker) && changesByWorker.get(worker) instanceof PartChanges.WorkerChange entry
-                ? entry.earlierPart()
+        return isWaiting(worker) && changesByWorker.get(worker) instanceof PartChanges.WorkerChange workerChange
+                ? workerChange.earlierPart()
                 : plannedFile.workerParts().get(worker);
     }
 
@@ -244,8 +244,8 @@ final class RolloutCoordinator {
      */
     private List<AffectedWorker> affectedWorkers() {
         List<AffectedWorker> workers = new ArrayList<>();
-        changesByWorker.forEach((name, entry) -> workers.add(activity.describeAffected(
-                name, entry, isHeld(name), name.equals(holds.ledger().first()))));
+        changesByWorker.forEach((name, workerChange) -> workers.add(activity.describeAffected(
+                name, workerChange, isHeld(name), name.equals(holds.ledger().first()))));
         return workers;
     }
 

@@ -42,18 +42,18 @@ record StepTrial(String worker, Set<String> changedServices, boolean isRewired, 
         return workers.stream()
                 .filter(worker -> worker.hasNewPart() && worker.isAvailable() && stepWorkers.contains(worker.name()))
                 .map(AffectedWorker::name)
-                .filter(name -> changes.get(name) instanceof PartChanges.WorkerChange entry && changesReadyMade(entry))
+                .filter(name -> changes.get(name) instanceof PartChanges.WorkerChange workerChange && changesReadyMade(workerChange))
                 .findFirst()
                 .map(name -> new StepTrial(
                         name,
-                        stepChanges.stream().flatMap(entry -> entry.servicesToTest().stream()).collect(Collectors.toSet()),
-                        stepChanges.stream().anyMatch(entry -> entry.change().changesWiring()),
+                        stepChanges.stream().flatMap(workerChange -> workerChange.servicesToTest().stream()).collect(Collectors.toSet()),
+                        stepChanges.stream().anyMatch(workerChange -> workerChange.change().changesWiring()),
                         trials.start(name, state.target(), state.earlier().revision(), rollout.startedAt())));
     }
 
-    private static boolean changesReadyMade(PartChanges.WorkerChange entry) {
-        return entry.servicesToTest().stream()
-                .flatMap(name -> entry.change().after().microservice(name).stream())
+    private static boolean changesReadyMade(PartChanges.WorkerChange workerChange) {
+        return workerChange.servicesToTest().stream()
+                .flatMap(name -> workerChange.change().after().microservice(name).stream())
                 .anyMatch(service -> service.readyMade().isPresent());
     }
 

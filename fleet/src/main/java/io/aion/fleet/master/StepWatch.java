@@ -86,11 +86,11 @@ final class StepWatch {
         // kanban for too long.
         if (rollout.wasAccepted() || hasTimedOut()) {
             verdict = verdict.onlyFailures(changes.values().stream()
-                    .flatMap(entry -> entry.servicesToTest().stream())
+                    .flatMap(workerChange -> workerChange.servicesToTest().stream())
                     .collect(Collectors.toSet()));
         }
         Rollout next = activity.upgradeFailure(changes)
-                .map(fault -> rollout.ended(Rollout.State.STOPPED, verdict, fault, now))
+                .map(failure -> rollout.ended(Rollout.State.STOPPED, verdict, failure, now))
                 .orElseGet(() -> RolloutPlan.advance(
                         rollout, workers, verdict, elapsedSlots, (evaluatedAtNanos - regressionSinceNanos) / slotNanos, now));
         if (next.equals(rollout)) {

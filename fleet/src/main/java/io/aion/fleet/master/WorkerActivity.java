@@ -106,7 +106,7 @@ final class WorkerActivity {
                 .flatMap(worker -> Optional.ofNullable(latestReports.get(worker.getKey()))
                         .flatMap(report -> report.file()
                                 .upgradeError(worker.getValue().change().after()))
-                        .map(fault -> worker.getKey() + " " + fault)
+                        .map(failure -> worker.getKey() + " " + failure)
                         .stream())
                 .findFirst();
     }
@@ -119,13 +119,13 @@ final class WorkerActivity {
         List<ComparedWorker> changedWorkers = new ArrayList<>();
         List<ComparedWorker> controlGroup = new ArrayList<>();
         histories.forEach((name, history) -> {
-            PartChanges.WorkerChange entry = changes.get(name);
+            PartChanges.WorkerChange workerChange = changes.get(name);
             Map<String, Baseline> baselines = state.baselines().getOrDefault(name, Map.of());
-            if (entry == null || !rollout.shouldEvaluate(name)) {
+            if (workerChange == null || !rollout.shouldEvaluate(name)) {
                 controlGroup.add(new ComparedWorker(name, history, baselines, false));
-            } else if (history.version().equals(entry.newVersion())) {
+            } else if (history.version().equals(workerChange.newVersion())) {
                 changedWorkers.add(
-                        new ComparedWorker(name, history, baselines, entry.change().changesWiring()));
+                        new ComparedWorker(name, history, baselines, workerChange.change().changesWiring()));
             }
         });
         return StepVerdict.of(changedWorkers, controlGroup);

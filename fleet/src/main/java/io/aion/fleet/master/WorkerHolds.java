@@ -96,8 +96,8 @@ final class WorkerHolds {
         }
         return Optional.ofNullable(unknownParts.get(worker))
                 .map(UnknownPart::targetWhenFound)
-                .filter(original ->
-                        original.releaseVersion().equals(target.releaseVersion()) || original.partText().equals(target.partText()))
+                .filter(targetWhenFound ->
+                        targetWhenFound.releaseVersion().equals(target.releaseVersion()) || targetWhenFound.partText().equals(target.partText()))
                 .map(_ -> "it runs " + UNKNOWN_PART_TEXT
                         + ". Apply the newer file here. Or, to give it its part of this file: " + releaseCommand);
     }

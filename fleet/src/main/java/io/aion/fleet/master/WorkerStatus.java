@@ -145,8 +145,8 @@ public record WorkerStatus(
                     "it takes no file from here now. To allow it, run there: aionctl device allow "
                             + worker.master().name() + " --manage");
         }
-        if (report.file().upgradeError(part.file()).orElse(null) instanceof String fault) {
-            return new Decision(State.REFUSED, "it " + fault, true);
+        if (report.file().upgradeError(part.file()).orElse(null) instanceof String upgradeError) {
+            return new Decision(State.REFUSED, "it " + upgradeError, true);
         }
         // Keep resending a refused part, because the cause, such as a full disk, may go away.
         return report.refusedVersion().equals(version)

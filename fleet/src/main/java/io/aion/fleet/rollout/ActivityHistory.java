@@ -189,7 +189,7 @@ public final class ActivityHistory {
         Map<String, Baseline> baselines = new TreeMap<>();
         // During an outage of a remote system, past rates do not predict future ones.
         boolean hasOutage = lastHealth != null
-                && lastHealth.services().stream().anyMatch(entry -> entry.trouble().equals("outage"));
+                && lastHealth.services().stream().anyMatch(serviceHealth -> serviceHealth.trouble().equals("outage"));
         for (String service : services()) {
             Collection<Activity> stableSlots = slotsFrom(firstStableSlot(service), service);
             Activity sum = totalSince(firstStableSlot(service), service);
@@ -226,7 +226,7 @@ public final class ActivityHistory {
             return "";
         }
         return lastHealth.services().stream()
-                .filter(entry -> entry.name().equals(service))
+                .filter(serviceHealth -> serviceHealth.name().equals(service))
                 .map(Service::reason)
                 .findFirst()
                 .orElse(lastHealth.reason());

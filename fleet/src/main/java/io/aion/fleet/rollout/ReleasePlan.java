@@ -65,7 +65,7 @@ public record ReleasePlan(
             return state.withoutRollout(release);
         }
         boolean mustChangeTogether =
-                changes.values().stream().anyMatch(entry -> entry.change().mustChangeTogether());
+                changes.values().stream().anyMatch(workerChange -> workerChange.change().mustChangeTogether());
         return state.withNewRollout(release, Rollout.begin(changes.size(), mustChangeTogether, now), baselines(state));
     }
 

@@ -5,7 +5,7 @@ import java.util.List;
 /** Formats the status of a roll-out for users. */
 public final class RolloutMessages {
 
-    private static final int MAX_NAMES = 3;
+    private static final int MAX_LISTED_NAMES = 3;
 
     private RolloutMessages() {}
 
@@ -48,7 +48,7 @@ public final class RolloutMessages {
 
     /** Lists up to three names. A longer list is shortened to its first name and a count. */
     public static String formatNames(List<String> names) {
-        return names.size() <= MAX_NAMES
+        return names.size() <= MAX_LISTED_NAMES
                 ? String.join(", ", names)
                 : names.getFirst() + " and " + (names.size() - 1) + " more";
     }

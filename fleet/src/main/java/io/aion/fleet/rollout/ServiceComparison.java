@@ -51,8 +51,8 @@ final class ServiceComparison {
 
     ServiceComparison(String service, List<ComparedWorker> canaryWorkers, List<ComparedWorker> controlWorkers) {
         this.service = service;
-        this.canaryWorkers = filterRunningService(canaryWorkers);
-        this.controlWorkers = filterRunningService(controlWorkers);
+        this.canaryWorkers = workersRunningService(canaryWorkers);
+        this.controlWorkers = workersRunningService(controlWorkers);
     }
 
     List<Evidence> evidence() {
@@ -346,7 +346,7 @@ final class ServiceComparison {
                 workers.stream().map(worker -> worker.baselineOf(service).activity()).reduce(Activity.NONE, Activity::plus));
     }
 
-    private List<ComparedWorker> filterRunningService(Collection<ComparedWorker> workers) {
+    private List<ComparedWorker> workersRunningService(Collection<ComparedWorker> workers) {
         return workers.stream()
                 .filter(worker -> worker.history().services().contains(service))
                 .toList();

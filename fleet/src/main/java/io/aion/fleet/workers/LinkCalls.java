@@ -49,7 +49,7 @@ final class LinkCalls implements AutoCloseable {
             return LinkAnswer.failed(
                     413, "a call to " + peerName + " may have at most " + LinkCall.MAX_BODY_BYTES + " bytes");
         }
-        long deadline = System.nanoTime() + timeout.toNanos();
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
         if (!outgoingPermits.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
             return busyResponse(peerName);
         }
@@ -62,7 +62,7 @@ final class LinkCalls implements AutoCloseable {
             }
             // Write on another thread: a write blocks on a dead link, and an interrupt would close the socket.
             Thread.ofVirtual().name("link-call").start(() -> send(new LinkMessage(null, null, null, id, call, null)));
-            return response.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+            return response.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException | TimeoutException e) {
             return LinkAnswer.failed(503, peerName + " has not answered within " + timeout.toSeconds() + " s");
         } finally {

@@ -163,8 +163,8 @@ public final class MasterLink implements AutoCloseable {
             disconnectReason = NO_ANSWER_MESSAGE;
         }
         wakeSignal.release();
-        long deadline = System.nanoTime() + REGISTRATION_TIMEOUT.toNanos();
-        while (!disconnectReason.isEmpty() && deadline - System.nanoTime() > 0) {
+        long deadlineNanos = System.nanoTime() + REGISTRATION_TIMEOUT.toNanos();
+        while (!disconnectReason.isEmpty() && deadlineNanos - System.nanoTime() > 0) {
             Thread.sleep(20);
         }
     }

@@ -68,7 +68,7 @@ class DesiredFileTest {
         file.apply(A.replace("  a:", "  b:\n    renamedFrom: a").getBytes(UTF_8));
         file.apply(A.replace("  a:", "  c:\n    renamedFrom: b").getBytes(UTF_8));
 
-        Applied back = file.apply(first);
+        ApplyResult back = file.apply(first);
 
         assertThat(back.changes().toString()).contains("a renamed from c");
         assertThat(back.endsEverything()).isFalse();
@@ -199,20 +199,20 @@ class DesiredFileTest {
     void aDryRunSaysWhatWouldChangeAndChangesNothing() throws Exception {
         DesiredFile file = open(List.of(new Fault(Fault.Severity.WARNING, "services.yml", 1, 1, "too much", "")));
         file.apply(bytes(A));
-        Applied applied = file.preview(bytes(B));
+        ApplyResult applied = file.preview(bytes(B));
         assertThat(applied.changed()).isTrue();
         assertThat(applied.changes())
                 .anySatisfy(change -> assertThat(change.name()).isEqualTo("b"));
         assertThat(applied.faults()).extracting(Fault::message).containsExactly("too much");
         assertThat(file.current().microservices()).containsOnlyKeys("a");
-        assertThat(file.preview(bytes(A))).isEqualTo(new Applied(false, applied.faults()));
+        assertThat(file.preview(bytes(A))).isEqualTo(new ApplyResult(false, applied.faults()));
     }
 
     @Test
     void aWrongOneIsNotApplied() throws Exception {
         DesiredFile file = open(List.of());
         file.apply(bytes(A));
-        Applied applied = file.apply(bytes(WRONG));
+        ApplyResult applied = file.apply(bytes(WRONG));
         assertThat(applied.wasRejected()).isTrue();
         assertThat(applied.changed()).isFalse();
         assertThat(Files.readString(folder.resolve("services.yml"))).isEqualTo(A);
@@ -248,7 +248,7 @@ class DesiredFileTest {
     void aDifferenceHasBothPipelines() throws Exception {
         DesiredFile file = open(List.of());
         file.apply(bytes(A));
-        Applied applied = file.preview(bytes(
+        ApplyResult applied = file.preview(bytes(
                 B + "    nextService: {default: [{name: a}, {name: c, device: far}]}\n" + "devices: {far: {}}\n"));
         assertThat(applied.pipelineBefore()).containsExactly(new PipelineEntry("a", Map.of()));
         assertThat(applied.pipelineAfter())
@@ -264,7 +264,7 @@ class DesiredFileTest {
         DesiredFile file = open(List.of());
         String secret = A + "    env: {DB_PASSWORD: hunter2, URL: 'amqp://me:hunter3@far/'}\n";
         assertThat(file.apply(bytes(secret)).wasRejected()).isFalse();
-        Applied applied = file.apply(bytes(MaskedYaml.mask(bytes(secret))));
+        ApplyResult applied = file.apply(bytes(MaskedYaml.mask(bytes(secret))));
         assertThat(applied.wasRejected()).as("%s", applied.faults()).isTrue();
         assertThat(folder.resolve("services.yml")).hasContent(secret);
     }

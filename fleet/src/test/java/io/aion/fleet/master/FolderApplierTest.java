@@ -2,7 +2,7 @@ package io.aion.fleet.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.fleet.desired.Applied;
+import io.aion.fleet.desired.ApplyResult;
 import io.aion.fleet.desired.ApplyException;
 import io.aion.fleet.desired.Author;
 import io.aion.fleet.desired.DesiredFile;
@@ -140,7 +140,7 @@ class FolderApplierTest {
         assertThat(worker.place.missingPrograms(part.file().programs())).containsOnlyKeys("./watch", "file limits.csv");
 
         FileSystemUtils.copyRecursively(root.resolve("master/programs"), root.resolve("shop/programs"));
-        Applied applied =
+        ApplyResult applied =
                 worker.folder.apply(part.text().getBytes(StandardCharsets.UTF_8), "", false, _ -> true, Author.UNKNOWN);
         worker.file.close();
 
@@ -149,7 +149,7 @@ class FolderApplierTest {
         assertThat(root.resolve("shop/config/limits.csv")).hasContent("one");
     }
 
-    private static List<String> files(Applied applied) {
+    private static List<String> files(ApplyResult applied) {
         return applied.changes().stream()
                 .filter(change ->
                         change.subject().equals("file") && !change.name().isEmpty())
@@ -180,7 +180,7 @@ class FolderApplierTest {
             folder = new FolderApplier(file, new ProgramApplier(file, settings, fleet, workers), place, delivered);
         }
 
-        Applied upload(String text) throws IOException, ApplyException {
+        ApplyResult upload(String text) throws IOException, ApplyException {
             List<ProgramFile> all = new ArrayList<>();
             for (String path : place.filesToUploadFor(file.parseAccepted(FILE.getBytes(StandardCharsets.UTF_8)))) {
                 all.addAll(FolderListing.ofUser().listRelative(root.resolve("user"), path));

@@ -2,7 +2,7 @@ package io.aion.fleet.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.fleet.desired.Applied;
+import io.aion.fleet.desired.ApplyResult;
 import io.aion.fleet.desired.ApplyException;
 import io.aion.fleet.desired.Author;
 import io.aion.fleet.desired.DesiredFile;
@@ -74,10 +74,10 @@ class ProgramApplierTest {
         assertThat(apply(FILE).changed()).isFalse();
 
         write("config/press/run", "two");
-        Applied plan = programApply().preview(bytes(FILE), false);
+        ApplyResult plan = programApply().preview(bytes(FILE), false);
         assertThat(home.resolve("programs/manifests").toFile().list()).hasSize(2);
         // The text in effect has the old pins, as that of `aionctl get file` has.
-        Applied applied = apply(new String(file.validText(), StandardCharsets.UTF_8));
+        ApplyResult applied = apply(new String(file.validText(), StandardCharsets.UTF_8));
 
         assertThat(applied.workers()).isEqualTo(plan.workers()).hasSize(1);
         assertThat(applied.workers().getFirst().changes())
@@ -159,7 +159,7 @@ class ProgramApplierTest {
         Files.createSymbolicLink(home.resolve("config/press/loop"), Path.of("."));
         Files.createSymbolicLink(home.resolve("config/press/lost"), Path.of("nothing"));
 
-        Applied refused = programApply().apply(bytes(FILE), false, _ -> true, Author.UNKNOWN);
+        ApplyResult refused = programApply().apply(bytes(FILE), false, _ -> true, Author.UNKNOWN);
 
         assertThat(refused.faults())
                 .map(Fault::toString)
@@ -248,8 +248,8 @@ class ProgramApplierTest {
         file.syncWithFleet();
     }
 
-    private Applied apply(String text) throws ApplyException {
-        Applied applied = programApply().apply(bytes(text), false, _ -> true, Author.UNKNOWN);
+    private ApplyResult apply(String text) throws ApplyException {
+        ApplyResult applied = programApply().apply(bytes(text), false, _ -> true, Author.UNKNOWN);
         assertThat(applied.wasRejected()).as(applied.faults().toString()).isFalse();
         return applied;
     }

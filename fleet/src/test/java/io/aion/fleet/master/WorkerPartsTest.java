@@ -2,7 +2,7 @@ package io.aion.fleet.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.fleet.desired.Applied;
+import io.aion.fleet.desired.ApplyResult;
 import io.aion.fleet.desired.ApplyException;
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.DesiredSettings;
@@ -79,9 +79,9 @@ class WorkerPartsTest {
         assertThat(states()).containsExactly("press-1 pending", "press-2 pending", "press-3 held");
         assertThat(workers.status().getLast().why()).contains("line 4: 'press-3' has no value 'plc'");
         assertThat(file.preview(bytes(FILE)).wasRejected()).isFalse();
-        Applied other = file.preview(bytes(FILE.replace("plc: a", "plc: c")));
+        ApplyResult other = file.preview(bytes(FILE.replace("plc: a", "plc: c")));
         assertThat(other.wasRejected()).as("a change for another worker").isFalse();
-        assertThat(other.workers()).extracting(Applied.WorkerChanges::name).containsExactly("press-1");
+        assertThat(other.workers()).extracting(ApplyResult.WorkerChanges::name).containsExactly("press-1");
         assertThat(file.preview(bytes(FILE.replace("{plc: b}", "{}"))).wasRejected())
                 .as("a further worker lacks it")
                 .isTrue();
@@ -185,7 +185,7 @@ class WorkerPartsTest {
         String text = "microservices:\n  recorder: {}\n  check: {targetNode: press-*}\n  %s: {targetNode: %s}\n";
         apply(text.formatted("press", "press-*"));
 
-        Applied applied = file.apply(bytes(text.formatted(slip.contains("renamed") ? "stamp" : "press", slip)));
+        ApplyResult applied = file.apply(bytes(text.formatted(slip.contains("renamed") ? "stamp" : "press", slip)));
 
         assertThat(applied.wasRejected()).isTrue();
         assertThat(applied.faults())
@@ -202,8 +202,8 @@ class WorkerPartsTest {
 
         assertThat(apply("microservices: {press: {targetNode: press-1*}, later: {targetNode: oven-*}}")
                         .workers())
-                .filteredOn(Applied.WorkerChanges::endsEverything)
-                .extracting(Applied.WorkerChanges::name)
+                .filteredOn(ApplyResult.WorkerChanges::endsEverything)
+                .extracting(ApplyResult.WorkerChanges::name)
                 .containsExactly("press-2");
     }
 
@@ -253,8 +253,8 @@ class WorkerPartsTest {
                 .toList();
     }
 
-    private Applied apply(String text) throws ApplyException {
-        Applied applied = file.apply(bytes(text));
+    private ApplyResult apply(String text) throws ApplyException {
+        ApplyResult applied = file.apply(bytes(text));
         assertThat(applied.wasRejected()).as(applied.faults().toString()).isFalse();
         return applied;
     }

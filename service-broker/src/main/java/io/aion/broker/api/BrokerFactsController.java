@@ -7,7 +7,7 @@ import io.aion.broker.rabbit.NamedQueueUsage;
 import io.aion.broker.rabbit.SpillReport;
 import io.aion.broker.rabbit.TopologyReconciler;
 import io.aion.broker.runtime.pods.PublishedPorts;
-import io.aion.fleet.desired.Applied;
+import io.aion.fleet.desired.ApplyResult;
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.master.WorkerStatus;
 import io.aion.fleet.rollout.RolloutView;
@@ -72,7 +72,7 @@ public final class BrokerFactsController {
                 conditions.evaluate(
                         instances.facts(), clock.instant(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime())),
                 topology.status().alarm(),
-                file.inEffect().isSourceRolledBack() ? "" : Applied.firstError(file.faults()),
+                file.inEffect().isSourceRolledBack() ? "" : ApplyResult.firstError(file.faults()),
                 rollout.state().equals("stopped") && rollout.endedAt() instanceof Instant endedAt
                         ? new HealthFacts.StoppedRollout(rollout.summary(), endedAt)
                         : null,

@@ -1,7 +1,7 @@
 package io.aion.broker.api;
 
 import io.aion.broker.runtime.pods.PublishedPorts;
-import io.aion.fleet.desired.Applied;
+import io.aion.fleet.desired.ApplyResult;
 import io.aion.fleet.desired.ApplyException;
 import io.aion.fleet.desired.Author;
 import io.aion.fleet.desired.DesiredFile;
@@ -119,7 +119,7 @@ public final class FileController {
      * @param ifMatch the ETag of the edited text; the request fails if the file has changed since
      */
     @PutMapping
-    public ResponseEntity<Applied> apply(
+    public ResponseEntity<ApplyResult> apply(
             @RequestBody(required = false) byte @Nullable [] content,
             @RequestParam(defaultValue = "false") boolean dryRun,
             @RequestParam(defaultValue = "false") boolean rollback,
@@ -133,7 +133,7 @@ public final class FileController {
             return toResponse(folderApply.preview(text, requireValidUploadId(upload), rollback), text);
         }
         AuditFilter.describe(request, (rollback ? "back to " : "") + "services.yml", AuditEntry.DONE);
-        Applied applied = folderApply.apply(
+        ApplyResult applied = folderApply.apply(
                 text,
                 requireValidUploadId(upload),
                 rollback,
@@ -141,7 +141,7 @@ public final class FileController {
                         ifMatch.equals(ANY_ETAG) || ifMatch.contains('"' + ContentHash.of(ProgramPins.strip(current)) + '"'),
                 Author.of(CallerHeaders.user(request), CallerHeaders.client(request)));
         if (applied.wasRejected()) {
-            publisher.publishEvent(new FileRefusedEvent(Applied.firstError(applied.faults())));
+            publisher.publishEvent(new FileRefusedEvent(ApplyResult.firstError(applied.faults())));
             return toResponse(applied, text);
         }
         if (applied.changed()) {
@@ -153,7 +153,7 @@ public final class FileController {
     /** Returns what applying a file would change. */
     @AllowedOnStandby
     @PostMapping("/diff")
-    public ResponseEntity<Applied> diff(
+    public ResponseEntity<ApplyResult> diff(
             @RequestBody(required = false) byte @Nullable [] content,
             @RequestParam(defaultValue = "false") boolean rollback,
             @RequestParam(defaultValue = "") String upload)
@@ -217,7 +217,7 @@ public final class FileController {
         return content == null ? new byte[0] : content;
     }
 
-    private ResponseEntity<Applied> toResponse(Applied applied, byte[] text) {
+    private ResponseEntity<ApplyResult> toResponse(ApplyResult applied, byte[] text) {
         return applied.wasRejected()
                 ? ResponseEntity.status(HttpStatus.UNPROCESSABLE_CONTENT).body(applied)
                 : ResponseEntity.ok(applied.withServicesDir(servicesDir.pathsUsedBy(text)));

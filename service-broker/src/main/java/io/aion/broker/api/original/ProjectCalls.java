@@ -1,7 +1,7 @@
 package io.aion.broker.api.original;
 
 import io.aion.broker.explain.InstanceFacts;
-import io.aion.fleet.desired.Applied;
+import io.aion.fleet.desired.ApplyResult;
 import io.aion.fleet.desired.ApplyException;
 import io.aion.fleet.desired.Author;
 import io.aion.fleet.desired.DesiredFile;
@@ -76,7 +76,7 @@ final class ProjectCalls {
 
     /** Applies a new services.yml, provided that {@code isExpectedText} accepts the current text. */
     private Map<String, Object> replaceFile(byte[] text, Predicate<byte[]> isExpectedText) {
-        Applied applied;
+        ApplyResult applied;
         try {
             // The argument false means that this is not a rollback.
             applied = programApply.apply(text, false, isExpectedText, new Author("", "original"));

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.aion.broker.api.original.OriginalClient.Joined;
-import io.aion.fleet.desired.Applied;
+import io.aion.fleet.desired.ApplyResult;
 import io.aion.fleet.desired.ApplyException;
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.DesiredSettings;
@@ -301,7 +301,7 @@ class OriginalToolsTest {
         assertThatThrownBy(() -> client.call("Apply", SETTING)).hasMessageContaining("UNAVAILABLE");
     }
 
-    private Applied apply(String text) throws ApplyException {
+    private ApplyResult apply(String text) throws ApplyException {
         return file.apply(text.getBytes(StandardCharsets.UTF_8));
     }
 

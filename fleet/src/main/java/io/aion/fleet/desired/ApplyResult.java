@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param servicesDir the paths that the new file needs in {@code AION_SERVICES_DIR}
  * @param addresses on Kubernetes, one line with the address of each page and port of an applied file
  */
-public record Applied(
+public record ApplyResult(
         boolean changed,
         List<Fault> faults,
         List<Change> changes,
@@ -38,7 +38,7 @@ public record Applied(
         ServicesDirUse servicesDir,
         List<String> addresses) {
 
-    public Applied {
+    public ApplyResult {
         faults = List.copyOf(faults);
         changes = List.copyOf(changes);
         workers = List.copyOf(workers);
@@ -47,7 +47,7 @@ public record Applied(
     }
 
     /** Creates a result without changes to the pipeline. */
-    public Applied(boolean changed, List<Fault> faults) {
+    public ApplyResult(boolean changed, List<Fault> faults) {
         this(changed, faults, List.of(), List.of(), List.of(), List.of(), false, ServicesDirUse.NONE, List.of());
     }
 
@@ -62,7 +62,7 @@ public record Applied(
     public record WorkerChanges(String name, List<Change> changes, boolean endsEverything) {}
 
     /** Compares two valid files, each split into this device's own part and the parts of its workers. */
-    static Applied between(SplitFile before, SplitFile after, boolean changed, List<Fault> warnings) {
+    static ApplyResult between(SplitFile before, SplitFile after, boolean changed, List<Fault> warnings) {
         List<Change> changes = new ArrayList<>(ServicesDiff.between(
                 before.masterFile().orElse(ServicesFile.empty()), after.masterFile().orElse(ServicesFile.empty())));
         List<WorkerChanges> workers = new ArrayList<>();
@@ -86,14 +86,14 @@ public record Applied(
             }
         });
         if (changes.isEmpty()) {
-            return new Applied(changed, warnings);
+            return new ApplyResult(changed, warnings);
         }
         ServicesFile previous = before.overview();
         ServicesFile next = after.overview();
         // An overview lists the microservices of all devices, but lacks the renames that earlier files made. Add those
         // renames.
         ServicesFile withRenames = previous.withRenamesOf(before.masterFile().orElse(previous));
-        return new Applied(
+        return new ApplyResult(
                 changed,
                 Stream.concat(warnings.stream(), StateLoss.warnings(withRenames, next).stream())
                         .toList(),
@@ -116,23 +116,23 @@ public record Applied(
     }
 
     /** Returns a copy with the paths that the file needs in {@code AION_SERVICES_DIR}. */
-    public Applied withServicesDir(ServicesDirUse use) {
-        return new Applied(
+    public ApplyResult withServicesDir(ServicesDirUse use) {
+        return new ApplyResult(
                 changed, faults, changes, workers, pipelineBefore, pipelineAfter, endsEverything, use, addresses);
     }
 
-    public Applied withFaults(List<Fault> newFaults) {
-        return new Applied(
+    public ApplyResult withFaults(List<Fault> newFaults) {
+        return new ApplyResult(
                 changed, newFaults, changes, workers, pipelineBefore, pipelineAfter, endsEverything, servicesDir, addresses);
     }
 
-    public Applied withChanges(List<Change> newChanges) {
-        return new Applied(
+    public ApplyResult withChanges(List<Change> newChanges) {
+        return new ApplyResult(
                 changed, faults, newChanges, workers, pipelineBefore, pipelineAfter, endsEverything, servicesDir, addresses);
     }
 
-    public Applied withAddresses(List<String> newAddresses) {
-        return new Applied(
+    public ApplyResult withAddresses(List<String> newAddresses) {
+        return new ApplyResult(
                 changed, faults, changes, workers, pipelineBefore, pipelineAfter, endsEverything, servicesDir, newAddresses);
     }
 
