@@ -109,7 +109,7 @@ public final class Replicator implements AutoCloseable {
         @Override
         public void handle(List<LogEntry> batch) throws IOException {
             try {
-                boolean isBufferFull = write(batch);
+                boolean isBufferFull = addToBuffer(batch);
                 store.setPosition(streamName, LogPosition.of(batch.getLast()));
                 if (flushDueNanos == null) {
                     flushDueNanos = System.nanoTime() + FLUSH_DELAY.toNanos();
@@ -165,14 +165,14 @@ public final class Replicator implements AutoCloseable {
     }
 
     /** Adds a batch to the store's memory buffer. Returns whether the buffer is full and must be flushed now. */
-    private boolean write(List<LogEntry> batch) {
-        long now = Micros.now(clock);
+    private boolean addToBuffer(List<LogEntry> batch) {
+        long nowMicros = Micros.now(clock);
         List<KanbanDocument> documents = new ArrayList<>(batch.size());
         int unreadableCount = 0;
         long newestMicros = 0;
 
         for (LogEntry entry : batch) {
-            for (KanbanDocument document : KanbanDocument.of(entry, now)) {
+            for (KanbanDocument document : KanbanDocument.of(entry, nowMicros)) {
                 if (!document.bodyError().isEmpty()) {
                     unreadableCount++;
                     warningFor(entry).log("kanban {}: stored without its body: {}", entry.id(), document.bodyError());
@@ -184,12 +184,12 @@ public final class Replicator implements AutoCloseable {
         if (documents.isEmpty()) {
             // The batch has only progress reports of microservices, which are not stored.
             long sentMicros = batch.getLast().sentMicros();
-            watermark.recordBatch(sentMicros > 0 ? sentMicros : now, now);
+            watermark.recordBatch(sentMicros > 0 ? sentMicros : nowMicros, nowMicros);
             return false;
         }
         boolean isBufferFull = store.write(documents);
         metrics.recordBatch(documents.size(), unreadableCount);
-        watermark.recordBatch(newestMicros, now);
+        watermark.recordBatch(newestMicros, nowMicros);
         return isBufferFull;
     }
 

@@ -13,24 +13,24 @@ final class StoreWatermark {
      */
     private static final int EMPTY_POLLS_AT_END = 5;
 
-    private volatile long watermark;
+    private volatile long watermarkMicros;
     private int emptyPolls;
     private boolean isCaughtUp;
 
     StoreWatermark(long startMicros) {
-        watermark = startMicros;
+        watermarkMicros = startMicros;
     }
 
     long get() {
-        return watermark;
+        return watermarkMicros;
     }
 
     /** Records a stored batch with the send time of its newest kanban. */
     void recordBatch(long newestMicros, long nowMicros) {
         // If the reader has caught up, an old kanban (such as one from another device) does not mean that there is a
         // backlog. The watermark therefore does not move back.
-        if (!isCaughtUp || newestMicros > watermark) {
-            watermark = Math.min(newestMicros, nowMicros);
+        if (!isCaughtUp || newestMicros > watermarkMicros) {
+            watermarkMicros = Math.min(newestMicros, nowMicros);
         }
         // If the reader had caught up, or the kanban is less than a second old, a single empty poll is enough to detect
         // the end of the stream.
@@ -42,7 +42,7 @@ final class StoreWatermark {
     void recordEmptyPoll(long nowMicros) {
         isCaughtUp = isCaughtUp || ++emptyPolls >= EMPTY_POLLS_AT_END;
         if (isCaughtUp) {
-            watermark = nowMicros;
+            watermarkMicros = nowMicros;
         }
     }
 

@@ -79,14 +79,14 @@ public final class KanbanLog {
                 result.isComplete() ? null : PageCursor.of(result.kanban().getLast()));
     }
 
-    private KanbanView.Page toPage(List<StoredKanban> kanban, @Nullable PageCursor end) {
+    private KanbanView.Page toPage(List<StoredKanban> kanban, @Nullable PageCursor nextCursor) {
         return KanbanView.Page.of(
-                kanban, end, store.oldestTime().map(Micros::of).orElse(0L));
+                kanban, nextCursor, store.oldestTime().map(Micros::of).orElse(0L));
     }
 
     /** Scans the log backwards until there are enough matches or the time is up. */
     private KanbanView.Page scan(KanbanQuery query) {
-        KanbanFilter.CompiledFilter matcher = query.filter().new CompiledFilter();
+        KanbanFilter.CompiledFilter filter = query.filter().new CompiledFilter();
         Instant deadline = monotonicClock.now().plus(TIME_LIMIT);
         List<StoredKanban> matches = new ArrayList<>();
         PageCursor cursor = query.cursor();
@@ -94,7 +94,7 @@ public final class KanbanLog {
         while (true) {
             KanbanResult batch = store.find(query.selection(), cursor, PAGE_SIZE);
             for (StoredKanban kanban : batch.kanban()) {
-                if (matcher.matches(kanban)) {
+                if (filter.matches(kanban)) {
                     if (matches.size() == query.limit()) {
                         return toPage(matches, cursor);
                     }

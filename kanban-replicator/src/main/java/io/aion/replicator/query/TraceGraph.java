@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 /** Determines the trace of a flow: the flow's own kanban, plus their ancestors and descendants in any other flow. */
 final class TraceGraph {
 
-    private final Map<String, StoredKanban> byId = new HashMap<>();
+    private final Map<String, StoredKanban> kanbanById = new HashMap<>();
     private final Map<String, List<String>> childIdsByParentId = new HashMap<>();
 
     void add(Iterable<StoredKanban> batch) {
         for (StoredKanban kanban : batch) {
-            if (byId.putIfAbsent(kanban.id(), kanban) == null) {
+            if (kanbanById.putIfAbsent(kanban.id(), kanban) == null) {
                 kanban.parents()
                         .forEach(parent -> childIdsByParentId.computeIfAbsent(parent, id -> new ArrayList<>())
                                 .add(kanban.id()));
@@ -30,38 +30,38 @@ final class TraceGraph {
     }
 
     int size() {
-        return byId.size();
+        return kanbanById.size();
     }
 
     @Nullable
     StoredKanban get(String id) {
-        return byId.get(id);
+        return kanbanById.get(id);
     }
 
     /** Returns the kanban that have the given one as a parent. */
     List<StoredKanban> childrenOf(String id) {
-        return childIdsByParentId.getOrDefault(id, List.of()).stream().map(byId::get).toList();
+        return childIdsByParentId.getOrDefault(id, List.of()).stream().map(kanbanById::get).toList();
     }
 
     /** Returns the IDs that the trace's kanban name as parents, but that are not in this graph yet. */
     Set<String> missingParentIds(String flow) {
         Set<String> missingIds = new HashSet<>();
         traceOf(flow).forEach(kanban -> missingIds.addAll(kanban.parents()));
-        missingIds.removeAll(byId.keySet());
+        missingIds.removeAll(kanbanById.keySet());
         return missingIds;
     }
 
     /** Returns the trace from the kanban added so far, in chronological order. */
     List<StoredKanban> traceOf(String flow) {
         Set<String> flowMemberIds = new HashSet<>();
-        byId.values().stream().filter(kanban -> kanban.flow().equals(flow)).forEach(kanban -> flowMemberIds.add(kanban.id()));
+        kanbanById.values().stream().filter(kanban -> kanban.flow().equals(flow)).forEach(kanban -> flowMemberIds.add(kanban.id()));
         Set<String> traceIds = new HashSet<>(flowMemberIds);
         addReachable(flowMemberIds, traceIds, id -> {
-            StoredKanban kanban = byId.get(id);
+            StoredKanban kanban = kanbanById.get(id);
             return kanban == null ? List.of() : kanban.parents();
         });
         addReachable(flowMemberIds, traceIds, id -> childIdsByParentId.getOrDefault(id, List.of()));
-        return byId.values().stream()
+        return kanbanById.values().stream()
                 .filter(kanban -> traceIds.contains(kanban.id()))
                 .sorted(Comparator.comparingLong(StoredKanban::at).thenComparing(StoredKanban::id))
                 .toList();

@@ -51,7 +51,7 @@ final class WaitingSearch {
      * @param arrivalsPerMinute the recent arrival rate; null if no kanban has waited long enough to measure it
      */
     record WaitingKanban(
-            List<Queued> kanban,
+            List<QueuedKanban> kanban,
             int behind,
             int missing,
             boolean headFound,
@@ -63,7 +63,7 @@ final class WaitingSearch {
      *
      * @param since when it entered the queue, which for a resent kanban is the time of the resend
      */
-    record Queued(KanbanView kanban, @Nullable String since) {}
+    record QueuedKanban(KanbanView kanban, @Nullable String since) {}
 
     /**
      * The state of the search at one moment: the listed kanban, the number that did not fit the list, and the number of
@@ -72,7 +72,7 @@ final class WaitingSearch {
     private record QueueSnapshot(List<StoredKanban> listed, int unlistedCount, int arrivalCount) {}
 
     /** The instance that handled a kanban, and the time at which it did so. */
-    private record Handling(int instanceNumber, long at) {}
+    private record Handling(int instanceNumber, long handledAtMicros) {}
 
     private final WaitingQuery query;
     private final Map<String, Handling> handlingById = new HashMap<>();
@@ -114,7 +114,7 @@ final class WaitingSearch {
             }
         }
         Optional<ManualAction> manualAction = findManualAction(entry);
-        if (manualAction.filter(byHand -> byHand.action().equals(ManualAction.DROPPED)).isPresent()) {
+        if (manualAction.filter(manual -> manual.action().equals(ManualAction.DROPPED)).isPresent()) {
             handlingById.put(idOf(entry), new Handling(manualAction.get().instance().number(), entry.at()));
         } else if (!isDone() && entry.at() <= query.countedAtMicros() && (manualAction.isPresent() || query.isAddressedToService(entry))) {
             addArrival(entry);
@@ -127,7 +127,7 @@ final class WaitingSearch {
             return;
         }
         Handling handling = handlingById.remove(idOf(entry));
-        if (handling != null && handling.at() <= query.countedAtMicros()) {
+        if (handling != null && handling.handledAtMicros() <= query.countedAtMicros()) {
             instancesAtHead.add(Integer.toString(handling.instanceNumber()));
             return;
         }
@@ -190,9 +190,9 @@ final class WaitingSearch {
     WaitingKanban result(boolean isLogExhausted, Function<String, Optional<StoredKanban>> findById) {
         boolean isAtHead = instancesAtHead.containsAll(query.instanceNumbers()) || (isLogExhausted && !isDone());
         QueueSnapshot snapshot = isAtHead || snapshotAtCount == null ? snapshot() : snapshotAtCount;
-        List<Queued> listed = snapshot.listed().stream()
+        List<QueuedKanban> listed = snapshot.listed().stream()
                 .flatMap(entry -> (isManualAction(entry) ? findById.apply(idOf(entry)) : Optional.of(entry))
-                        .map(kanban -> new Queued(KanbanView.of(kanban), LogTimes.format(entry.at()))).stream())
+                        .map(kanban -> new QueuedKanban(KanbanView.of(kanban), LogTimes.format(entry.at()))).stream())
                 .toList();
         long medianMicros = processingTimes.stream()
                 .sorted()
@@ -226,6 +226,6 @@ final class WaitingSearch {
         }
         // Measure over a minute, or over ten processing times if that is longer.
         long windowMicros = Math.min(longestWaitMicros, Math.max(60 * SECOND_MICROS, 10 * processingMicros));
-        return arrivalTimes.stream().filter(at -> query.countedAtMicros() - at < windowMicros).count() * 60.0 * SECOND_MICROS / windowMicros;
+        return arrivalTimes.stream().filter(arrivalMicros -> query.countedAtMicros() - arrivalMicros < windowMicros).count() * 60.0 * SECOND_MICROS / windowMicros;
     }
 }

@@ -168,7 +168,7 @@ final class BucketHeaders {
             boolean isFirstPage = previous.buckets().isEmpty();
             // The time range bounds the IDs. After the first page, the last ID read replaces the bound from which the
             // search started.
-            Criteria remaining = where(KanbanFields.ID)
+            Criteria pageFilter = where(KanbanFields.ID)
                     .gt(
                             isFirstPage || newestFirst
                                     ? Bucket.lowerIdBound(timeRange.from())
@@ -181,7 +181,7 @@ final class BucketHeaders {
             // Pages grow fourfold, but only to a quarter of the maximum size, because a search that stops early wastes
             // the rest of its last page.
             int size = Math.clamp(4L * previous.limit(), FIRST_PAGE_SIZE, MAX_PAGE_SIZE / 4);
-            return ShrinkingQuery.run(size, pageLimit -> new Page(read(remaining, order, pageLimit), pageLimit));
+            return ShrinkingQuery.run(size, pageLimit -> new Page(read(pageFilter, order, pageLimit), pageLimit));
         };
         return Stream.iterate(nextPage.apply(Page.NONE), page -> !page.buckets().isEmpty(), nextPage)
                 .flatMap(page -> page.buckets().stream());

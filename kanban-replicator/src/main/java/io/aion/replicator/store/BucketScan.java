@@ -47,7 +47,7 @@ final class BucketScan {
     private int batchSize;
 
     /** The lists that are being merged, each keyed by its next bucket. */
-    private final TreeMap<Candidate, Iterator<Candidate>> heads = new TreeMap<>(NEWEST_FIRST);
+    private final TreeMap<Candidate, Iterator<Candidate>> listsByNextBucket = new TreeMap<>(NEWEST_FIRST);
 
     BucketScan(LogSelection timeRange, LogScan scan) {
         this.timeRange = timeRange;
@@ -104,7 +104,7 @@ final class BucketScan {
     /** Queues a list's next bucket. Skips a bucket that is already queued from another list. */
     private void queueNext(Iterator<Candidate> list) {
         while (list.hasNext()) {
-            if (heads.putIfAbsent(list.next(), list) == null) {
+            if (listsByNextBucket.putIfAbsent(list.next(), list) == null) {
                 return;
             }
         }
@@ -117,8 +117,8 @@ final class BucketScan {
     private Map<Candidate, @Nullable RawBsonDocument> nextBatch(BucketContents contents) {
         Map<Candidate, @Nullable RawBsonDocument> batch = new LinkedHashMap<>();
         batchSize = Math.clamp(2L * batchSize, 8, contents.isUncompressed() ? 8 : MAX_BATCH_SIZE);
-        for (long bytes = 0; batch.size() < batchSize && bytes < Bucket.MAX_BYTES && !heads.isEmpty(); ) {
-            var newest = heads.pollFirstEntry();
+        for (long bytes = 0; batch.size() < batchSize && bytes < Bucket.MAX_BYTES && !listsByNextBucket.isEmpty(); ) {
+            var newest = listsByNextBucket.pollFirstEntry();
             batch.put(newest.getKey(), null);
             bytes += newest.getKey().bytes();
             queueNext(newest.getValue());

@@ -173,11 +173,11 @@ final class BucketWriter {
     /**
      * Adds one page of headers to the totals. Returns the totals once they include all headers, and otherwise empty.
      *
-     * @param verify whether to restart the count if the number of headers is unexpected, as after a crash of the store
+     * @param shouldVerify whether to restart the count if the number of headers is unexpected, as after a crash of the store
      * @param bufferedCount the number of kanban that are not in a bucket yet
      */
-    Optional<LogSize> countNextPage(boolean verify, int bufferedCount) {
-        long reportedHeaderCount = verify ? headers.estimatedCount() : expectedHeaderCount;
+    Optional<LogSize> countNextPage(boolean shouldVerify, int bufferedCount) {
+        long reportedHeaderCount = shouldVerify ? headers.estimatedCount() : expectedHeaderCount;
         if (reportedHeaderCount != expectedHeaderCount) {
             lastCountedId = "";
             totalKanban = 0;

@@ -39,7 +39,7 @@ final class ByteSearch {
             return false;
         }
         for (int offset = from + stride; stride > 0 && offset < to - 1; offset += stride) {
-            if (isPairInTexts[pairIndex(data, offset)] && hasTextAround(data, offset, to)) {
+            if (isPairInTexts[pairIndex(data, offset)] && hasTextStartingNear(data, offset, to)) {
                 return true;
             }
         }
@@ -48,7 +48,7 @@ final class ByteSearch {
     }
 
     /** Returns whether one of the texts starts within the stride that ends at {@code offset}. */
-    private boolean hasTextAround(byte[] data, int offset, int to) {
+    private boolean hasTextStartingNear(byte[] data, int offset, int to) {
         for (byte[] text : texts) {
             for (int start = offset - stride + 1; start <= offset && start + text.length <= to; start++) {
                 for (int i = text.length - 1; data[start + i] == text[i]; i--) {

@@ -33,9 +33,9 @@ final class LegacyBatchFormat {
     static List<RawKanban> read(BsonArray batches) throws IOException {
         List<RawKanban> content = new ArrayList<>();
         for (BsonValue batch : batches) {
-            long readAt = batch.asDocument().getInt64("read").getValue();
+            long readAtMicros = batch.asDocument().getInt64("read").getValue();
             for (LogEntry entry : toLogEntry(batch.asDocument()).unpack()) {
-                KanbanDocument.of(entry, readAt).forEach(kanban -> content.add(kanban.raw()));
+                KanbanDocument.of(entry, readAtMicros).forEach(kanban -> content.add(kanban.raw()));
             }
         }
         content.sort(Comparator.comparingLong(RawKanban::at));

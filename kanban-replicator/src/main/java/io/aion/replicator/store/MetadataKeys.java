@@ -32,10 +32,10 @@ public final class MetadataKeys {
      * {@code %2E}.
      */
     public static String toFieldPath(String path) {
-        StringBuilder out = new StringBuilder();
+        StringBuilder fieldPath = new StringBuilder();
         for (String key : path.split("\\.", -1)) {
-            out.append(out.isEmpty() ? "" : ".").append(escape(unescape(key)));
+            fieldPath.append(fieldPath.isEmpty() ? "" : ".").append(escape(unescape(key)));
         }
-        return out.toString();
+        return fieldPath.toString();
     }
 }

@@ -16,14 +16,14 @@ final class PendingKanban {
     /** The maximum number of buffered kanban. A full buffer fills four buckets, which share one database commit. */
     private static final int CAPACITY = 4 * Bucket.MAX_KANBAN;
 
-    private final Map<String, RawKanban> byId = new LinkedHashMap<>();
+    private final Map<String, RawKanban> kanbanById = new LinkedHashMap<>();
     /** The kanban added since the last {@link #dropDuplicates}. */
     private final List<RawKanban> uncheckedKanban = new ArrayList<>();
 
     private long bytes;
 
     void add(RawKanban kanban) {
-        if (byId.putIfAbsent(kanban.id(), kanban) == null) {
+        if (kanbanById.putIfAbsent(kanban.id(), kanban) == null) {
             uncheckedKanban.add(kanban);
             bytes += kanban.sizeBytes();
         }
@@ -35,21 +35,21 @@ final class PendingKanban {
      * @param findStoredIds a function that takes kanban, and returns the IDs of those that are already in a bucket
      */
     void dropDuplicates(Function<List<RawKanban>, Set<String>> findStoredIds) {
-        byId.keySet().removeAll(findStoredIds.apply(uncheckedKanban));
+        kanbanById.keySet().removeAll(findStoredIds.apply(uncheckedKanban));
         uncheckedKanban.clear();
     }
 
     /** Returns a copy of the buffer in stream order. */
     List<RawKanban> snapshot() {
-        return List.copyOf(byId.values());
+        return List.copyOf(kanbanById.values());
     }
 
     boolean isFull() {
-        return byId.size() >= CAPACITY || bytes >= Bucket.MAX_BYTES;
+        return kanbanById.size() >= CAPACITY || bytes >= Bucket.MAX_BYTES;
     }
 
     void clear() {
-        byId.clear();
+        kanbanById.clear();
         uncheckedKanban.clear();
         bytes = 0;
     }

@@ -50,7 +50,7 @@ final class OtlpJson {
         json.writeArrayPropertyStart("attributes");
         writeAttribute(json, "service.name", source.service());
         writeAttribute(json, "service.namespace", "aion");
-        writeAttribute(json, "service.instance.id", Names.instanceName(source.service(), source.number()));
+        writeAttribute(json, "service.instance.id", Names.instanceName(source.service(), source.instanceNumber()));
         writeAttribute(json, "host.name", device);
         json.writeEndArray();
         json.writeEndObject();
@@ -112,5 +112,5 @@ final class OtlpJson {
         return micros == 0 ? "0" : micros + "000";
     }
 
-    private record SourceInstance(String service, int number) {}
+    private record SourceInstance(String service, int instanceNumber) {}
 }

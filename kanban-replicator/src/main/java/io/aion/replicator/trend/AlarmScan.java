@@ -71,13 +71,13 @@ final class AlarmScan implements LogScan {
     }
 
     @Override
-    public boolean shouldContinue(long time) {
+    public boolean shouldContinue(long timeMillis) {
         // All kanban newer than this time have been received. End the page here if it is full or has taken too long. A
         // page must cover at least a millisecond, or the next page would start at the same place.
-        if (time + 1 < to && (budget.isSliceOver() || events.size() >= MAX_EVENTS)) {
-            pageStart = Math.max(pageStart, time + 1);
+        if (timeMillis + 1 < to && (budget.isSliceOver() || events.size() >= MAX_EVENTS)) {
+            pageStart = Math.max(pageStart, timeMillis + 1);
         }
-        return time >= pageStart && !rules.isEmpty();
+        return timeMillis >= pageStart && !rules.isEmpty();
     }
 
     @Override

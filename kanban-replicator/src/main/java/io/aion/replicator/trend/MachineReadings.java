@@ -57,9 +57,9 @@ final class MachineReadings {
         if (!groupValue.isEmpty() && !groupValue.equals(TagValues.groupName(kanban.metadata(), groupField, service))) {
             return false;
         }
-        String sender = MachineId.of(kanban.metadata(), service);
-        selectedMachine = selectedMachine.isEmpty() ? sender : selectedMachine;
-        return selectedMachine.equals(sender);
+        String machine = MachineId.of(kanban.metadata(), service);
+        selectedMachine = selectedMachine.isEmpty() ? machine : selectedMachine;
+        return selectedMachine.equals(machine);
     }
 
     /**

@@ -65,8 +65,8 @@ final class TagScan implements LogScan {
      * back, because a source that is not a machine may spread its fields over several kanban.
      */
     @Override
-    public boolean shouldContinue(long time) {
-        return hasTimeLeft.getAsBoolean() && time >= newestFullMillis - (newestPartialMillis > 0 ? 0 : LogSection.LATE_THRESHOLD_MILLIS);
+    public boolean shouldContinue(long timeMillis) {
+        return hasTimeLeft.getAsBoolean() && timeMillis >= newestFullMillis - (newestPartialMillis > 0 ? 0 : LogSection.LATE_THRESHOLD_MILLIS);
     }
 
     @Override

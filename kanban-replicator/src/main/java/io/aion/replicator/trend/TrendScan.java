@@ -117,42 +117,42 @@ final class TrendScan implements LogScan {
     }
 
     @Override
-    public boolean shouldContinue(long time) {
+    public boolean shouldContinue(long timeMillis) {
         if (!budget.hasTimeLeft()) {
-            coveredFrom = Math.clamp(time + 1, coveredFrom, query.to());
+            coveredFrom = Math.clamp(timeMillis + 1, coveredFrom, query.to());
             return false;
         }
         int limit = query.exact() ? MAX_EXACT_SAMPLES : MAX_SAMPLES;
         // End a page when its time slice is over. The next page reads the last minute again, so a page must cover more
         // than a minute to make progress.
-        if (!isPageEnded && query.step() > 0 && budget.isSliceOver() && time < query.to() - LogSection.LATE_THRESHOLD_MILLIS) {
+        if (!isPageEnded && query.step() > 0 && budget.isSliceOver() && timeMillis < query.to() - LogSection.LATE_THRESHOLD_MILLIS) {
             isPageEnded = true;
-            trimBefore(time + 1, limit);
+            trimBefore(timeMillis + 1, limit);
         } else if (samples.size() > limit && addedSinceTrim > MAX_EXACT_SAMPLES / 10) {
             // Trimming sorts all samples, so it waits until enough new ones have arrived.
             trimBefore(coveredFrom, limit);
         }
         // A value that was sent before the range begins may still be valid within it.
-        boolean needsValue = coveredFrom - time < query.maxSilence()
+        boolean needsEarlierValue = coveredFrom - timeMillis < query.maxSilence()
                 || (!samples.isEmpty() && samples.getLast().unchanged());
         // Read a few earlier samples to learn the usual interval between readings.
         boolean needsInterval = query.maxSilence() == 0
                 && lookbackCount < LOOKBACK_SAMPLES
                 && !samples.isEmpty()
-                && coveredFrom - time < query.step() * MAX_POINTS;
-        return time >= coveredFrom || (needsValue && !hasFirstValue) || needsInterval;
+                && coveredFrom - timeMillis < query.step() * MAX_POINTS;
+        return timeMillis >= coveredFrom || (needsEarlierValue && !hasFirstValue) || needsInterval;
     }
 
     /**
-     * Moves {@link #coveredFrom} forward to {@code time}, or further if more than {@code limit} samples would remain.
+     * Moves {@link #coveredFrom} forward to {@code timeMillis}, or further if more than {@code limit} samples would remain.
      * Earlier samples are dropped, except for those that determine the first point. The method sorts the samples first,
      * because delayed readings arrive in any order.
      */
-    private void trimBefore(long time, int limit) {
+    private void trimBefore(long timeMillis, int limit) {
         samples.sort(Comparator.comparingLong(TrendLine.Sample::at).reversed());
         coveredFrom = Math.max(
-                Math.max(coveredFrom, time),
-                samples.size() > limit ? samples.get(limit - 1).at() : time);
+                Math.max(coveredFrom, timeMillis),
+                samples.size() > limit ? samples.get(limit - 1).at() : timeMillis);
         List<TrendLine.Sample> earlierSamples = samples.subList(
                 (int) samples.stream().filter(sample -> sample.at() >= coveredFrom).count(), samples.size());
         int unchangedCount =
