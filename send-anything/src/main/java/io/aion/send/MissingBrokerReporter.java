@@ -28,7 +28,7 @@ final class MissingBrokerReporter implements AutoCloseable {
 
     private final HealthWatch health;
     private final EventWriter events;
-    private final EventPlanner plan = new EventPlanner();
+    private final EventPlanner planner = new EventPlanner();
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofVirtual().name("missing-broker-reporter").factory());
 
@@ -49,7 +49,7 @@ final class MissingBrokerReporter implements AutoCloseable {
             List<DeviceTrouble> brokerAlerts = current.troubles().stream()
                     .filter(alert -> alert.reportsUnresponsive("service-broker"))
                     .toList();
-            plan.update(brokerAlerts, current.uptimeMs(), events);
+            planner.update(brokerAlerts, current.uptimeMs(), events);
         } catch (RuntimeException e) {
             LOG.warn("Kubernetes gets no Event about the service broker: {}", e.getMessage());
         }

@@ -17,7 +17,7 @@ final class QueueCounts {
     private static final Duration CACHE_TTL = Duration.ofSeconds(5);
 
     private final ManagementQueues management;
-    private Map<String, QueueStats> queues = Map.of();
+    private Map<String, QueueStats> statsByQueue = Map.of();
     private boolean hasCounts;
     /** The time of the last query. The initial value makes the first call query RabbitMQ. */
     private long refreshedAtNanos = System.nanoTime() - CACHE_TTL.toNanos();
@@ -33,7 +33,7 @@ final class QueueCounts {
         }
         long sum = 0;
         for (String name : queueNames) {
-            QueueStats queue = queues.get(name);
+            QueueStats queue = statsByQueue.get(name);
             if (!hasCounts || (queue != null && !queue.hasCounts())) {
                 return Optional.empty();
             }
@@ -44,7 +44,7 @@ final class QueueCounts {
 
     private void refresh() {
         try {
-            queues = management.read();
+            statsByQueue = management.read();
             hasCounts = true;
         } catch (IOException e) {
             LOG.debug("RabbitMQ's management does not say how many kanban wait: {}", e.toString());

@@ -204,8 +204,8 @@ public class SendAnythingConfiguration {
                     ? Health.up()
                     : Health.down().withDetail("reason", "RabbitMQ does not answer");
             senders.waitReasons()
-                    .forEach((name, fault) ->
-                            health.withDetail(name, fault.isEmpty() ? "connected" : "waits: " + fault));
+                    .forEach((name, reason) ->
+                            health.withDetail(name, reason.isEmpty() ? "connected" : "waits: " + reason));
             if (!lifecycle.portError().isEmpty()) {
                 health.withDetail("port", lifecycle.portError());
             }

@@ -2,7 +2,7 @@ package io.aion.send;
 
 import io.aion.messaging.message.Micros;
 import io.aion.send.api.TransferList;
-import io.aion.send.api.TransferList.OneDevice;
+import io.aion.send.api.TransferList.DeviceView;
 import io.aion.send.outgoing.DeviceSenderStatus;
 import io.aion.send.outgoing.DeviceSenders;
 import io.aion.send.transfer.Transfers;
@@ -33,7 +33,7 @@ final class TransferMeters implements MeterSource {
     /** The send time of the oldest waiting kanban per device, in microseconds. */
     private final Map<String, Long> oldestSentMicros = new HashMap<>();
 
-    private volatile Map<String, OneDevice> devices = Map.of();
+    private volatile Map<String, DeviceView> figuresByDevice = Map.of();
     private volatile Map<String, Double> backlogAgeSeconds = Map.of();
 
     TransferMeters(
@@ -53,45 +53,45 @@ final class TransferMeters implements MeterSource {
 
     @Override
     public void refresh() {
-        devices = transferList.listDevices().stream().collect(Collectors.toUnmodifiableMap(OneDevice::device, Function.identity()));
+        figuresByDevice = transferList.listDevices().stream().collect(Collectors.toUnmodifiableMap(DeviceView::device, Function.identity()));
         Map<String, DeviceSenderStatus> senderStatuses = senders.statuses();
-        long now = Micros.now(clock);
-        oldestSentMicros.keySet().retainAll(devices.keySet());
-        devices.forEach((name, device) -> {
+        long nowMicros = Micros.now(clock);
+        oldestSentMicros.keySet().retainAll(figuresByDevice.keySet());
+        figuresByDevice.forEach((name, device) -> {
             DeviceSenderStatus status = senderStatuses.get(name);
             // Null means that the queue length is unknown. In that case, an idle sender keeps its previous time.
             Long queueLength = device.queued();
             if (status != null && status.isBusy()) {
-                oldestSentMicros.put(name, Math.min(now, status.oldestSentMicros()));
+                oldestSentMicros.put(name, Math.min(nowMicros, status.oldestSentMicros()));
             } else if (queueLength != null && queueLength > 0) {
                 // Nothing is in flight while the device is unreachable, so the oldest kanban stays the same.
-                oldestSentMicros.putIfAbsent(name, now);
+                oldestSentMicros.putIfAbsent(name, nowMicros);
             } else if (queueLength != null) {
                 oldestSentMicros.remove(name);
             }
         });
         backlogAgeSeconds = oldestSentMicros.entrySet().stream()
                 .collect(Collectors.toUnmodifiableMap(
-                        Map.Entry::getKey, entry -> Math.max(0, now - entry.getValue()) / MICROS_PER_SECOND));
-        meters.update(devices.keySet().stream().sorted().toList());
+                        Map.Entry::getKey, entry -> Math.max(0, nowMicros - entry.getValue()) / MICROS_PER_SECOND));
+        meters.update(figuresByDevice.keySet().stream().sorted().toList());
     }
 
     private List<Meter> createMeters(String device) {
         return List.of(
-                AionMeter.BYTES_TO_DEVICE.counter(registry, transfers.traffic(device), peer -> peer.sentBytes(), device),
+                AionMeter.BYTES_TO_DEVICE.counter(registry, transfers.traffic(device), traffic -> traffic.sentBytes(), device),
                 AionMeter.BYTES_FROM_DEVICE.counter(
-                        registry, transfers.traffic(device), peer -> peer.receivedBytes(), device),
+                        registry, transfers.traffic(device), traffic -> traffic.receivedBytes(), device),
                 AionMeter.DEVICE_WAITING.gauge(
                         registry,
-                        () -> metricValue(device, peer -> peer.queued() == null ? Double.NaN : peer.queued()),
+                        () -> metricValue(device, figures -> figures.queued() == null ? Double.NaN : figures.queued()),
                         device),
                 AionMeter.DEVICE_AGE.gauge(registry, () -> backlogAgeSeconds.getOrDefault(device, 0.0), device),
                 AionMeter.TRANSFERS.gauge(
-                        registry, () -> metricValue(device, peer -> peer.transfers().size()), device));
+                        registry, () -> metricValue(device, figures -> figures.transfers().size()), device));
     }
 
-    private double metricValue(String device, ToDoubleFunction<OneDevice> metric) {
-        OneDevice figures = devices.get(device);
+    private double metricValue(String device, ToDoubleFunction<DeviceView> metric) {
+        DeviceView figures = figuresByDevice.get(device);
         return figures == null ? 0 : metric.applyAsDouble(figures);
     }
 }

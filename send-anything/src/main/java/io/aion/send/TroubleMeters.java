@@ -16,14 +16,14 @@ import java.util.function.Supplier;
  */
 final class TroubleMeters implements MeterSource {
 
-    private final Supplier<List<DeviceTrouble>> troubles;
+    private final Supplier<List<DeviceTrouble>> alertSupplier;
     private final Duration refreshInterval;
     private final BoundedMeters<List<String>> meters;
     private long refreshedAtNanos = System.nanoTime();
     private volatile double alertCount = Double.NaN;
 
-    TroubleMeters(Supplier<List<DeviceTrouble>> troubles, Duration refreshInterval, MeterRegistry registry, int maxMeters) {
-        this.troubles = troubles;
+    TroubleMeters(Supplier<List<DeviceTrouble>> alertSupplier, Duration refreshInterval, MeterRegistry registry, int maxMeters) {
+        this.alertSupplier = alertSupplier;
         this.refreshInterval = refreshInterval;
         meters = new BoundedMeters<>(
                 registry,
@@ -39,7 +39,7 @@ final class TroubleMeters implements MeterSource {
             return;
         }
         refreshedAtNanos = System.nanoTime();
-        List<List<String>> tagsOfAlerts = troubles.get().stream()
+        List<List<String>> tagsOfAlerts = alertSupplier.get().stream()
                 .filter(alert -> !alert.kind().isEvent())
                 .map(TroubleMeters::gaugeTags)
                 .distinct()
@@ -53,8 +53,8 @@ final class TroubleMeters implements MeterSource {
      * {@code crashing} as {@code down}. A crash loop alternates between these two codes. If the tag changed with them,
      * an alerting rule in the monitoring system would restart its timer each time.
      */
-    private static List<String> gaugeTags(DeviceTrouble trouble) {
-        PipelineTrouble kind = PipelineTrouble.ofCode(trouble.identity().getFirst());
-        return List.of(kind.code(), kind.severity(), trouble.subject(), trouble.worker());
+    private static List<String> gaugeTags(DeviceTrouble alert) {
+        PipelineTrouble kind = PipelineTrouble.ofCode(alert.identity().getFirst());
+        return List.of(kind.code(), kind.severity(), alert.subject(), alert.worker());
     }
 }

@@ -279,7 +279,7 @@ class ReverseConnectionTest {
             for (int i = 0; i < 10; i++) {
                 open.add(reverse("edge-2", 5));
             }
-            soon().until(() -> office.reverseConnections().size() == 4);
+            soon().until(() -> office.reverseConnections().connectionCount() == 4);
             for (int i = 0; i < 10; i++) {
                 open.add(reverse("edge-" + (10 + i), 5));
             }
@@ -287,7 +287,7 @@ class ReverseConnectionTest {
                     .isInstanceOfSatisfying(
                             Frame.Bye.class,
                             bye -> assertThat(bye.reason()).contains("8 devices keep connections open"));
-            assertThat(office.reverseConnections().size()).isEqualTo(8);
+            assertThat(office.reverseConnections().connectionCount()).isEqualTo(8);
             // They take the place of no kanban.
             try (FrameSocket sending = new FrameSocket(new Socket("127.0.0.1", port), Duration.ofSeconds(20))) {
                 sending.send(new Frame.Hello(1, "edge-3", "edge-1", 3));
@@ -323,7 +323,7 @@ class ReverseConnectionTest {
                 assertThat(accepted.receive())
                         .isInstanceOfSatisfying(
                                 Frame.Hello.class,
-                                hello -> assertThat(hello.version()).isEqualTo(1));
+                                hello -> assertThat(hello.minVersion()).isEqualTo(1));
                 accepted.send(new Frame.Welcome(2, 0));
                 assertThat(answer(accepted)).isInstanceOf(Frame.Bye.class);
             }

@@ -51,13 +51,13 @@ public final class TransferController {
 
     /** Lists all devices with their transfers. */
     @GetMapping
-    List<TransferList.OneDevice> transfers() {
+    List<TransferList.DeviceView> transfers() {
         return transferList.listDevices();
     }
 
     /** Streams the list as server-sent events: once immediately, and then after changes, at most once a second. */
     @GetMapping("/events")
-    @ResponseType(value = TransferList.OneDevice[].class, mediaType = "text/event-stream")
+    @ResponseType(value = TransferList.DeviceView[].class, mediaType = "text/event-stream")
     void events(HttpServletResponse response) throws InterruptedException {
         eventStreams.serveChanges(
                 response,
@@ -69,12 +69,12 @@ public final class TransferController {
     /** Pauses or resumes sending to a device. */
     @PutMapping("/{device}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    void pause(@PathVariable String device, @RequestBody PauseRequest asked) {
-        if (asked.paused() == null) {
+    void pause(@PathVariable String device, @RequestBody PauseRequest request) {
+        if (request.paused() == null) {
             throw ProblemException.badRequest("paused is missing: true or false");
         }
         try {
-            if (!senders.setPaused(device, asked.paused())) {
+            if (!senders.setPaused(device, request.paused())) {
                 throw ProblemException.notFound("no microservice sends kanban to a device '" + device
                         + "'; 'aionctl get transfers' lists the devices");
             }

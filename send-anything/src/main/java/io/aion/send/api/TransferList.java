@@ -57,14 +57,14 @@ public final class TransferList {
      * @param rate bytes per second in both directions, over the last few seconds
      * @param transfers the transfers in progress, oldest first
      */
-    public record OneDevice(
+    public record DeviceView(
             String device,
             String state,
             String why,
             @Nullable Long queued,
             @Nullable Long limit,
             long rate,
-            List<OneTransfer> transfers) {}
+            List<TransferView> transfers) {}
 
     /**
      * A kanban whose files are being transferred.
@@ -83,7 +83,7 @@ public final class TransferList {
      * @param since the start time
      * @param why the reason why the transfer is waiting; empty if it is not
      */
-    public record OneTransfer(
+    public record TransferView(
             String kanban,
             String flow,
             String service,
@@ -98,7 +98,7 @@ public final class TransferList {
             String why) {}
 
     /** Returns the devices in services.yml and any others that are sending files, sorted by name. */
-    public List<OneDevice> listDevices() {
+    public List<DeviceView> listDevices() {
         Map<String, DeviceSenderStatus> senderStatuses = senders.statuses();
         Map<String, List<String>> queues = senders.queues();
         Map<String, DeviceTraffic> traffic = transfers.all();
@@ -118,12 +118,12 @@ public final class TransferList {
                 .toList();
     }
 
-    private OneDevice toDeviceStatus(String name, DeviceSenderStatus status, List<String> queues, DeviceTraffic traffic) {
-        List<OneTransfer> activeTransfers = traffic.transfers().stream()
+    private DeviceView toDeviceStatus(String name, DeviceSenderStatus status, List<String> queues, DeviceTraffic traffic) {
+        List<TransferView> activeTransfers = traffic.transfers().stream()
                 .map(entry -> toTransferStatus(entry, status.waitReason()))
                 .toList();
         boolean isBusy = status.isBusy() || !activeTransfers.isEmpty() || traffic.bytesPerSecond() > 0;
-        return new OneDevice(
+        return new DeviceView(
                 name,
                 status.isPaused() ? "paused" : !status.waitReason().isEmpty() ? "waiting" : isBusy ? "crossing" : "idle",
                 status.waitReason(),
@@ -133,11 +133,11 @@ public final class TransferList {
                 activeTransfers);
     }
 
-    private static OneTransfer toTransferStatus(Transfer transfer, String deviceReason) {
+    private static TransferView toTransferStatus(Transfer transfer, String deviceWaitReason) {
         Transfer.Identity identity = transfer.identity();
         long rate = transfer.bytesPerSecond();
         long remainingBytes = Math.max(0, transfer.totalBytes() - transfer.transferredBytes());
-        return new OneTransfer(
+        return new TransferView(
                 identity.kanbanId(),
                 identity.flowId(),
                 identity.service(),
@@ -150,6 +150,6 @@ public final class TransferList {
                 // The remaining seconds, rounded up.
                 rate == 0 ? null : (remainingBytes + rate - 1) / rate,
                 identity.startedAt(),
-                transfer.isInterrupted() ? deviceReason : transfer.waitReason());
+                transfer.isInterrupted() ? deviceWaitReason : transfer.waitReason());
     }
 }

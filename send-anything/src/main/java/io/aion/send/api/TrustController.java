@@ -66,7 +66,7 @@ public final class TrustController {
      * @param masterFault if the device is this worker's master, the reason why there is no connection to it; otherwise
      *     empty
      */
-    record Trusted(
+    record TrustedDeviceView(
             String name,
             List<String> allowed,
             boolean connected,
@@ -84,17 +84,17 @@ public final class TrustController {
      *     operator must admit each of them
      * @param days how many days a code for a disk image is valid
      */
-    record Invite(
+    record InviteRequest(
             @Nullable Set<String> allow,
             @Nullable String address,
             @Nullable Integer devices,
             @Nullable Integer days) {}
 
     /** A request to admit a waiting device under the given name. */
-    record Admit(@Nullable String name) {}
+    record AdmitRequest(@Nullable String name) {}
 
     /** An invitation code. It can be used once within an hour, unless it is for a disk image. */
-    record Invited(String code) {}
+    record InviteResponse(String code) {}
 
     /**
      * A request to join the device that issued a code.
@@ -102,7 +102,7 @@ public final class TrustController {
      * @param allow the microservices that the inviting device may send to
      * @param manage whether the inviting device may replace this device's services.yml
      */
-    record Join(
+    record JoinRequest(
             @Nullable String code,
             @Nullable Set<String> allow,
             @Nullable Boolean manage) {}
@@ -114,7 +114,7 @@ public final class TrustController {
      * @param only whether to replace the allowed microservices instead of adding to them
      * @param manage whether the other device may replace this device's services.yml; null leaves that unchanged
      */
-    record Allow(
+    record AllowRequest(
             @Nullable Set<String> allow,
             @Nullable Boolean only,
             @Nullable Boolean manage) {}
@@ -125,28 +125,28 @@ public final class TrustController {
 
     /** Lists the trusted devices. */
     @GetMapping("/api/trust")
-    List<Trusted> trusted() {
+    List<TrustedDeviceView> trusted() {
         return sockets.devices().joinedDevices().stream().map(this::toResponse).toList();
     }
 
     /** Creates an invitation code with which another device can join. */
     @PostMapping("/api/trust/invitations")
-    Invited invite(@RequestBody Invite asked) {
-        Set<String> allowedServices = validateNames(asked.allow());
+    InviteResponse invite(@RequestBody InviteRequest request) {
+        Set<String> allowedServices = validateNames(request.allow());
         return applyChange(() -> {
             devicePort.reloadServicesFile();
             HostAndPort detected = devicePort.open();
-            HostAndPort advertised = asked.address() == null || asked.address().isBlank()
+            HostAndPort advertised = request.address() == null || request.address().isBlank()
                     ? detected
-                    : parseAddress(asked.address(), detected.port());
-            return new Invited(
-                    asked.devices() instanceof Integer deviceCount
+                    : parseAddress(request.address(), detected.port());
+            return new InviteResponse(
+                    request.devices() instanceof Integer deviceCount
                             ? sockets.joiner()
                                     .inviteMany(
                                             advertised.host(),
                                             advertised.port(),
                                             deviceCount,
-                                            Objects.requireNonNullElse(asked.days(), 0))
+                                            Objects.requireNonNullElse(request.days(), 0))
                             : sockets.joiner().invite(advertised.host(), advertised.port(), allowedServices));
         });
     }
@@ -159,22 +159,22 @@ public final class TrustController {
 
     /** Admits a waiting device. It joins as a worker on its next attempt. */
     @PutMapping("/api/trust/applicants/{id}")
-    List<Admissions.Applicant> admit(@PathVariable String id, @RequestBody Admit asked) {
+    List<Admissions.Applicant> admit(@PathVariable String id, @RequestBody AdmitRequest request) {
         return applyChange(() -> {
-            sockets.joiner().admissions().admit(id, Objects.requireNonNullElse(asked.name(), ""));
+            sockets.joiner().admissions().admit(id, Objects.requireNonNullElse(request.name(), ""));
             return applicants();
         });
     }
 
     /** Joins the device that issued an invitation code. */
     @PostMapping("/api/trust")
-    Trusted join(@RequestBody Join asked) {
-        Set<String> allowedServices = validateNames(asked.allow());
+    TrustedDeviceView join(@RequestBody JoinRequest request) {
+        Set<String> allowedServices = validateNames(request.allow());
         return applyChange(() -> {
             devicePort.reloadServicesFile();
-            TrustedDevice joined = sockets.joiner().join(asked.code() == null ? "" : asked.code(), allowedServices);
+            TrustedDevice joined = sockets.joiner().join(request.code() == null ? "" : request.code(), allowedServices);
             devicePort.openAsync();
-            if (Boolean.TRUE.equals(asked.manage())) {
+            if (Boolean.TRUE.equals(request.manage())) {
                 masterLink.setManagedBy(joined.name(), true);
             }
             return toResponse(joined);
@@ -183,16 +183,16 @@ public final class TrustController {
 
     /** Changes a device's permissions. */
     @PutMapping("/api/trust/{name}")
-    Trusted allow(@PathVariable String name, @RequestBody Allow asked) {
-        Set<String> allowedServices = validateNames(asked.allow());
+    TrustedDeviceView allow(@PathVariable String name, @RequestBody AllowRequest request) {
+        Set<String> allowedServices = validateNames(request.allow());
         TrustedDevices devices = sockets.devices();
         return applyChange(() -> {
-                    if (asked.manage() != null
+                    if (request.manage() != null
                             && devices.joinedDevices().stream()
                                     .anyMatch(device -> device.name().equals(name))) {
-                        masterLink.setManagedBy(name, asked.manage());
+                        masterLink.setManagedBy(name, request.manage());
                     }
-                    return devices.allow(name, allowedServices, Boolean.TRUE.equals(asked.only()));
+                    return devices.allow(name, allowedServices, Boolean.TRUE.equals(request.only()));
                 })
                 .map(this::toResponse)
                 .orElseThrow(() -> unknownDevice(name));
@@ -206,11 +206,11 @@ public final class TrustController {
         }
     }
 
-    private Trusted toResponse(TrustedDevice device) {
+    private TrustedDeviceView toResponse(TrustedDevice device) {
         Optional<String> name = Optional.of(device.name());
         // Include the permissions that services.yml grants.
         Set<String> allowed = sockets.devices().permits().allowedByDevice().getOrDefault(device.name(), device.allowedServices());
-        return new Trusted(
+        return new TrustedDeviceView(
                 device.name(),
                 allowed.stream().sorted().toList(),
                 sockets.isConnected(device.name()),

@@ -95,9 +95,9 @@ public final class ChunkPacker implements AutoCloseable {
     /**
      * Fills one chunk with segments. A segment ends at a hole, at the end of its file, or at the end of the chunk.
      *
-     * @param readsData false to only advance the position, without reading any data
+     * @param shouldRead false to only advance the position, without reading any data
      */
-    private boolean pack(ChunkFrame chunk, boolean readsData) throws IOException, UnsendableException {
+    private boolean pack(ChunkFrame chunk, boolean shouldRead) throws IOException, UnsendableException {
         ByteBuffer out = chunk.begin();
         while (entryIndex < files.entries().size()) {
             OutgoingEntry entry = files.entries().get(entryIndex);
@@ -115,13 +115,13 @@ public final class ChunkPacker implements AutoCloseable {
             if (isAtHole) {
                 // Before skipping the hole, send an empty segment at its start. When the receiver opens or reopens a
                 // file, it requires the segment's offset to be within the file's current length.
-                packSegment(entry, name, out, 0, readsData);
+                packSegment(entry, name, out, 0, shouldRead);
             }
             entryOffset = from;
             holeIndex = nextHoleIndex;
-            packSegment(entry, name, out, (int) Math.min(remaining, capacity), readsData);
+            packSegment(entry, name, out, (int) Math.min(remaining, capacity), shouldRead);
             if (entryOffset == entry.size()) {
-                finishEntry(entry, readsData);
+                finishEntry(entry, shouldRead);
             }
         }
         if (chunk.isEmpty()) {
@@ -131,9 +131,9 @@ public final class ChunkPacker implements AutoCloseable {
         return true;
     }
 
-    private void packSegment(OutgoingEntry entry, byte[] name, ByteBuffer out, int length, boolean readsData)
+    private void packSegment(OutgoingEntry entry, byte[] name, ByteBuffer out, int length, boolean shouldRead)
             throws IOException, UnsendableException {
-        if (readsData) {
+        if (shouldRead) {
             FileSegment.writeHeader(out, name, entry.isFolder(), entry.size(), entryOffset, length);
             read(entry, out, length);
         } else {

@@ -19,7 +19,7 @@ record FileHole(long start, long end) {
     static final int MAX_HOLES = 100_000;
 
     /** Smaller files are not searched for holes, so that a device that sends only pictures never loads native code. */
-    private static final long MIN_FILE_SIZE = 1 << 20;
+    private static final long MIN_FILE_BYTES = 1 << 20;
 
     /**
      * Finds the holes of a file, in order. The last byte is never part of a hole, because writing it sets the length of
@@ -29,7 +29,7 @@ record FileHole(long start, long end) {
      * @return the holes; empty if the system cannot detect them
      */
     static List<FileHole> find(Path file, long size, int maxHoles) {
-        LinuxFile nativeFile = size < MIN_FILE_SIZE ? null : LinuxFile.open(file).orElse(null);
+        LinuxFile nativeFile = size < MIN_FILE_BYTES ? null : LinuxFile.open(file).orElse(null);
         if (nativeFile == null) {
             return List.of();
         }

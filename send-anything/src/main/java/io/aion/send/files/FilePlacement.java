@@ -23,7 +23,7 @@ import org.springframework.util.FileSystemUtils;
  */
 final class FilePlacement {
 
-    private static final String STAGING = ".in-hand/arriving";
+    private static final String STAGING_PATH = ".in-hand/arriving";
 
     private FilePlacement() {}
 
@@ -33,8 +33,8 @@ final class FilePlacement {
      */
     static List<Path> stagingFolders(Path instanceFolder) {
         return List.of(
-                instanceFolder.resolve(STAGING),
-                instanceFolder.resolve(IncomingFileStore.RECEIVED_FOLDER).resolve(STAGING));
+                instanceFolder.resolve(STAGING_PATH),
+                instanceFolder.resolve(IncomingFileStore.RECEIVED_FOLDER).resolve(STAGING_PATH));
     }
 
     /** Creates the staging folder of a transfer, on the disk of its final location. */

@@ -83,7 +83,7 @@ public final class IncomingFileStore implements AutoCloseable {
      * @throws IOException with a message for the user, if the files cannot be accepted now
      */
     public IncomingFiles begin(String owner, String key, Frame.Offer offer) throws IOException {
-        return begin(owner, key, offer.fingerprint(), offer.bytes(), offer.fresh());
+        return begin(owner, key, offer.fingerprint(), offer.totalBytes(), offer.isPipelined());
     }
 
     /** Starts receiving files of unknown size. The caller passes the size of each file to {@link #reserve}. */

@@ -72,15 +72,15 @@ public final class IncomingFiles implements AutoCloseable {
         this.announcedBytes = announcedBytes;
         stagingFolder = FilePlacement.createStagingFolder(instanceFolder, transferKey);
         disk = new ReceivingDisk(Files.getFileStore(stagingFolder), minFreeBytes);
-        ProgressFile saved = ProgressFile.open(stagingFolder.resolve(IncomingFileStore.PROGRESS_FILE), fingerprint);
-        if (!saved.isComplete() && (fromStart || saved.writtenChunks() == 0)) {
-            saved.restart();
+        ProgressFile savedProgress = ProgressFile.open(stagingFolder.resolve(IncomingFileStore.PROGRESS_FILE), fingerprint);
+        if (!savedProgress.isComplete() && (fromStart || savedProgress.writtenChunks() == 0)) {
+            savedProgress.restart();
             FileSystemUtils.deleteRecursively(stagingFolder.resolve(TransferPaths.FILES_FOLDER));
             FileSystemUtils.deleteRecursively(stagingFolder.resolve(TransferPaths.PAYLOAD_FOLDER));
         }
-        progress = saved;
-        partialChunksBelow = saved.partialChunksBelow();
-        earlierBytes = Math.min(announcedBytes, saved.writtenChunks() * ChunkFrame.CAPACITY_BYTES);
+        progress = savedProgress;
+        partialChunksBelow = savedProgress.partialChunksBelow();
+        earlierBytes = Math.min(announcedBytes, savedProgress.writtenChunks() * ChunkFrame.CAPACITY_BYTES);
         batch = syncer.firstBatch();
     }
 

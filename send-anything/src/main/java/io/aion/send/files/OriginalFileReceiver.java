@@ -231,12 +231,12 @@ public final class OriginalFileReceiver implements AutoCloseable {
     }
 
     private IncomingFiles getOrBeginTransfer() throws IOException {
-        IncomingFiles existing = incoming;
-        if (existing == null) {
-            existing = fileStore.begin(owner, transferKey);
-            incoming = existing;
+        IncomingFiles transfer = incoming;
+        if (transfer == null) {
+            transfer = fileStore.begin(owner, transferKey);
+            incoming = transfer;
         }
-        return existing;
+        return transfer;
     }
 
     private CurrentFile requireCurrentFile() throws ProtocolViolationException {

@@ -117,7 +117,7 @@ public final class OutgoingFiles implements AutoCloseable {
             if (!addedNames.contains(name)) {
                 int sizeBefore = entries.size();
                 addListedPath(trail, kanban.fileList().get(i), name);
-                entries.subList(sizeBefore, entries.size()).forEach(item -> addedNames.add(item.name()));
+                entries.subList(sizeBefore, entries.size()).forEach(entry -> addedNames.add(entry.name()));
             }
         }
     }
@@ -194,7 +194,7 @@ public final class OutgoingFiles implements AutoCloseable {
         return children;
     }
 
-    private void add(OutgoingEntry item) throws IOException, UnsendableException {
+    private void add(OutgoingEntry entry) throws IOException, UnsendableException {
         if (entries.size() == MAX_ENTRIES) {
             throw new UnsendableException(
                     "it has more than " + MAX_ENTRIES + " files and folders; pack them into one file");
@@ -207,10 +207,10 @@ public final class OutgoingFiles implements AutoCloseable {
                         "another kanban with more than " + LARGE_LIST_ENTRIES + " files is being sent; this one follows");
             }
         }
-        entries.add(item);
-        totalBytes += item.dataBytes();
-        holeCount += item.holes().size();
-        fileCount += item.isFolder() ? 0 : 1;
+        entries.add(entry);
+        totalBytes += entry.dataBytes();
+        holeCount += entry.holes().size();
+        fileCount += entry.isFolder() ? 0 : 1;
     }
 
     /**
@@ -278,14 +278,14 @@ public final class OutgoingFiles implements AutoCloseable {
     /** Returns a hash of all names, sizes, timestamps and holes, which determine the content of each chunk. */
     public long fingerprint() {
         MessageDigest digest = ContentHash.newDigest("SHA-256");
-        for (OutgoingEntry item : entries) {
-            digest.update(item.name().getBytes(StandardCharsets.UTF_8));
+        for (OutgoingEntry entry : entries) {
+            digest.update(entry.name().getBytes(StandardCharsets.UTF_8));
             digest.update(ByteBuffer.allocate(1 + 2 * Long.BYTES)
                     .put((byte) 0)
-                    .putLong(item.size())
-                    .putLong(item.modifiedMillis())
+                    .putLong(entry.size())
+                    .putLong(entry.modifiedMillis())
                     .flip());
-            for (FileHole hole : item.holes()) {
+            for (FileHole hole : entry.holes()) {
                 digest.update(ByteBuffer.allocate(2 * Long.BYTES)
                         .putLong(hole.start())
                         .putLong(hole.end())

@@ -45,18 +45,18 @@ final class SourcePaths {
      * Returns whether the file is outside {@code dataFolder} only because an instance's folder, or its subfolder
      * {@code received}, is a link to another disk.
      */
-    private static boolean isOnLinkedDisk(Path realPath, Path dataFolder, Path relative) throws IOException {
-        Path instanceFolder = dataFolder.resolve(relative.getName(0));
-        if (relative.getNameCount() > 1 && isInside(realPath, instanceFolder)) {
+    private static boolean isOnLinkedDisk(Path realPath, Path dataFolder, Path relativePath) throws IOException {
+        Path instanceFolder = dataFolder.resolve(relativePath.getName(0));
+        if (relativePath.getNameCount() > 1 && isInside(realPath, instanceFolder)) {
             return true;
         }
         // The path must be INSTANCE/received/TRANSFER/..., so that a link named 'received' does not expose the rest of
         // its target.
-        return relative.getNameCount() > 2
-                && relative.getName(1).toString().equals(IncomingFileStore.RECEIVED_FOLDER)
-                && TRANSFER_KEY_PATTERN.matcher(relative.getName(2).toString()).matches()
+        return relativePath.getNameCount() > 2
+                && relativePath.getName(1).toString().equals(IncomingFileStore.RECEIVED_FOLDER)
+                && TRANSFER_KEY_PATTERN.matcher(relativePath.getName(2).toString()).matches()
                 && realPath.startsWith(
-                        instanceFolder.resolve(IncomingFileStore.RECEIVED_FOLDER).toRealPath().resolve(relative.getName(2)));
+                        instanceFolder.resolve(IncomingFileStore.RECEIVED_FOLDER).toRealPath().resolve(relativePath.getName(2)));
     }
 
     private static boolean isInside(Path realPath, Path folder) throws IOException {

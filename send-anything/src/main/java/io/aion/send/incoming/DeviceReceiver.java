@@ -145,8 +145,8 @@ public final class DeviceReceiver implements AutoCloseable {
 
     /** Returns the actual port, or 0 while not listening. */
     public int port() {
-        ServerSocket listening = serverSocket;
-        return listening == null ? 0 : listening.getLocalPort();
+        ServerSocket socket = serverSocket;
+        return socket == null ? 0 : socket.getLocalPort();
     }
 
     /** Returns why the port is not open, or an empty string if it is. */
@@ -195,7 +195,7 @@ public final class DeviceReceiver implements AutoCloseable {
         try (FrameSocket frames = new FrameSocket(accepted.socket(), settings.idleTimeout())) {
             try {
                 // Reverse connections have their own limit, so that they cannot crowd out senders.
-                int senderConnections = acceptedSocketCount.getAndIncrement() - reverseConnections.size();
+                int senderConnections = acceptedSocketCount.getAndIncrement() - reverseConnections.connectionCount();
                 String refusal = senderConnections < settings.maxConnections()
                         ? accepted.refusalReason()
                         : "there are " + settings.maxConnections()
@@ -206,7 +206,7 @@ public final class DeviceReceiver implements AutoCloseable {
                     }
                     frames.close(refusal);
                 } else {
-                    handle(
+                    serveConnection(
                             frames,
                             accepted.device(),
                             connection -> connection.run(settings.greetingTimeout(), reverseConnections));
@@ -219,14 +219,14 @@ public final class DeviceReceiver implements AutoCloseable {
 
     /** Receives kanban on a reverse connection that this device has opened. */
     private void serveReverse(String device, FrameSocket frames, Frame.Hello hello) throws InterruptedException {
-        handle(frames, device, connection -> connection.runReverse(hello));
+        serveConnection(frames, device, connection -> connection.runReverse(hello));
     }
 
     private interface ConnectionTask {
         void run(IncomingConnection connection) throws InterruptedException;
     }
 
-    private void handle(FrameSocket frames, String device, ConnectionTask task) throws InterruptedException {
+    private void serveConnection(FrameSocket frames, String device, ConnectionTask task) throws InterruptedException {
         try (IncomingConnection connection = new IncomingConnection(frames, device, context, memoryBudget, processId)) {
             connections.add(connection);
             try {
@@ -247,9 +247,9 @@ public final class DeviceReceiver implements AutoCloseable {
     public void close() {
         closed.countDown();
         binder.close();
-        ServerSocket listening = serverSocket;
-        if (listening != null) {
-            ConnectionFaults.closeQuietly(listening);
+        ServerSocket socket = serverSocket;
+        if (socket != null) {
+            ConnectionFaults.closeQuietly(socket);
         }
         reverseDialers.close();
         drainConnections();
@@ -273,7 +273,7 @@ public final class DeviceReceiver implements AutoCloseable {
                 long nacksBefore = context.publishers().nackCount();
                 long roundEnd = System.nanoTime() + Math.min(deadline - System.nanoTime(), DRAIN_STALL_TIMEOUT.toNanos());
                 for (IncomingConnection connection : draining) {
-                    connection.awaitEnd(Duration.ofNanos(roundEnd - System.nanoTime()));
+                    connection.awaitClosed(Duration.ofNanos(roundEnd - System.nanoTime()));
                 }
                 // Give up if a round made no progress while RabbitMQ was unreachable or a full queue rejected messages.
                 boolean isStalled = !rabbitmq.isOpen() || context.publishers().nackCount() > nacksBefore;

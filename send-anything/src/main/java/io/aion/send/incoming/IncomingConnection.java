@@ -142,8 +142,8 @@ final class IncomingConnection implements AutoCloseable {
      * @return the greeting, with the sender's authenticated name if there is one
      */
     private Frame.Hello acceptGreeting(Frame.Hello hello) throws IOException {
-        if (hello.version() > Frame.MAX_VERSION) {
-            throw new ProtocolViolationException("device '" + hello.from() + "' speaks version " + hello.version()
+        if (hello.minVersion() > Frame.MAX_VERSION) {
+            throw new ProtocolViolationException("device '" + hello.from() + "' speaks version " + hello.minVersion()
                     + " of the protocol and this one version " + Frame.MAX_VERSION + "; update the older AION");
         }
         String refusal = context.localDevice()
@@ -156,13 +156,13 @@ final class IncomingConnection implements AutoCloseable {
         if (!refusal.isEmpty()) {
             throw new ProtocolViolationException(refusal);
         }
-        int version = Math.min(hello.newest(), Frame.MAX_VERSION);
+        int version = Math.min(hello.maxVersion(), Frame.MAX_VERSION);
         // Protocol versions without reverse connections get no process ID (0).
         socket.send(new Frame.Welcome(version, version < Frame.REVERSE_SINCE_VERSION ? 0 : processId));
         context.refusedHosts().forget(socket.remoteAddress());
         return authenticatedName.isEmpty()
                 ? hello
-                : new Frame.Hello(hello.version(), authenticatedName, hello.to(), hello.newest(), hello.processId());
+                : new Frame.Hello(hello.minVersion(), authenticatedName, hello.to(), hello.maxVersion(), hello.processId());
     }
 
     private void receive(Frame.Hello hello) throws IOException, InterruptedException {
@@ -303,7 +303,7 @@ final class IncomingConnection implements AutoCloseable {
     }
 
     /** Waits until the connection is closed, up to the timeout. */
-    void awaitEnd(Duration timeout) throws InterruptedException {
+    void awaitClosed(Duration timeout) throws InterruptedException {
         socket.awaitClosed(timeout);
     }
 

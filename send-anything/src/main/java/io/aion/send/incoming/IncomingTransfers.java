@@ -72,39 +72,39 @@ final class IncomingTransfers implements AutoCloseable {
                     "more than " + Frame.Offer.MAX_CONCURRENT + " transfers were begun at once");
         }
         IncomingRoute.Address address =
-                new IncomingRoute.Address(offer.service(), offer.number(), offer.byKey(), offer.connectionKey());
+                new IncomingRoute.Address(offer.service(), offer.instanceNumber(), offer.routedByKey(), offer.connectionKey());
         Optional<LocalDevice> localDevice = context.localDevice().get();
         if (localDevice.isEmpty()) {
-            answerSink.accept(new Frame.RetryLater(offer.transfer(), "it has no valid services.yml"));
+            answerSink.accept(new Frame.RetryLater(offer.transferId(), "it has no valid services.yml"));
             return;
         }
         // A refusal may be postponed, because a services.yml that adds the target may be about to arrive.
         switch (localDevice.get().route(senderName, address)) {
             case IncomingRoute.Refused(String reason)
             when localDevice.get().refusalDelay().shouldWait(senderName, offer.service()) ->
-                answerSink.accept(new Frame.RetryLater(offer.transfer(), reason));
-            case IncomingRoute.Refused refused -> answerSink.accept(new Frame.Refused(offer.transfer(), refused.reason()));
+                answerSink.accept(new Frame.RetryLater(offer.transferId(), reason));
+            case IncomingRoute.Refused refused -> answerSink.accept(new Frame.Refused(offer.transferId(), refused.reason()));
             case IncomingRoute.Direct direct -> acceptOffer(offer, direct.folderName());
-            case IncomingRoute.AsOutput finished -> acceptOffer(offer, finished.folderName());
+            case IncomingRoute.AsOutput asOutput -> acceptOffer(offer, asOutput.folderName());
         }
     }
 
     private void acceptOffer(Frame.Offer offer, String owner) {
-        String key = IncomingFileStore.transferKey(senderName, offer.queue(), offer.kanban());
+        String key = IncomingFileStore.transferKey(senderName, offer.queue(), offer.kanbanId());
         try {
             IncomingFiles files = fileStore.begin(owner, key, offer);
             if (files.isComplete()) {
                 fileStore.release(files);
-                answerSink.accept(new Frame.Stored(offer.transfer(), owner));
+                answerSink.accept(new Frame.Stored(offer.transferId(), owner));
                 return;
             }
             ActiveTransfer transfer = new ActiveTransfer(offer, owner, key, files, newProgress(offer));
             traffic.add(transfer.progress());
-            activeTransfers.put(offer.transfer(), transfer);
+            activeTransfers.put(offer.transferId(), transfer);
             // After a pipelined offer, the sender starts at chunk 0 at once. Otherwise it waits to hear where to
             // resume.
-            if (!offer.fresh()) {
-                answerSink.accept(new Frame.Resume(offer.transfer(), files.nextChunk()));
+            if (!offer.isPipelined()) {
+                answerSink.accept(new Frame.Resume(offer.transferId(), files.nextChunk()));
             }
         } catch (IOException e) {
             retryLater(offer, e);
@@ -113,14 +113,14 @@ final class IncomingTransfers implements AutoCloseable {
 
     private Transfer newProgress(Frame.Offer offer) {
         var progress = new Transfer(new Transfer.Identity(
-                offer.kanban(),
-                offer.flow(),
+                offer.kanbanId(),
+                offer.flowId(),
                 offer.service(),
-                offer.number(),
+                offer.instanceNumber(),
                 // False marks the transfer as incoming.
                 false,
                 context.clock().instant()));
-        progress.setSize(offer.files(), offer.bytes());
+        progress.setSize(offer.fileCount(), offer.totalBytes());
         return progress;
     }
 
@@ -142,7 +142,7 @@ final class IncomingTransfers implements AutoCloseable {
         try {
             transfer.files().write(buffer);
             transfer.progress()
-                    .setTransferredBytes(transfer.offer().bytes() - transfer.files().remainingBytes());
+                    .setTransferredBytes(transfer.offer().totalBytes() - transfer.files().remainingBytes());
         } catch (IOException e) {
             fail(transfer, e);
         }
@@ -162,17 +162,17 @@ final class IncomingTransfers implements AutoCloseable {
 
     /** Completes a transfer after its last chunk, and answers once the files are stored. */
     void finish(Frame.Sent sent) {
-        ActiveTransfer transfer = activeTransfers.get(sent.transfer());
+        ActiveTransfer transfer = activeTransfers.get(sent.transferId());
         if (transfer == null) {
             return;
         }
         try {
-            transfer.files().finish(sent.chunks(), failure -> {
+            transfer.files().finish(sent.chunkCount(), failure -> {
                 if (failure != null) {
                     fail(transfer, failure);
-                } else if (activeTransfers.remove(sent.transfer()) != null) {
+                } else if (activeTransfers.remove(sent.transferId()) != null) {
                     release(transfer);
-                    answerSink.accept(new Frame.Stored(sent.transfer(), transfer.owner()));
+                    answerSink.accept(new Frame.Stored(sent.transferId(), transfer.owner()));
                 }
             });
         } catch (IOException e) {
@@ -182,23 +182,23 @@ final class IncomingTransfers implements AutoCloseable {
 
     /** Discards a transfer that the sender has cancelled. */
     void onWithdrawn(Frame.Withdrawn withdrawn) {
-        ActiveTransfer transfer = activeTransfers.remove(withdrawn.transfer());
+        ActiveTransfer transfer = activeTransfers.remove(withdrawn.transferId());
         if (transfer != null) {
-            warningFor(transfer.offer())
+            newWarning(transfer.offer())
                     .log("device {} has given up the files of a kanban: {}", senderName, withdrawn.reason());
             discard(transfer);
         }
     }
 
     private void fail(ActiveTransfer transfer, IOException failure) {
-        if (activeTransfers.remove(transfer.offer().transfer()) == null) {
+        if (activeTransfers.remove(transfer.offer().transferId()) == null) {
             return;
         }
         if (isPermanent(failure)) {
             String reason = describe(failure);
-            warningFor(transfer.offer()).log("the files of a kanban from device {} are refused: {}", senderName, reason);
+            newWarning(transfer.offer()).log("the files of a kanban from device {} are refused: {}", senderName, reason);
             discard(transfer);
-            answerSink.accept(new Frame.Refused(transfer.offer().transfer(), reason));
+            answerSink.accept(new Frame.Refused(transfer.offer().transferId(), reason));
         } else {
             release(transfer);
             retryLater(transfer.offer(), failure);
@@ -221,16 +221,16 @@ final class IncomingTransfers implements AutoCloseable {
 
     private void retryLater(Frame.Offer offer, IOException failure) {
         String reason = describe(failure);
-        String logKey = offer.queue() + offer.kanban() + failure.getClass();
+        String logKey = offer.queue() + offer.kanbanId() + failure.getClass();
         if (!logKey.equals(lastLogKey)) {
             lastLogKey = logKey;
-            warningFor(offer).log("the files of a kanban from device {} have to wait: {}", senderName, reason);
+            newWarning(offer).log("the files of a kanban from device {} have to wait: {}", senderName, reason);
         }
-        answerSink.accept(new Frame.RetryLater(offer.transfer(), reason));
+        answerSink.accept(new Frame.RetryLater(offer.transferId(), reason));
     }
 
-    private static org.slf4j.spi.LoggingEventBuilder warningFor(Frame.Offer offer) {
-        return KanbanLogLine.withIds(LOG.atWarn(), offer.kanban(), null);
+    private static org.slf4j.spi.LoggingEventBuilder newWarning(Frame.Offer offer) {
+        return KanbanLogLine.withIds(LOG.atWarn(), offer.kanbanId(), null);
     }
 
     /**

@@ -46,28 +46,28 @@ record KanbanLocalizer(IncomingFileStore fileStore) {
         }
         Kanban kanban = decoded.kanban();
         // The file owner is the instance whose folder received the files. It is empty if no files were transferred.
-        if (message.filesOf().isEmpty()) {
+        if (message.fileOwner().isEmpty()) {
             String folder = fileStore.instanceFolder(owner).toString();
             return KanbanCodec.withPaths(
                     properties.getContentType(), message.body(), folder, kanban.fileList(), Map.of());
         }
-        if (!TransferPaths.isFolderName(message.filesOf())) {
-            throw new KanbanRefused("'" + message.filesOf() + "' can't own files there");
+        if (!TransferPaths.isFolderName(message.fileOwner())) {
+            throw new KanbanRefused("'" + message.fileOwner() + "' can't own files there");
         }
         String id = properties.getMessageId() == null ? "" : properties.getMessageId();
         Path folder = kanban.fileList().isEmpty()
-                ? fileStore.instanceFolder(message.filesOf())
-                : fileStore.destination(message.filesOf(), IncomingFileStore.transferKey(senderName, message.queue(), id));
+                ? fileStore.instanceFolder(message.fileOwner())
+                : fileStore.destination(message.fileOwner(), IncomingFileStore.transferKey(senderName, message.queue(), id));
         List<Path> files = TransferPaths.relativePaths(kanban.dataPath(), kanban.fileList()).stream()
                 .map(folder::resolve)
                 .toList();
-        checkFilesExist(files, message.filesOf(), folder);
+        checkFilesExist(files, message.fileOwner(), folder);
         return KanbanCodec.withPaths(
                 properties.getContentType(),
                 message.body(),
                 folder.toString(),
                 files.stream().map(Path::toString).toList(),
-                Payloads.inFilesOf(message.filesOf(), kanban));
+                Payloads.inFilesOf(message.fileOwner(), kanban));
     }
 
     /**

@@ -167,7 +167,7 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
         String owner = switch (IncomingRoute.of(local.servicesFile(), local.name(), targetAddress(message, kanban))) {
             case IncomingRoute.Refused refused -> throw new ProtocolViolationException(refused.reason());
             case IncomingRoute.Direct direct -> direct.folderName();
-            case IncomingRoute.AsOutput finished -> finished.folderName();
+            case IncomingRoute.AsOutput asOutput -> asOutput.folderName();
         };
         state = new CallState(
                 local.name(),

@@ -190,31 +190,31 @@ final class QueuePublisher implements AutoCloseable {
             answerWhenDone(kanban, earlierResult, false);
             return;
         }
-        CompletableFuture<@Nullable Void> outcome;
+        CompletableFuture<@Nullable Void> result;
         try {
-            outcome = publish(kanban, properties);
+            result = publish(kanban, properties);
         } catch (IllegalStateException e) {
             answerWhenDone(kanban, CompletableFuture.failedFuture(e), true);
             return;
         } catch (KanbanRefused e) {
-            outcome = CompletableFuture.failedFuture(e);
+            result = CompletableFuture.failedFuture(e);
         } catch (RuntimeException e) {
-            outcome = CompletableFuture.failedFuture(
+            result = CompletableFuture.failedFuture(
                     new KanbanRefused("RabbitMQ there can't take it: " + e.getMessage()));
         }
         if (!id.isEmpty()) {
-            recentResults.put(id, outcome);
+            recentResults.put(id, result);
         }
         if (recentResults.size() > maxRecentIds) {
             recentResults.pollFirstEntry();
         }
-        answerWhenDone(kanban, outcome, true);
+        answerWhenDone(kanban, result, true);
         // Confirms are normally not awaited. To keep the order, wait in three cases. (1) The kanban is routed by key,
         // so its target is unknown here. (2) It is the first kanban for its target, and a new exchange briefly has no
         // binding. (3) The target demands strict order.
-        if (message.byKey() || !confirmedTargets.contains(message.service()) || requiresStrictOrder(message.service())) {
-            await(outcome);
-            if (!outcome.isCompletedExceptionally()) {
+        if (message.routedByKey() || !confirmedTargets.contains(message.service()) || requiresStrictOrder(message.service())) {
+            await(result);
+            if (!result.isCompletedExceptionally()) {
                 confirmedTargets.add(message.service());
             }
         }
@@ -227,9 +227,9 @@ final class QueuePublisher implements AutoCloseable {
                 .isPresent();
     }
 
-    private static void await(CompletableFuture<?> outcome) throws InterruptedException {
+    private static void await(CompletableFuture<?> result) throws InterruptedException {
         try {
-            outcome.get();
+            result.get();
         } catch (ExecutionException | CancellationException e) {
             // The sending device gets the failure as its answer.
         }
@@ -249,7 +249,7 @@ final class QueuePublisher implements AutoCloseable {
             throws InterruptedException {
         Frame.KanbanMessage message = kanban.message();
         IncomingRoute.Address address = new IncomingRoute.Address(
-                message.service(), message.number(), message.byKey(), message.connectionKey());
+                message.service(), message.instanceNumber(), message.routedByKey(), message.connectionKey());
         LocalDevice config = requireLocalDevice(kanban);
         IncomingRoute route = config.route(senderName, address);
         // A refusal may be postponed, because a services.yml that adds the target may be about to arrive.
@@ -263,11 +263,11 @@ final class QueuePublisher implements AutoCloseable {
         }
         return switch (route) {
             case IncomingRoute.Refused refused -> CompletableFuture.failedFuture(new KanbanRefused(refused.reason()));
-            case IncomingRoute.AsOutput finished ->
+            case IncomingRoute.AsOutput asOutput ->
                 targetSender.forward(
-                        finished.target(),
+                        asOutput.target(),
                         withLocalTimes(properties),
-                        localizer.localizeBody(this.senderName, message, properties, finished.folderName()));
+                        localizer.localizeBody(this.senderName, message, properties, asOutput.folderName()));
             case IncomingRoute.Direct direct -> {
                 // A worker is a device that a master manages. If several workers receive the same kanban, each gives
                 // its copy a new ID.
@@ -293,8 +293,8 @@ final class QueuePublisher implements AutoCloseable {
                 .build();
     }
 
-    private void answerWhenDone(PendingKanban kanban, CompletableFuture<@Nullable Void> outcome, boolean isNew) {
-        outcome.whenComplete((_, failure) -> {
+    private void answerWhenDone(PendingKanban kanban, CompletableFuture<@Nullable Void> result, boolean isNew) {
+        result.whenComplete((_, failure) -> {
             pendingCount.decrementAndGet();
             Throwable cause =
                     failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;

@@ -46,7 +46,7 @@ final class ReverseDialer implements AutoCloseable {
     }
 
     private final Device device;
-    private final Frame.Hello hello;
+    private final Frame.Hello ownGreeting;
     private final DeviceSockets sockets;
     private final DeviceReceiverSettings settings;
     private final ConnectionHandler handler;
@@ -75,7 +75,7 @@ final class ReverseDialer implements AutoCloseable {
         this.sockets = sockets;
         this.settings = settings;
         this.handler = handler;
-        hello = new Frame.Hello(Frame.MIN_VERSION, ownName, device.name(), Frame.MAX_VERSION, processId);
+        ownGreeting = new Frame.Hello(Frame.MIN_VERSION, ownName, device.name(), Frame.MAX_VERSION, processId);
         backoff = new Backoff(INITIAL_BACKOFF, settings.maxBackoff(), 2);
         Thread.ofVirtual().name("reverse-dial-" + device.name()).start(this::run);
     }
@@ -98,18 +98,18 @@ final class ReverseDialer implements AutoCloseable {
         try {
             DeviceConnection.DialTarget target = new DeviceConnection.DialTarget(
                     device.addr(), device.aionPort(), settings.greetingTimeout(), settings.idleTimeout());
-            DeviceConnection connection = DeviceConnection.open(sockets, target, hello, this::onSocketOpened);
+            DeviceConnection connection = DeviceConnection.open(sockets, target, ownGreeting, this::onSocketOpened);
             if (connection.version() < Frame.REVERSE_SINCE_VERSION) {
                 connection.socket().close("this device has opened it to be sent kanban, which needs a newer AION");
                 return OLD_PEER_RETRY_INTERVAL;
             }
             lastLoggedReason = "";
-            Frame.Hello greeting = awaitGreeting(connection.socket());
+            Frame.Hello peerGreeting = awaitPeerGreeting(connection.socket());
             isInUse = true;
             // The connection is in use now, so the dialer must no longer close it.
             closeIdleConnection = () -> {};
             backoff.reset();
-            Thread.ofVirtual().name("device-connection").start(() -> handle(connection.socket(), greeting));
+            Thread.ofVirtual().name("device-connection").start(() -> handle(connection.socket(), peerGreeting));
         } catch (ProtocolViolationException e) {
             logFailure(ConnectionFaults.describe(e));
             return OLD_PEER_RETRY_INTERVAL;
@@ -131,7 +131,7 @@ final class ReverseDialer implements AutoCloseable {
         }
     }
 
-    private Frame.Hello awaitGreeting(FrameSocket socket) throws IOException {
+    private Frame.Hello awaitPeerGreeting(FrameSocket socket) throws IOException {
         while (true) {
             switch (socket.receive()) {
                 case Frame.Hello greeting -> {

@@ -161,13 +161,13 @@ public final class DeviceSenders implements AutoCloseable {
      * @return false if there is no sender for that device
      * @throws IOException if the setting cannot be stored, in which case nothing changes
      */
-    public synchronized boolean setPaused(String device, boolean pause) throws IOException {
+    public synchronized boolean setPaused(String device, boolean paused) throws IOException {
         DeviceSender sender = senders.get(device);
         if (sender == null) {
             return false;
         }
-        pausedDevices.setPaused(device, pause);
-        sender.setPaused(pause);
+        pausedDevices.setPaused(device, paused);
+        sender.setPaused(paused);
         return true;
     }
 

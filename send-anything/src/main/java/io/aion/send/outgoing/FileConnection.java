@@ -34,14 +34,14 @@ final class FileConnection implements AutoCloseable {
 
     /** One transfer on this connection. */
     static final class Upload {
-        final long transferNumber;
+        final long transferId;
         /** Completes with the number of the first chunk that the other device lacks. */
         final CompletableFuture<Long> firstMissingChunk = new CompletableFuture<>();
         /** Completes with {@link Frame.Stored}, {@link Frame.Refused} or {@link Frame.RetryLater}. */
         final CompletableFuture<Frame> result = new CompletableFuture<>();
 
-        private Upload(long transferNumber) {
-            this.transferNumber = transferNumber;
+        private Upload(long transferId) {
+            this.transferId = transferId;
         }
     }
 
@@ -50,7 +50,7 @@ final class FileConnection implements AutoCloseable {
     private final IntUnaryOperator throttle;
     private final Map<Long, Upload> uploads = new ConcurrentHashMap<>();
     private final Semaphore freeSlots = new Semaphore(Frame.Offer.MAX_CONCURRENT);
-    private final AtomicLong lastTransferNumber = new AtomicLong();
+    private final AtomicLong lastTransferId = new AtomicLong();
     private volatile boolean closed;
 
     /**
@@ -69,8 +69,8 @@ final class FileConnection implements AutoCloseable {
     /** Starts a transfer. Blocks while the maximum number of transfers is in progress. */
     Upload begin() throws ConnectionEndedException, InterruptedException {
         freeSlots.acquire();
-        Upload upload = new Upload(lastTransferNumber.incrementAndGet());
-        uploads.put(upload.transferNumber, upload);
+        Upload upload = new Upload(lastTransferId.incrementAndGet());
+        uploads.put(upload.transferId, upload);
         if (closed) {
             failAll();
             throw new ConnectionEndedException(null);
@@ -96,8 +96,8 @@ final class FileConnection implements AutoCloseable {
 
     /** Tells the other device to discard a transfer. No answer follows. */
     void withdraw(Upload upload, String reason) throws ConnectionEndedException {
-        send(new Frame.Withdrawn(upload.transferNumber, reason));
-        if (uploads.remove(upload.transferNumber) != null) {
+        send(new Frame.Withdrawn(upload.transferId, reason));
+        if (uploads.remove(upload.transferId) != null) {
             freeSlots.release();
         }
     }
@@ -128,14 +128,14 @@ final class FileConnection implements AutoCloseable {
                 Frame frame = socket.receive();
                 switch (frame) {
                     case Frame.Resume answer -> {
-                        Upload upload = uploads.get(answer.transfer());
+                        Upload upload = uploads.get(answer.transferId());
                         if (upload != null) {
-                            upload.firstMissingChunk.complete(answer.chunk());
+                            upload.firstMissingChunk.complete(answer.firstMissingChunk());
                         }
                     }
-                    case Frame.Stored answer -> complete(answer.transfer(), answer);
+                    case Frame.Stored answer -> complete(answer.transferId(), answer);
                     case Frame.Refused answer -> complete(answer.sequence(), answer);
-                    case Frame.RetryLater answer -> complete(answer.transfer(), answer);
+                    case Frame.RetryLater answer -> complete(answer.transferId(), answer);
                     case Frame.Heartbeat() -> {}
                     case Frame.Bye bye -> throw new IOException(bye.reason());
                     default -> throw new ProtocolViolationException("it sent something that is not an answer");
@@ -149,8 +149,8 @@ final class FileConnection implements AutoCloseable {
         }
     }
 
-    private void complete(long transferNumber, Frame answer) {
-        Upload upload = uploads.remove(transferNumber);
+    private void complete(long transferId, Frame answer) {
+        Upload upload = uploads.remove(transferId);
         if (upload != null) {
             freeSlots.release();
             upload.result.complete(answer);
@@ -161,7 +161,7 @@ final class FileConnection implements AutoCloseable {
         closed = true;
         socket.close();
         for (Upload upload : uploads.values()) {
-            if (uploads.remove(upload.transferNumber) != null) {
+            if (uploads.remove(upload.transferId) != null) {
                 freeSlots.release();
                 upload.result.completeExceptionally(new ConnectionEndedException(null));
             }

@@ -133,12 +133,12 @@ final class OutgoingTransfer {
     /** Processes an answer. Returns the reason to retry, or an empty string if the files are stored. */
     private String processAnswer(Frame answer) throws UnsendableException {
         return switch (answer) {
-            case Frame.Stored confirmation -> {
-                filesStored.complete(confirmation.owner());
+            case Frame.Stored stored -> {
+                filesStored.complete(stored.owner());
                 yield "";
             }
             case Frame.Refused refused -> throw new UnsendableException(refused.reason());
-            case Frame.RetryLater later -> later.reason();
+            case Frame.RetryLater retryLater -> retryLater.reason();
             default -> throw new IllegalStateException("no answer to files: " + answer);
         };
     }
@@ -153,7 +153,7 @@ final class OutgoingTransfer {
         FileConnection.Upload upload = connection.begin();
         progress.startAttempt(reason -> connection.cancel(upload, reason));
         connection.send(new Frame.Offer(
-                upload.transferNumber,
+                upload.transferId,
                 queue.queue(),
                 OutgoingTransfers.routingService(queue, delivery.trail()),
                 OutgoingTransfers.routingInstanceNumber(queue, delivery.trail()),
@@ -205,10 +205,10 @@ final class OutgoingTransfer {
         progress.setTransferredBytes(packer.byteCount());
         while (!upload.result.isDone()) {
             if (!packer.pack(chunk)) {
-                connection.send(new Frame.Sent(upload.transferNumber, packer.chunkCount()));
+                connection.send(new Frame.Sent(upload.transferId, packer.chunkCount()));
                 return;
             }
-            chunk.seal(upload.transferNumber, packer.chunkCount() - 1);
+            chunk.seal(upload.transferId, packer.chunkCount() - 1);
             connection.send(chunk);
             progress.setTransferredBytes(packer.byteCount());
         }

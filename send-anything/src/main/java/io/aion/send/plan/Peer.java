@@ -48,7 +48,7 @@ public record Peer(String name, String host, int port, Set<DeviceQueue> queues) 
      * route incoming kanban itself.
      *
      * @param file this device's services.yml
-     * @param deviceQueue the queue that held the kanban
+     * @param toDeviceQueue the queue that held the kanban
      * @param trail identifies the sending microservice
      * @param connectionKey the connection key
      * @return the target microservices; empty if the file defines none
@@ -59,7 +59,7 @@ public record Peer(String name, String host, int port, Set<DeviceQueue> queues) 
                 : List.of(new Destination("", deviceQueue.service(), deviceQueue.instanceNumber()));
     }
 
-    private static DeviceQueue deviceQueue(Destination target) {
+    private static DeviceQueue toDeviceQueue(Destination target) {
         return new DeviceQueue(target.queue(), target.service(), target.instanceNumber());
     }
 
@@ -83,10 +83,10 @@ public record Peer(String name, String host, int port, Set<DeviceQueue> queues) 
                     for (Destination target : routes.destinationsOfEntry(service, connectionKey, number)) {
                         Set<DeviceQueue> peerQueues = queuesByDevice.get(target.device());
                         if (peerQueues != null) {
-                            peerQueues.add(deviceQueue(target));
+                            peerQueues.add(toDeviceQueue(target));
                             // An urgent route has a queue of its own. Also include the normal queue, which may still
                             // hold kanban from before the route became urgent.
-                            peerQueues.add(deviceQueue(target.withNormalPriority()));
+                            peerQueues.add(toDeviceQueue(target.withNormalPriority()));
                         }
                     }
                 }

@@ -28,17 +28,17 @@ public sealed interface Frame {
      * The greeting that starts a connection. On a reverse connection the receiver greets first, and the sender greets
      * when it starts to use the connection.
      *
-     * @param version the oldest supported version. Version 1 peers read only this field, and not {@code newest}
+     * @param minVersion the oldest supported version. Version 1 peers read only this field, and not {@code maxVersion}
      * @param from the name of the greeting device
      * @param to the name by which the greeting device knows the other device
-     * @param newest the newest supported version
+     * @param maxVersion the newest supported version
      * @param processId 0 from a sender. From a receiver, a random ID that distinguishes devices with the same name
      */
-    record Hello(int version, String from, String to, int newest, long processId) implements Frame {
+    record Hello(int minVersion, String from, String to, int maxVersion, long processId) implements Frame {
 
         /** Creates a sender's greeting. */
-        public Hello(int version, String from, String to, int newest) {
-            this(version, from, to, newest, 0);
+        public Hello(int minVersion, String from, String to, int maxVersion) {
+            this(minVersion, from, to, maxVersion, 0);
         }
     }
 
@@ -55,64 +55,64 @@ public sealed interface Frame {
      *
      * @param sequence identifies the kanban in the answer; unique on this connection
      * @param queue the source queue, within which order is preserved
-     * @param service the target microservice, or the producing one if {@code byKey} is set
-     * @param number the instance number of that microservice
-     * @param byKey whether the receiver derives the target from the producing microservice and the connection key
+     * @param service the target microservice, or the producing one if {@code routedByKey} is set
+     * @param instanceNumber the instance number of that microservice
+     * @param routedByKey whether the receiver derives the target from the producing microservice and the connection key
      * @param connectionKey the kanban's connection key
      * @param properties the AMQP properties, including the headers
      * @param body the unchanged message body
      * @param hasPaths whether the kanban contains paths of the sending device
-     * @param filesOf the instance that owns the kanban's files on the receiver, from {@link Stored#owner()}; empty if
+     * @param fileOwner the instance that owns the kanban's files on the receiver, from {@link Stored#owner()}; empty if
      *     there are no files
      */
     record KanbanMessage(
             long sequence,
             String queue,
             String service,
-            int number,
-            boolean byKey,
+            int instanceNumber,
+            boolean routedByKey,
             String connectionKey,
             Map<String, @Nullable Object> properties,
             byte[] body,
             boolean hasPaths,
-            String filesOf)
+            String fileOwner)
             implements Frame {
 
-        KanbanMessage withPaths(boolean newHasPaths, String newFilesOf) {
+        KanbanMessage withPaths(boolean newHasPaths, String newFileOwner) {
             return new KanbanMessage(
-                    sequence, queue, service, number, byKey, connectionKey, properties, body, newHasPaths, newFilesOf);
+                    sequence, queue, service, instanceNumber, routedByKey, connectionKey, properties, body, newHasPaths, newFileOwner);
         }
     }
 
     /**
      * Announces the files of a kanban. The kanban follows once they are stored.
      *
-     * @param transfer identifies the transfer in chunks and answers; unique on this connection
+     * @param transferId identifies the transfer in chunks and answers; unique on this connection
      * @param queue the source queue
      * @param service as in {@link KanbanMessage}
-     * @param number as in {@link KanbanMessage}
-     * @param byKey as in {@link KanbanMessage}
+     * @param instanceNumber as in {@link KanbanMessage}
+     * @param routedByKey as in {@link KanbanMessage}
      * @param connectionKey as in {@link KanbanMessage}
-     * @param kanban the kanban's ID
+     * @param kanbanId the kanban's ID
      * @param fingerprint a hash of the files' names, sizes and timestamps
-     * @param bytes the total size of the files
-     * @param fresh whether this is a first attempt, whose chunks follow without waiting for {@link Resume}
-     * @param flow the kanban's flow ID; empty from an older AION
-     * @param files the number of files; 0 from an older AION
+     * @param totalBytes the total size of the files
+     * @param isPipelined whether this is a first attempt, whose chunks follow without waiting for {@link Resume}
+     * @param flowId the kanban's flow ID; empty from an older AION
+     * @param fileCount the number of files; 0 from an older AION
      */
     record Offer(
-            long transfer,
+            long transferId,
             String queue,
             String service,
-            int number,
-            boolean byKey,
+            int instanceNumber,
+            boolean routedByKey,
             String connectionKey,
-            String kanban,
+            String kanbanId,
             long fingerprint,
-            long bytes,
-            boolean fresh,
-            String flow,
-            int files)
+            long totalBytes,
+            boolean isPipelined,
+            String flowId,
+            int fileCount)
             implements Frame {
 
         /** The maximum number of unanswered transfers per connection. Each keeps files open on the receiver. */
@@ -122,33 +122,33 @@ public sealed interface Frame {
     /**
      * Answers an offer that is not pipelined, and tells the sender where to continue.
      *
-     * @param chunk the zero-based number of the first chunk that the receiver lacks
+     * @param firstMissingChunk the zero-based number of the first chunk that the receiver lacks
      */
-    record Resume(long transfer, long chunk) implements Frame {}
+    record Resume(long transferId, long firstMissingChunk) implements Frame {}
 
     /** Signals that all chunks are sent. */
-    record Sent(long transfer, long chunks) implements Frame {}
+    record Sent(long transferId, long chunkCount) implements Frame {}
 
     /**
      * Cancels a transfer from the sending side.
      *
      * @param reason a message for the operator
      */
-    record Withdrawn(long transfer, String reason) implements Frame {}
+    record Withdrawn(long transferId, String reason) implements Frame {}
 
     /**
      * Confirms that all files of a kanban are on the receiver's disk.
      *
      * @param owner the instance that owns the files, {@code <service>_<number>}
      */
-    record Stored(long transfer, String owner) implements Frame {}
+    record Stored(long transferId, String owner) implements Frame {}
 
     /**
      * Rejects a transfer temporarily. The receiver keeps the partial files.
      *
      * @param reason a message for the operator
      */
-    record RetryLater(long transfer, String reason) implements Frame {}
+    record RetryLater(long transferId, String reason) implements Frame {}
 
     /** Reports that the receiving device's RabbitMQ has confirmed the kanban. */
     record Accepted(long sequence) implements Frame {}
@@ -156,7 +156,7 @@ public sealed interface Frame {
     /**
      * Rejects a kanban or a transfer permanently. The sender remains responsible for the kanban.
      *
-     * @param sequence the {@link KanbanMessage#sequence()} or {@link Offer#transfer()} that is rejected
+     * @param sequence the {@link KanbanMessage#sequence()} or {@link Offer#transferId()} that is rejected
      * @param reason the cause and the fix
      */
     record Refused(long sequence, String reason) implements Frame {}

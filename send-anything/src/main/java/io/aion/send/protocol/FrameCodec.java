@@ -64,10 +64,10 @@ final class FrameCodec {
             case Hello hello -> {
                 out.writeByte(HELLO);
                 out.writeInt(MAGIC);
-                out.writeInt(hello.version());
+                out.writeInt(hello.minVersion());
                 FieldCodec.writeText(out, hello.from());
                 FieldCodec.writeText(out, hello.to());
-                out.writeInt(hello.newest());
+                out.writeInt(hello.maxVersion());
                 writeProcessId(out, hello.processId());
             }
             case Welcome welcome -> {
@@ -80,52 +80,52 @@ final class FrameCodec {
                 out.writeLong(message.sequence());
                 FieldCodec.writeText(out, message.queue());
                 FieldCodec.writeText(out, message.service());
-                out.writeInt(message.number());
-                out.writeBoolean(message.byKey());
+                out.writeInt(message.instanceNumber());
+                out.writeBoolean(message.routedByKey());
                 FieldCodec.writeText(out, message.connectionKey());
                 FieldCodec.writeTable(out, message.properties());
                 FieldCodec.writeBytes(out, message.body());
                 out.writeBoolean(message.hasPaths());
-                FieldCodec.writeText(out, message.filesOf());
+                FieldCodec.writeText(out, message.fileOwner());
             }
             case Offer offer -> {
                 out.writeByte(OFFER);
-                out.writeLong(offer.transfer());
+                out.writeLong(offer.transferId());
                 FieldCodec.writeText(out, offer.queue());
                 FieldCodec.writeText(out, offer.service());
-                out.writeInt(offer.number());
-                out.writeBoolean(offer.byKey());
+                out.writeInt(offer.instanceNumber());
+                out.writeBoolean(offer.routedByKey());
                 FieldCodec.writeText(out, offer.connectionKey());
-                FieldCodec.writeText(out, offer.kanban());
+                FieldCodec.writeText(out, offer.kanbanId());
                 out.writeLong(offer.fingerprint());
-                out.writeLong(offer.bytes());
-                out.writeBoolean(offer.fresh());
-                FieldCodec.writeText(out, offer.flow());
-                out.writeInt(offer.files());
+                out.writeLong(offer.totalBytes());
+                out.writeBoolean(offer.isPipelined());
+                FieldCodec.writeText(out, offer.flowId());
+                out.writeInt(offer.fileCount());
             }
             case Resume resume -> {
                 out.writeByte(RESUME);
-                out.writeLong(resume.transfer());
-                out.writeLong(resume.chunk());
+                out.writeLong(resume.transferId());
+                out.writeLong(resume.firstMissingChunk());
             }
             case Sent sent -> {
                 out.writeByte(SENT);
-                out.writeLong(sent.transfer());
-                out.writeLong(sent.chunks());
+                out.writeLong(sent.transferId());
+                out.writeLong(sent.chunkCount());
             }
             case Withdrawn withdrawn -> {
                 out.writeByte(WITHDRAWN);
-                out.writeLong(withdrawn.transfer());
+                out.writeLong(withdrawn.transferId());
                 FieldCodec.writeText(out, withdrawn.reason());
             }
             case Stored stored -> {
                 out.writeByte(STORED);
-                out.writeLong(stored.transfer());
+                out.writeLong(stored.transferId());
                 FieldCodec.writeText(out, stored.owner());
             }
             case RetryLater retryLater -> {
                 out.writeByte(RETRY_LATER);
-                out.writeLong(retryLater.transfer());
+                out.writeLong(retryLater.transferId());
                 FieldCodec.writeText(out, retryLater.reason());
             }
             case Accepted accepted -> {
@@ -175,13 +175,13 @@ final class FrameCodec {
                 if (in.getInt() != MAGIC) {
                     throw new ProtocolViolationException("this is not the protocol of AION's devices");
                 }
-                int version = in.getInt();
+                int minVersion = in.getInt();
                 // Version 1 sends only the first three fields, so its oldest and newest versions are the same.
                 yield new Hello(
-                        version,
+                        minVersion,
                         FieldCodec.readText(in),
                         FieldCodec.readText(in),
-                        in.hasRemaining() ? Math.max(version, in.getInt()) : version,
+                        in.hasRemaining() ? Math.max(minVersion, in.getInt()) : minVersion,
                         readProcessId(in));
             }
             case WELCOME -> new Welcome(in.getInt(), readProcessId(in));

@@ -62,7 +62,7 @@ public final class ReverseConnections {
         private final Deque<ReverseConnection> idleConnections = new ArrayDeque<>();
 
         private final Set<FrameSocket> sockets = new HashSet<>();
-        private boolean duplicateLogged;
+        private boolean isDuplicateNameLogged;
 
         private ConnectedDevice(long processId, String remoteAddress) {
             this.processId = processId;
@@ -170,8 +170,8 @@ public final class ReverseConnections {
         String reason = "another device called '" + device + "' is connected, from " + peer.remoteAddress
                 + "; give one of them another deviceName. If there is only one, it has lost its old connection and is let in"
                 + " when that is noticed";
-        if (!peer.duplicateLogged) {
-            peer.duplicateLogged = true;
+        if (!peer.isDuplicateNameLogged) {
+            peer.isDuplicateNameLogged = true;
             LOG.warn("the device at {} gets no kanban: {}", socket.remoteAddress(), reason);
         }
         return new DeviceRefusedException(reason);
@@ -224,7 +224,7 @@ public final class ReverseConnections {
     }
 
     /** Returns the number of reverse connections, idle or in use. */
-    public synchronized int size() {
+    public synchronized int connectionCount() {
         return connectionCount;
     }
 

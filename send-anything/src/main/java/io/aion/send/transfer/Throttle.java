@@ -33,7 +33,7 @@ public final class Throttle {
     /** Bytes per second; 0 for no limit. */
     private volatile long bytesPerSecond;
 
-    private volatile boolean open;
+    private volatile boolean isOpen;
 
     /** A token bucket whose waiters are served in order. */
     private static final class Bucket {
@@ -43,10 +43,10 @@ public final class Throttle {
 
         private long refilledAtNanos;
 
-        private void refill(long now, long rate) {
+        private void refill(long nowNanos, long rate) {
             // Keep at most one slice of unused credit, which compensates for threads that wake late.
-            debtBytes = Math.max(-(double) rate / SLICES_PER_SECOND, debtBytes - (now - refilledAtNanos) / NANOS_PER_SECOND * rate);
-            refilledAtNanos = now;
+            debtBytes = Math.max(-(double) rate / SLICES_PER_SECOND, debtBytes - (nowNanos - refilledAtNanos) / NANOS_PER_SECOND * rate);
+            refilledAtNanos = nowNanos;
         }
     }
 
@@ -84,14 +84,14 @@ public final class Throttle {
 
     /** Enables throttling for a new connection. */
     public void open() {
-        open = true;
+        isOpen = true;
     }
 
     /** Releases all waiting threads when the connection ends. */
     public void close() {
         lock.lock();
         try {
-            open = false;
+            isOpen = false;
             stateChanged.signalAll();
         } finally {
             lock.unlock();
@@ -145,7 +145,7 @@ public final class Throttle {
      */
     private boolean awaitCredit(Bucket bucket) {
         long start = System.nanoTime();
-        while (open && bytesPerSecond > 0) {
+        while (isOpen && bytesPerSecond > 0) {
             long now = System.nanoTime();
             bucket.refill(now, bytesPerSecond);
             if (bucket.debtBytes <= 0) {

@@ -21,11 +21,11 @@ final class TransferRate {
      */
     void addSample(long nowNanos, long totalBytes) {
         // Find the oldest sample that remains in the ring buffer after the new sample is added.
-        int oldest = sampleCount < WINDOW_SIZE ? 0 : (sampleCount + 1) % WINDOW_SIZE;
+        int oldestIndex = sampleCount < WINDOW_SIZE ? 0 : (sampleCount + 1) % WINDOW_SIZE;
         sampleNanos[sampleCount % WINDOW_SIZE] = nowNanos;
         sampleBytes[sampleCount % WINDOW_SIZE] = totalBytes;
-        if (sampleCount > 0 && nowNanos > sampleNanos[oldest]) {
-            bytesPerSecond = Math.max(0, Math.round((totalBytes - sampleBytes[oldest]) * NANOS_PER_SECOND / (nowNanos - sampleNanos[oldest])));
+        if (sampleCount > 0 && nowNanos > sampleNanos[oldestIndex]) {
+            bytesPerSecond = Math.max(0, Math.round((totalBytes - sampleBytes[oldestIndex]) * NANOS_PER_SECOND / (nowNanos - sampleNanos[oldestIndex])));
         }
         sampleCount++;
     }

@@ -65,10 +65,10 @@ final class Certificates {
     /** Encodes a date as UTCTime for the years 1950 to 2049, and otherwise as GeneralizedTime, as RFC 5280 requires. */
     private static byte[] encodeDate(Instant date) {
         ZonedDateTime utc = date.atZone(ZoneOffset.UTC);
-        boolean twoDigitYear = utc.getYear() >= MIN_UTC_TIME_YEAR && utc.getYear() <= MAX_UTC_TIME_YEAR;
-        String text = DateTimeFormatter.ofPattern(twoDigitYear ? "yyMMddHHmmss'Z'" : "yyyyMMddHHmmss'Z'")
+        boolean hasTwoDigitYear = utc.getYear() >= MIN_UTC_TIME_YEAR && utc.getYear() <= MAX_UTC_TIME_YEAR;
+        String text = DateTimeFormatter.ofPattern(hasTwoDigitYear ? "yyMMddHHmmss'Z'" : "yyyyMMddHHmmss'Z'")
                 .format(utc);
-        return der(twoDigitYear ? UTC_TIME_TAG : GENERALIZED_TIME_TAG, text.getBytes(StandardCharsets.US_ASCII));
+        return der(hasTwoDigitYear ? UTC_TIME_TAG : GENERALIZED_TIME_TAG, text.getBytes(StandardCharsets.US_ASCII));
     }
 
     /**

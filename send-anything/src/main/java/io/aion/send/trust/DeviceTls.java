@@ -87,7 +87,7 @@ final class DeviceTls {
     }
 
     /** Creates an engine for an incoming connection. */
-    SSLEngine forServer() throws IOException {
+    SSLEngine newServerEngine() throws IOException {
         return contexts().server().newEngine(UnpooledByteBufAllocator.DEFAULT);
     }
 

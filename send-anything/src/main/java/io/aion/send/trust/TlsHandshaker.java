@@ -50,7 +50,7 @@ record TlsHandshaker(DeviceTls tls, Consumer<TlsSocket> onClose) {
      * @param in the socket's input, including any bytes that were already read
      */
     TlsSocket handshakeAsServer(Socket socket, InputStream in) throws IOException {
-        return handshakeOrClose(new TlsSocket(socket, in, socket.getOutputStream(), tls.forServer(), onClose));
+        return handshakeOrClose(new TlsSocket(socket, in, socket.getOutputStream(), tls.newServerEngine(), onClose));
     }
 
     private static TlsSocket handshakeOrClose(TlsSocket socket) throws IOException {

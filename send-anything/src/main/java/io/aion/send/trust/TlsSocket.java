@@ -26,7 +26,7 @@ import javax.net.ssl.SSLException;
 final class TlsSocket extends SocketWrapper {
 
     /** A buffer size that fits any TLS record, encrypted or decrypted. */
-    private static final int RECORD_BYTES = 18 * 1024;
+    private static final int MAX_RECORD_BYTES = 18 * 1024;
     /** The number of records per network read or write. */
     private static final int RECORDS_PER_IO = 4;
 
@@ -39,9 +39,9 @@ final class TlsSocket extends SocketWrapper {
     private final ReentrantLock readLock = new ReentrantLock();
     private final ReentrantLock writeLock = new ReentrantLock();
     private final ByteBuffer encryptedIn =
-            ByteBuffer.allocate(RECORDS_PER_IO * RECORD_BYTES).flip();
-    private final ByteBuffer decryptedIn = ByteBuffer.allocate(RECORD_BYTES).flip();
-    private final ByteBuffer encryptedOut = ByteBuffer.allocate(RECORDS_PER_IO * RECORD_BYTES);
+            ByteBuffer.allocate(RECORDS_PER_IO * MAX_RECORD_BYTES).flip();
+    private final ByteBuffer decryptedIn = ByteBuffer.allocate(MAX_RECORD_BYTES).flip();
+    private final ByteBuffer encryptedOut = ByteBuffer.allocate(RECORDS_PER_IO * MAX_RECORD_BYTES);
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile boolean outputClosed;
 
@@ -135,11 +135,11 @@ final class TlsSocket extends SocketWrapper {
                     return rawIn.read(buffer, offset, length);
                 }
                 // If a whole record fits into the caller's array, decrypt straight into it to avoid copying.
-                boolean bypassesBuffer = length >= RECORD_BYTES;
+                boolean bypassesBuffer = length >= MAX_RECORD_BYTES;
                 ByteBuffer target = bypassesBuffer ? ByteBuffer.wrap(buffer, offset, length) : decryptedIn.clear();
-                boolean gotRecord = false;
+                boolean hasRecord = false;
                 try {
-                    gotRecord = decrypt(target);
+                    hasRecord = decrypt(target);
                 } finally {
                     if (!bypassesBuffer) {
                         decryptedIn.flip();
@@ -148,7 +148,7 @@ final class TlsSocket extends SocketWrapper {
                 if (bypassesBuffer && target.position() > offset) {
                     return target.position() - offset;
                 }
-                if (!gotRecord) {
+                if (!hasRecord) {
                     if (closed.get()) {
                         throw new SocketException("the connection is closed");
                     }

@@ -97,7 +97,7 @@ class FrameCodecTest {
         assertThat(FrameCodec.decode(Arrays.copyOf(whole, first)))
                 .isInstanceOfSatisfying(Frame.KanbanMessage.class, message -> {
                     assertThat(message.body()).containsExactly(1);
-                    assertThat(message.filesOf()).isEmpty();
+                    assertThat(message.fileOwner()).isEmpty();
                 });
     }
 

@@ -60,7 +60,7 @@ class JoinHandshakeTest {
             Thread.ofVirtual().start(() -> {
                 try (Socket in = between.accept();
                         TlsSocket tls =
-                                new TlsSocket(in, in.getInputStream(), in.getOutputStream(), his.forServer(), _ -> {})) {
+                                new TlsSocket(in, in.getInputStream(), in.getOutputStream(), his.newServerEngine(), _ -> {})) {
                     tls.handshake();
                     DataOutputStream out = new DataOutputStream(tls.getOutputStream());
                     out.writeUTF("edge-1");
