@@ -66,7 +66,7 @@ final class ClusterReporter implements AutoCloseable {
     private final AlertNotifications notifications;
     private final DesiredFile servicesFile;
     private final Leadership leadership;
-    private final EventPlanner eventPlan = new EventPlanner();
+    private final EventPlanner eventPlanner = new EventPlanner();
     private final long startNanos = System.nanoTime();
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofVirtual().name("cluster-reporter").factory());
@@ -110,7 +110,7 @@ final class ClusterReporter implements AutoCloseable {
      * the error and the device is unchanged.
      */
     @EventListener
-    void refused(FileController.FileRefusedEvent refused) {
+    void onFileRefused(FileController.FileRefusedEvent refused) {
         // True makes the Event a warning.
         DueEvent event = new DueEvent(true, "RefusedFile", "A new services.yml was refused. " + refused.firstError());
         scheduler.execute(() -> {
@@ -128,18 +128,18 @@ final class ClusterReporter implements AutoCloseable {
         }
         try {
             long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
-            List<DeviceTrouble> troubles = troubleReader.read();
+            List<DeviceTrouble> alerts = troubleReader.read();
             String onCallRecipient = servicesFile.current().trouble().to();
             if (!onCallRecipient.isEmpty()) {
                 notifications.sendDue(
                         onCallRecipient,
-                        troubles.stream()
+                        alerts.stream()
                                 .filter(alert -> alert.reportsUnresponsive("send-anything"))
                                 .toList(),
                         elapsedMillis);
             }
             reportRevisions();
-            eventPlan.update(troubles, elapsedMillis, eventWriter);
+            eventPlanner.update(alerts, elapsedMillis, eventWriter);
             writeRestartNotices();
             writeMoveNotice();
             failureLogged = false;

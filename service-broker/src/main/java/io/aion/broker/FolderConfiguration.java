@@ -24,22 +24,22 @@ import org.springframework.context.annotation.Import;
 class FolderConfiguration {
 
     @Bean
-    DeliveredFiles deliveredFiles(ServicesDir place) {
-        return new DeliveredFiles(place.home(), place.folder());
+    DeliveredFiles deliveredFiles(ServicesDir servicesDir) {
+        return new DeliveredFiles(servicesDir.home(), servicesDir.folder());
     }
 
     @Bean
     UploadController uploadController(
-            ServiceBrokerProperties properties, DesiredFile file, ServicesDir place, AionHome home) throws IOException {
+            ServiceBrokerProperties properties, DesiredFile file, ServicesDir servicesDir, AionHome home) throws IOException {
         // AION may write uploads only to its own config folder, and only if services.yml is not in a ConfigMap.
-        boolean isConfigFolder = Files.exists(place.folder()) && Files.isSameFile(place.folder(), home.config());
+        boolean isConfigFolder = Files.exists(servicesDir.folder()) && Files.isSameFile(servicesDir.folder(), home.config());
         return new UploadController(
-                file, place, isConfigFolder && properties.servicesConfigMap().isEmpty());
+                file, servicesDir, isConfigFolder && properties.servicesConfigMap().isEmpty());
     }
 
     @Bean
     PublishedPorts publishedPorts(
-            ServicesDir place, DesiredFile file, Leadership leadership, ObjectProvider<KubernetesSupport> kubernetes) {
-        return place.runsLocalProcesses() ? PublishedPorts.NONE : kubernetes.getObject().publishPorts(file, leadership);
+            ServicesDir servicesDir, DesiredFile file, Leadership leadership, ObjectProvider<KubernetesSupport> kubernetes) {
+        return servicesDir.runsLocalProcesses() ? PublishedPorts.NONE : kubernetes.getObject().publishPorts(file, leadership);
     }
 }

@@ -92,7 +92,7 @@ class InstanceConfiguration {
             InstanceRuntime runtime,
             TopologyReconciler topology,
             ServicesDir servicesDir,
-            DeliveredFiles delivered,
+            DeliveredFiles deliveredFiles,
             ObjectProvider<KubernetesSupport> kubernetes)
             throws IOException {
         OwnRabbit rabbit = NamedQueuesReconciler.ownRabbitAt(address);
@@ -109,7 +109,7 @@ class InstanceConfiguration {
                             Bridges.of(rabbit, service, number, variables).envOverrides());
                     // When the instance's files change, so does this variable. That restarts the instance, which then
                     // reads the new files.
-                    delivered.versionOf(NamedFiles.of(service)).ifPresent(id -> overrides.put("AION_FILES_VERSION", id));
+                    deliveredFiles.versionOf(NamedFiles.of(service)).ifPresent(id -> overrides.put("AION_FILES_VERSION", id));
                     return overrides;
                 });
         return switch (properties.runtime()) {
@@ -124,7 +124,7 @@ class InstanceConfiguration {
             ServiceBrokerProperties properties,
             AionProperties aion,
             BrokerAddress address,
-            LaunchResolver launches,
+            LaunchResolver launchResolver,
             DesiredFile file,
             Leadership leadership) {
         NamedQueuesReconciler reconciler = NamedQueuesReconciler.open(
@@ -135,7 +135,7 @@ class InstanceConfiguration {
                         properties.namedQueuesResync(),
                         properties.resync(),
                         properties.requestTimeout()),
-                services -> (service, number) -> environmentOf(launches, services, service, number),
+                services -> (service, number) -> environmentOf(launchResolver, services, service, number),
                 leadership::term);
         file.onChange(reconciler::setDesired);
         reconciler.setDesired(file.current());
@@ -176,7 +176,7 @@ class InstanceConfiguration {
             ServiceBrokerProperties properties,
             BrokerAddress address,
             InstanceRuntime runtime,
-            LaunchResolver launches,
+            LaunchResolver launchResolver,
             TopologyReconciler topology,
             NamedQueuesReconciler namedQueues,
             DesiredFile file,
@@ -188,7 +188,7 @@ class InstanceConfiguration {
         InstanceReconciler reconciler = new InstanceReconciler(
                 () -> file.isLoaded() ? Optional.of(file.current()) : Optional.empty(),
                 new DelayingLaunchResolver(
-                        launches,
+                        launchResolver,
                         NamedQueuesReconciler.ownRabbitAt(address),
                         namedQueues::bridgeWaitReason,
                         topology.batchGates()),
@@ -212,7 +212,7 @@ class InstanceConfiguration {
         topology.setChangeListener(reconciler::wake);
         namedQueues.setChangeListener(reconciler::wake);
         reconciler.setLongRunningListener(topology::setRunning);
-        file.onChange(changed -> reconciler.wake());
+        file.onChange(newFile -> reconciler.wake());
         return reconciler;
     }
 
@@ -258,7 +258,7 @@ class InstanceConfiguration {
             ShownInstances instances,
             TopologyReconciler topology,
             DesiredFile file,
-            CauseSource place,
+            CauseSource causeSource,
             Clock clock) {
         return new Explainer(
                 instances::facts,
@@ -275,7 +275,7 @@ class InstanceConfiguration {
                             status.alarm(),
                             FullQueueEffects.fullDownstreamReceivers(file.current(), queue, fullQueues));
                 },
-                place,
+                causeSource,
                 () -> ReadOnlyDisk.findProblem(home.root()),
                 clock);
     }

@@ -65,7 +65,7 @@ public interface KubernetesSupport extends AutoCloseable {
      * Exposes the web pages that services.yml defines through Kubernetes Services, while this service broker is the
      * leader.
      */
-    PublishedPorts publishPorts(DesiredState file, Leadership leadership);
+    PublishedPorts publishPorts(DesiredState desiredState, Leadership leadership);
 
     /**
      * Returns when Kubernetes restarted containers for a failed liveness probe, by the name of the instance or AION

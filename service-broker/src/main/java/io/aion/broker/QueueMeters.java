@@ -62,8 +62,8 @@ final class QueueMeters implements MeterSource {
                 registry,
                 () -> {
                     NamedQueueView view = views.get(id);
-                    Number current = view == null ? null : valueOf.apply(view);
-                    return current == null ? Double.NaN : current;
+                    Number value = view == null ? null : valueOf.apply(view);
+                    return value == null ? Double.NaN : value;
                 },
                 id.virtualHost(),
                 id.name());

@@ -201,12 +201,12 @@ public class ServiceBrokerConfiguration {
             ServiceBrokerProperties properties,
             DesiredSettings settings,
             FleetStore fleet,
-            LaunchResolver launches,
+            LaunchResolver launchResolver,
             TopologyReconciler topology,
             Leadership leadership,
             ObjectProvider<KubernetesSupport> kubernetes,
-            ServicesDir place,
-            DeliveredFiles delivered,
+            ServicesDir servicesDir,
+            DeliveredFiles deliveredFiles,
             AionHome home,
             Clock clock)
             throws IOException {
@@ -215,10 +215,10 @@ public class ServiceBrokerConfiguration {
                 configMap.isEmpty()
                         ? settings.createFolderSource()
                         : new DeliveringSource(
-                                kubernetes.getObject().createConfigMapSource(configMap), place, delivered, fleet),
+                                kubernetes.getObject().createConfigMapSource(configMap), servicesDir, deliveredFiles, fleet),
                 settings,
                 fleet,
-                split -> collectWarnings(split, properties, topology, launches),
+                split -> collectWarnings(split, properties, topology, launchResolver),
                 leadership::isLeader,
                 clock);
         // A new services.yml that reroutes messages takes effect only once the queues of the old route are empty.
@@ -264,11 +264,11 @@ public class ServiceBrokerConfiguration {
             InstanceRuntime runtime,
             TopologyReconciler topology,
             DesiredFile file,
-            DeadLetters letters,
+            DeadLetters deadLetters,
             NamedQueuesReconciler namedQueues,
             ServiceBrokerProperties properties) {
         return new LeaderLifecycle(
-                leadership, reconciler, runtime, topology, namedQueues, file, letters, properties.stopInstances());
+                leadership, reconciler, runtime, topology, namedQueues, file, deadLetters, properties.stopInstances());
     }
 
     @Bean

@@ -37,7 +37,7 @@ public final class BrokerFactsController {
     private final WorkerController workers;
     private final RolloutController rollouts;
     private final PublishedPorts ports;
-    private final NamedQueueUsage namedQueueSpace;
+    private final NamedQueueUsage namedQueueUsage;
     private final Clock clock;
 
     public BrokerFactsController(
@@ -48,7 +48,7 @@ public final class BrokerFactsController {
             WorkerController workers,
             RolloutController rollouts,
             PublishedPorts ports,
-            NamedQueueMonitor namedQueueWatch,
+            NamedQueueMonitor namedQueueMonitor,
             Clock clock) {
         this.instances = instances;
         this.conditions = new InstanceConditions(explainer);
@@ -57,7 +57,7 @@ public final class BrokerFactsController {
         this.workers = workers;
         this.rollouts = rollouts;
         this.ports = ports;
-        this.namedQueueSpace = namedQueueWatch.usage();
+        this.namedQueueUsage = namedQueueMonitor.usage();
         this.clock = clock;
     }
 
@@ -89,26 +89,26 @@ public final class BrokerFactsController {
         Map<String, List<String>> blockedAlarmsByReceiver = new TreeMap<>();
         report.fullQueues().stream()
                 .filter(SpillReport.FullQueue::staysFull)
-                .forEach(entry -> blockedAlarmsByReceiver.put(
-                        FullQueueEffects.receiverOf(entry.queue()),
-                        FullQueueEffects.blindAlarms(file.current(), entry.queue())));
+                .forEach(fullQueue -> blockedAlarmsByReceiver.put(
+                        FullQueueEffects.receiverOf(fullQueue.queue()),
+                        FullQueueEffects.blindAlarms(file.current(), fullQueue.queue())));
         // List the backlogs of named queues, which microservices name in their `env`, together with the spills.
-        List<HealthFacts.SpillStatus> spills = new ArrayList<>(namedQueueSpace.backlogs());
+        List<HealthFacts.SpillStatus> spills = new ArrayList<>(namedQueueUsage.backlogs());
         report.spills()
-                .forEach(entry -> spills.add(new HealthFacts.SpillStatus(
-                        FullQueueEffects.receiverOf(entry.target()),
-                        entry.since(),
-                        entry.totalKanban(),
-                        entry.hoursLeft(),
-                        entry.dropped(),
-                        entry.ended())));
+                .forEach(spill -> spills.add(new HealthFacts.SpillStatus(
+                        FullQueueEffects.receiverOf(spill.target()),
+                        spill.since(),
+                        spill.totalKanban(),
+                        spill.hoursLeft(),
+                        spill.dropped(),
+                        spill.ended())));
         Instant hourAgo = clock.instant().minus(Duration.ofHours(1));
         return new HealthFacts.RemainingSpace(
                 spills,
                 blockedAlarmsByReceiver,
                 report.diskSpace().warning(),
-                namedQueueSpace.overflows().stream()
-                        .filter(entry -> entry.ended() == null || entry.ended().isAfter(hourAgo))
+                namedQueueUsage.overflows().stream()
+                        .filter(overflow -> overflow.ended() == null || overflow.ended().isAfter(hourAgo))
                         .toList());
     }
 

@@ -16,22 +16,22 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 public final class BrokerProblems {
 
     @ExceptionHandler
-    public ErrorResponse problem(ErrorResponseException exception) {
+    public ErrorResponse handleErrorResponse(ErrorResponseException exception) {
         return exception;
     }
 
     @ExceptionHandler({ApplyException.class, ResendException.class})
-    public ErrorResponse conflict(Exception exception) {
+    public ErrorResponse handleConflict(Exception exception) {
         return ProblemException.conflict(String.valueOf(exception.getMessage()));
     }
 
     @ExceptionHandler
-    public ErrorResponse changed(ConcurrentChangeException exception) {
+    public ErrorResponse preconditionFailed(ConcurrentChangeException exception) {
         return ErrorResponse.create(exception, HttpStatus.PRECONDITION_FAILED, String.valueOf(exception.getMessage()));
     }
 
     @ExceptionHandler
-    public ErrorResponse away(IOException exception) {
+    public ErrorResponse unavailable(IOException exception) {
         return ProblemException.unavailable(exception.getMessage() == null ? exception.toString() : exception.getMessage());
     }
 }

@@ -1,7 +1,7 @@
 package io.aion.broker.api;
 
 import io.aion.broker.dead.DeadLetters;
-import io.aion.broker.dead.Parked;
+import io.aion.broker.dead.ParkedKanban;
 import io.aion.broker.dead.ResendException;
 import io.aion.spring.HealthFacts;
 import io.aion.spring.ProblemException;
@@ -41,10 +41,10 @@ public final class DeadController {
      * @param flow the flow ID to filter by; empty for all
      */
     @GetMapping
-    public List<Parked> list(
+    public List<ParkedKanban> list(
             @RequestParam(defaultValue = "dead") String queue, @RequestParam(defaultValue = "") String flow)
             throws IOException {
-        List<Parked> parked = new ArrayList<>();
+        List<ParkedKanban> parked = new ArrayList<>();
         for (String name : queue.split(",", 2)) {
             parked.addAll(deadLetters.list(requireParkingQueue(name)));
         }
@@ -59,7 +59,7 @@ public final class DeadController {
     @GetMapping("/by/service")
     public Map<String, HealthFacts.ParkedCount> byService() throws IOException {
         Map<String, HealthFacts.ParkedCount> counts = new TreeMap<>();
-        for (Parked kanban : list("unrouted,dead", "")) {
+        for (ParkedKanban kanban : list("unrouted,dead", "")) {
             counts.merge(
                     kanban.service().isEmpty() ? kanban.trail().service() : kanban.service(),
                     new HealthFacts.ParkedCount(1, kanban.reason()),
@@ -73,20 +73,20 @@ public final class DeadController {
      * everything.
      */
     @DeleteMapping
-    public Dropped dropAll(@RequestParam(defaultValue = "") String queue) throws IOException {
-        return new Dropped(deadLetters.dropAll(requireParkingQueue(queue)));
+    public DropResponse dropAll(@RequestParam(defaultValue = "") String queue) throws IOException {
+        return new DropResponse(deadLetters.dropAll(requireParkingQueue(queue)));
     }
 
     /** Returns one parked kanban and the reason why it was parked. */
     @GetMapping("/{id}")
-    public Parked get(@PathVariable String id) throws IOException {
+    public ParkedKanban get(@PathVariable String id) throws IOException {
         return deadLetters.get(id).orElseThrow(() -> notFound(id));
     }
 
     /** Resends a parked kanban and returns its destination. */
     @PostMapping("/{id}/resend")
-    public Resent resend(@PathVariable String id) throws IOException, ResendException {
-        return new Resent(id, deadLetters.resend(id).orElseThrow(() -> notFound(id)));
+    public ResendResponse resend(@PathVariable String id) throws IOException, ResendException {
+        return new ResendResponse(id, deadLetters.resend(id).orElseThrow(() -> notFound(id)));
     }
 
     /** Deletes one parked kanban. */
@@ -111,8 +111,8 @@ public final class DeadController {
     }
 
     /** The ID of a resent kanban and its destination, which is a queue or an exchange and routing key. */
-    public record Resent(String id, String to) {}
+    public record ResendResponse(String id, String to) {}
 
     /** The number of deleted kanban. */
-    public record Dropped(int count) {}
+    public record DropResponse(int count) {}
 }

@@ -1,7 +1,7 @@
 package io.aion.broker.api;
 
 import io.aion.broker.dead.Drain;
-import io.aion.broker.dead.Drain.Drained;
+import io.aion.broker.dead.Drain.QueueResult;
 import io.aion.broker.instances.InstanceId.InstanceNumber;
 import io.aion.broker.instances.Intervention;
 import io.aion.broker.reconciler.InstanceReconciler;
@@ -37,7 +37,7 @@ public final class DrainController {
      * @param to the service that receives the kanban; if empty, they move to the queue {@code dead}
      */
     @PostMapping("/api/services/{name}/drain")
-    public Answer drain(@PathVariable String name, @RequestParam(defaultValue = "") String to)
+    public DrainResponse drain(@PathVariable String name, @RequestParam(defaultValue = "") String to)
             throws IOException, InterruptedException {
         if (!drain.hasLeftovers(name)) {
             throw file.current().microservice(name).isPresent()
@@ -57,7 +57,7 @@ public final class DrainController {
         if (!removedInstances.isEmpty()) {
             ServiceController.awaitReconciler(instances.intervene(removedInstances, Intervention.DRAIN));
         }
-        return new Answer(
+        return new DrainResponse(
                 target == null ? drain.drainToDeadLetters(name) : drain.drainToService(name, target),
                 removedInstances.stream().map(InstanceNumber::toString).toList());
     }
@@ -78,5 +78,5 @@ public final class DrainController {
      * @param stopping the instances that were asked to stop, which takes up to 10 s; their kanban can be moved
      *     afterwards
      */
-    public record Answer(List<Drained> queues, List<String> stopping) {}
+    public record DrainResponse(List<QueueResult> queues, List<String> stopping) {}
 }

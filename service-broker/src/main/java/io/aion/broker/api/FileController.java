@@ -60,7 +60,7 @@ public final class FileController {
     private static final Duration TAKE_EFFECT_TIMEOUT = Duration.ofSeconds(25);
 
     private final DesiredFile file;
-    private final FolderApplier folderApply;
+    private final FolderApplier folderApplier;
     private final PublishedPorts ports;
     private final ApiToken token;
     private final ServicesDir servicesDir;
@@ -71,13 +71,13 @@ public final class FileController {
 
     public FileController(
             DesiredFile file,
-            FolderApplier folderApply,
+            FolderApplier folderApplier,
             ApiToken token,
             ServicesDir servicesDir,
             PublishedPorts ports,
             ApplicationEventPublisher publisher) {
         this.file = file;
-        this.folderApply = folderApply;
+        this.folderApplier = folderApplier;
         this.ports = ports;
         this.token = token;
         this.servicesDir = servicesDir;
@@ -130,10 +130,10 @@ public final class FileController {
         byte[] text = orEmpty(content);
         if (dryRun) {
             AuditFilter.skip(request);
-            return toResponse(folderApply.preview(text, requireValidUploadId(upload), rollback), text);
+            return toResponse(folderApplier.preview(text, requireValidUploadId(upload), rollback), text);
         }
         AuditFilter.describe(request, (rollback ? "back to " : "") + "services.yml", AuditEntry.DONE);
-        ApplyResult applied = folderApply.apply(
+        ApplyResult applied = folderApplier.apply(
                 text,
                 requireValidUploadId(upload),
                 rollback,
@@ -159,7 +159,7 @@ public final class FileController {
             @RequestParam(defaultValue = "") String upload)
             throws IOException {
         byte[] text = orEmpty(content);
-        return toResponse(folderApply.preview(text, requireValidUploadId(upload), rollback), text);
+        return toResponse(folderApplier.preview(text, requireValidUploadId(upload), rollback), text);
     }
 
     /** Returns the stored revisions of the file. */

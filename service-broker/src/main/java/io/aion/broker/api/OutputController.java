@@ -51,7 +51,7 @@ public final class OutputController {
      * @param reached the resume position from the last {@link Output} of each instance, by instance name such as
      *     {@code load-watch-001}
      */
-    public record Begin(Map<String, String> reached) {}
+    public record ResumePositions(Map<String, String> reached) {}
 
     /**
      * A chunk of an instance's output, sent as one line of the response.
@@ -73,7 +73,7 @@ public final class OutputController {
      */
     @PostMapping("/api/output/lines")
     @ResponseType(mediaType = "application/x-ndjson")
-    public void lines(@RequestBody Begin begin, HttpServletResponse response) throws IOException, InterruptedException {
+    public void lines(@RequestBody ResumePositions begin, HttpServletResponse response) throws IOException, InterruptedException {
         if (!readerPermits.tryAcquire()) {
             throw ProblemException.unavailable(MAX_READERS + " readers take the output already; end one");
         }
@@ -106,7 +106,7 @@ public final class OutputController {
 
     /** Ends the streams, so that they do not delay the shutdown. */
     @EventListener
-    public void closing(ContextClosedEvent event) {
+    public void onContextClosed(ContextClosedEvent event) {
         shuttingDown = true;
     }
 }

@@ -39,7 +39,7 @@ final class OutputReaders implements AutoCloseable {
 
     private static final class LogCursor {
         private String position;
-        private String source = "";
+        private String sourceId = "";
         private @Nullable OutputReader reader;
         private long backoffRefreshes = 1;
         private long refreshesUntilRetry;
@@ -103,9 +103,9 @@ final class OutputReaders implements AutoCloseable {
             return;
         }
         Optional<? extends InstanceLog> log = instances.log(id);
-        String source = log.map(InstanceLog::sourceId).orElse("");
-        if (!source.equals(cursor.source)) {
-            cursor.source = source;
+        String sourceId = log.map(InstanceLog::sourceId).orElse("");
+        if (!sourceId.equals(cursor.sourceId)) {
+            cursor.sourceId = sourceId;
             cursor.backoffRefreshes = 1;
             cursor.refreshesUntilRetry = 0;
         }

@@ -1,7 +1,7 @@
 package io.aion.broker.api;
 
 import io.aion.broker.dead.DeadLetters;
-import io.aion.broker.dead.Parked;
+import io.aion.broker.dead.ParkedKanban;
 import io.aion.kanban.Trail;
 import io.aion.spring.erase.ErasureResponse;
 import io.aion.spring.erase.ErasureCriteria;
@@ -31,22 +31,22 @@ public final class ParkedErasureController {
 
     /** Erases the matching kanban from {@code dead} and {@code unrouted} in all virtual hosts. */
     @PostMapping(ErasureCriteria.PARKED_PATH)
-    public ErasureResponse erase(@RequestBody ErasureCriteria wanted) throws IOException {
-        ErasureCriteria.ItemMatcher matcher = wanted.new ItemMatcher();
-        Set<String> ids = new HashSet<>(wanted.kanban());
+    public ErasureResponse erase(@RequestBody ErasureCriteria request) throws IOException {
+        ErasureCriteria.ItemMatcher matcher = request.new ItemMatcher();
+        Set<String> ids = new HashSet<>(request.kanban());
         long erasedCount = 0;
         long previousCount;
         do {
             previousCount = erasedCount;
             for (String queue : List.of(Names.DEAD, Names.UNROUTED)) {
-                for (Parked parked : deadLetters.list(queue)) {
-                    if (matches(matcher, ids, parked) && (wanted.dryRun() || deadLetters.erase(parked.id()))) {
+                for (ParkedKanban parked : deadLetters.list(queue)) {
+                    if (matches(matcher, ids, parked) && (request.dryRun() || deadLetters.erase(parked.id()))) {
                         erasedCount++;
                     }
                 }
             }
             // list() returns only the oldest kanban of each queue, up to a limit. Erasing some of them may reveal more.
-        } while (erasedCount > previousCount && !wanted.dryRun());
+        } while (erasedCount > previousCount && !request.dryRun());
         return new ErasureResponse(
                 erasedCount,
                 deadLetters.hasMore()
@@ -54,7 +54,7 @@ public final class ParkedErasureController {
                         : "");
     }
 
-    private static boolean matches(ErasureCriteria.ItemMatcher matcher, Set<String> ids, Parked parked) {
+    private static boolean matches(ErasureCriteria.ItemMatcher matcher, Set<String> ids, ParkedKanban parked) {
         Trail trail = parked.trail();
         Instant sentAt = Instant.EPOCH.plus(trail.sent(), ChronoUnit.MICROS);
         return ids.contains(trail.id())

@@ -13,10 +13,10 @@ import org.springframework.web.bind.annotation.RestController;
 public final class QueueController {
 
     private final NamedQueuesReconciler queues;
-    private final NamedQueueMonitor watch;
+    private final NamedQueueMonitor monitor;
 
-    public QueueController(NamedQueuesReconciler queues, NamedQueueMonitor watch) {
-        this.watch = watch;
+    public QueueController(NamedQueuesReconciler queues, NamedQueueMonitor monitor) {
+        this.monitor = monitor;
         this.queues = queues;
     }
 
@@ -28,7 +28,7 @@ public final class QueueController {
 
     /** Marks the queue as full if it is overflowing now. */
     private NamedQueueView withOverflow(NamedQueueView view) {
-        return watch.usage().overflows().stream()
+        return monitor.usage().overflows().stream()
                 .filter(overflow -> overflow.ended() == null
                         && overflow.virtualHost().equals(view.virtualHost())
                         && overflow.queue().equals(view.queue()))

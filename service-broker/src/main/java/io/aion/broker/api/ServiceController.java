@@ -311,7 +311,7 @@ public final class ServiceController {
 
     /** Ends all followed logs, so that they do not delay the shutdown. */
     @EventListener
-    public void closing(ContextClosedEvent event) {
+    public void onContextClosed(ContextClosedEvent event) {
         shuttingDown = true;
     }
 }

@@ -52,9 +52,9 @@ public final class ShownInstances {
             DesiredFile file,
             InstanceReconciler reconciler,
             TopologyReconciler topology,
-            NamedQueueMonitor namedQueueWatch,
+            NamedQueueMonitor namedQueueMonitor,
             Clock clock) {
-        this.readers = namedQueueWatch.readers();
+        this.readers = namedQueueMonitor.readers();
         this.file = file;
         this.reconciler = reconciler;
         this.topology = topology;

@@ -87,7 +87,7 @@ public final class TrialController {
 
     /** Cancels a running dry run before the graceful shutdown waits for it. */
     @EventListener
-    public void closing(ContextClosedEvent event) {
+    public void onContextClosed(ContextClosedEvent event) {
         shuttingDown = true;
     }
 

@@ -1,7 +1,7 @@
 package io.aion.broker.api;
 
 import io.aion.broker.dead.QueueEmptier;
-import io.aion.broker.dead.QueueEmptier.Emptying;
+import io.aion.broker.dead.QueueEmptier.EmptyingProgress;
 import io.aion.spring.ProblemException;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -39,7 +39,7 @@ public final class WaitingController {
 
     /** Returns the progress of the last request to set aside or drop waiting kanban. */
     @GetMapping("/api/services/{name}/waiting/emptying")
-    public Emptying emptying(@PathVariable String name) {
+    public EmptyingProgress emptying(@PathVariable String name) {
         return emptier.progress(name)
                 .orElseThrow(() -> ProblemException.notFound(
                         "nobody has emptied the queues of " + name + " since the broker started"));

@@ -70,8 +70,8 @@ public final class DeadLetters implements AutoCloseable {
      * @throws IOException if AION's own virtual host can't be read; other unreadable virtual hosts are logged and
      *     skipped
      */
-    public synchronized List<Parked> list(String queue) throws IOException {
-        List<Parked> parked = new ArrayList<>();
+    public synchronized List<ParkedKanban> list(String queue) throws IOException {
+        List<ParkedKanban> parked = new ArrayList<>();
         for (ParkedQueue source : refreshQueues()) {
             if (source.name().equals(queue)) {
                 fetch(source).forEach(heldMessage -> parked.add(ParkedReader.read(source.virtualHost(), queue, heldMessage, clock)));
@@ -86,7 +86,7 @@ public final class DeadLetters implements AutoCloseable {
     }
 
     /** Finds a parked kanban in any of the queues. */
-    public synchronized Optional<Parked> get(String id) throws IOException {
+    public synchronized Optional<ParkedKanban> get(String id) throws IOException {
         return find(id).map(located ->
                 ParkedReader.read(located.queue().virtualHost(), located.queue().name(), located.heldMessage(), clock));
     }

@@ -30,7 +30,7 @@ public final class Drain {
      * How long one request keeps moving kanban that were buffered on disk. The limit stays below aionctl's timeout of
      * 10 s. aionctl repeats the request as long as there is progress.
      */
-    private static final Duration TIME_LIMIT = Duration.ofSeconds(2);
+    private static final Duration MOVE_TIME_LIMIT = Duration.ofSeconds(2);
 
     private final TopologyReconciler topology;
     private final KanbanMover mover;
@@ -50,7 +50,7 @@ public final class Drain {
      * @param moved the number of kanban moved
      * @param trouble why some kanban were not moved; empty if all were, except for any that arrived meanwhile
      */
-    public record Drained(String queue, String to, int moved, String trouble) {}
+    public record QueueResult(String queue, String to, int moved, String trouble) {}
 
     /** Returns whether the named service or device has a queue that services.yml no longer defines. */
     public boolean hasLeftovers(String service) {
@@ -62,8 +62,8 @@ public final class Drain {
      *
      * @param service a service that was removed or scaled down, or {@code device.<device>}
      */
-    public List<Drained> drainToDeadLetters(String service) throws IOException, InterruptedException {
-        List<Drained> results = new ArrayList<>();
+    public List<QueueResult> drainToDeadLetters(String service) throws IOException, InterruptedException {
+        List<QueueResult> results = new ArrayList<>();
         for (QueueState queue : drainingQueues(service)) {
             results.add(drain(
                     queue.name(),
@@ -77,8 +77,8 @@ public final class Drain {
      * Moves the remaining kanban to another service. Each kanban keeps its instance number, which wraps around if the
      * target has fewer instances.
      */
-    public List<Drained> drainToService(String service, Microservice target) throws IOException, InterruptedException {
-        List<Drained> results = new ArrayList<>();
+    public List<QueueResult> drainToService(String service, Microservice target) throws IOException, InterruptedException {
+        List<QueueResult> results = new ArrayList<>();
         for (QueueState queue : drainingQueues(service)) {
             int instanceNumber = InstanceNumbers.sameOrWrapped(Math.max(1, Ownership.instanceNumberOf(queue.name())), target.scale());
             results.add(drain(queue.name(), new ServiceDestination(target.name(), instanceNumber)));
@@ -86,21 +86,21 @@ public final class Drain {
         return results;
     }
 
-    private Drained drain(String queue, MoveDestination to) throws IOException, InterruptedException {
+    private QueueResult drain(String queue, MoveDestination to) throws IOException, InterruptedException {
         MoveResult result = move(queue, to);
         String destination = to.exchange().equals(Names.DEAD) ? Names.DEAD : to.exchange() + " " + to.routingKey();
         if (result.count() > 0) {
             log.info("drained {} kanban of {} to {}", result.count(), queue, destination);
         }
-        return new Drained(queue, destination, result.count(), result.incompleteReason());
+        return new QueueResult(queue, destination, result.count(), result.incompleteReason());
     }
 
     /**
      * Moves the kanban of a queue. Repeats the move as long as a spill (a disk buffer) refills the queue, up to
-     * {@link #TIME_LIMIT}.
+     * {@link #MOVE_TIME_LIMIT}.
      */
     private MoveResult move(String queue, MoveDestination to) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
+        long deadline = System.nanoTime() + MOVE_TIME_LIMIT.toNanos();
         int count = 0;
         do {
             boolean hasSpill = topology.spills().hasSpilledKanban(queue);

@@ -65,10 +65,10 @@ final class ManualActionLog {
             return;
         }
         Trail parkedTrail = TrailHeaders.read(properties, clock);
-        DeadHeaders.FailureInfo deadHeaders = DeadHeaders.read(properties.getHeaders() == null ? Map.of() : properties.getHeaders());
-        Names.Instance instance = deadHeaders.service().isEmpty()
-                ? Names.instanceOf(deadHeaders.queue())
-                : new Names.Instance(deadHeaders.service(), deadHeaders.number());
+        DeadHeaders.FailureInfo failure = DeadHeaders.read(properties.getHeaders() == null ? Map.of() : properties.getHeaders());
+        Names.Instance instance = failure.service().isEmpty()
+                ? Names.instanceOf(failure.queue())
+                : new Names.Instance(failure.service(), failure.number());
         // The entry is a child of the parked kanban. It has no instance number, handler times or trace context.
         Trail trail = new Trail(
                 KanbanId.newFlowId(clock),

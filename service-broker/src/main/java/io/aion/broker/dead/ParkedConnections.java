@@ -18,7 +18,7 @@ final class ParkedConnections implements AutoCloseable {
 
     private final BrokerAddress address;
     private final Duration timeout;
-    private final Map<String, CachingConnectionFactory> connections = new HashMap<>();
+    private final Map<String, CachingConnectionFactory> factories = new HashMap<>();
 
     ParkedConnections(BrokerAddress address, Duration timeout) {
         this.address = address;
@@ -26,7 +26,7 @@ final class ParkedConnections implements AutoCloseable {
     }
 
     Channel openChannel(String virtualHost) throws IOException {
-        return RabbitConnections.openUncachedChannel(connections.computeIfAbsent(virtualHost, this::createConnectionFactory));
+        return RabbitConnections.openUncachedChannel(factories.computeIfAbsent(virtualHost, this::createConnectionFactory));
     }
 
     private CachingConnectionFactory createConnectionFactory(String virtualHost) {
@@ -36,15 +36,15 @@ final class ParkedConnections implements AutoCloseable {
     }
 
     void close(String virtualHost) {
-        CachingConnectionFactory connection = connections.remove(virtualHost);
-        if (connection != null) {
-            connection.destroy();
+        CachingConnectionFactory factory = factories.remove(virtualHost);
+        if (factory != null) {
+            factory.destroy();
         }
     }
 
     @Override
     public void close() {
-        connections.values().forEach(CachingConnectionFactory::destroy);
-        connections.clear();
+        factories.values().forEach(CachingConnectionFactory::destroy);
+        factories.clear();
     }
 }

@@ -17,7 +17,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts a message that failed (the queue {@code dead}) or had no route ({@code unrouted}) to a {@link Parked}, the
+ * Converts a message that failed (the queue {@code dead}) or had no route ({@code unrouted}) to a {@link ParkedKanban}, the
  * form that the API shows. If the body can't be decoded, its beginning is shown as text.
  */
 final class ParkedReader {
@@ -26,10 +26,10 @@ final class ParkedReader {
 
     private ParkedReader() {}
 
-    static Parked read(String virtualHost, String queue, HeldQueue.HeldMessage heldMessage, Clock clock) {
+    static ParkedKanban read(String virtualHost, String queue, HeldQueue.HeldMessage heldMessage, Clock clock) {
         AMQP.BasicProperties properties = heldMessage.message().getProps();
         Map<String, Object> headers = properties.getHeaders() == null ? Map.of() : properties.getHeaders();
-        DeadHeaders.FailureInfo deadHeaders = DeadHeaders.read(headers);
+        DeadHeaders.FailureInfo failure = DeadHeaders.read(headers);
         Envelope envelope = heldMessage.message().getEnvelope();
         boolean isUnrouted = queue.equals(Names.UNROUTED);
         byte[] body = heldMessage.message().getBody();
@@ -41,17 +41,17 @@ final class ParkedReader {
         } catch (InvalidKanbanException e) {
             decodeError = String.valueOf(e.getMessage());
         }
-        String reason = isUnrouted ? unroutedReason(envelope) : deadHeaders.reason();
-        return new Parked(
+        String reason = isUnrouted ? unroutedReason(envelope) : failure.reason();
+        return new ParkedKanban(
                 heldMessage.id(),
                 virtualHost,
                 queue,
                 reason.isEmpty() ? decodeError : reason,
-                isUnrouted ? envelope.getExchange() + " " + envelope.getRoutingKey() : deadHeaders.queue(),
-                deadHeaders.service(),
-                deadHeaders.number(),
+                isUnrouted ? envelope.getExchange() + " " + envelope.getRoutingKey() : failure.queue(),
+                failure.service(),
+                failure.number(),
                 // The epoch stands for a missing time header.
-                deadHeaders.at().equals(Instant.EPOCH) ? null : deadHeaders.at(),
+                failure.at().equals(Instant.EPOCH) ? null : failure.at(),
                 body.length,
                 TrailHeaders.read(properties, clock),
                 kanban,

@@ -50,15 +50,15 @@ public final class QueueEmptier {
      * @param count the number of kanban removed; 0 while it is running
      * @param trouble why some kanban are left; empty if none are
      */
-    public record Emptying(boolean running, int count, String trouble) {
-        private static final Emptying RUNNING = new Emptying(true, 0, "");
+    public record EmptyingProgress(boolean running, int count, String trouble) {
+        private static final EmptyingProgress RUNNING = new EmptyingProgress(true, 0, "");
     }
 
     private final TopologyReconciler topology;
     private final KanbanMover mover;
     private final Restarter restarter;
     private final Clock clock;
-    private final Map<String, Emptying> progressByService = new ConcurrentHashMap<>();
+    private final Map<String, EmptyingProgress> progressByService = new ConcurrentHashMap<>();
 
     public QueueEmptier(TopologyReconciler topology, KanbanMover mover, Restarter restarter, Clock clock) {
         this.topology = topology;
@@ -103,7 +103,7 @@ public final class QueueEmptier {
 
     private boolean start(
             String service, boolean setAside, CountDownLatch oldInstancesExited, @Nullable CountDownLatch routesSwitched) {
-        if (Emptying.RUNNING.equals(progressByService.put(service, Emptying.RUNNING))) {
+        if (EmptyingProgress.RUNNING.equals(progressByService.put(service, EmptyingProgress.RUNNING))) {
             return false;
         }
         Thread.ofVirtual()
@@ -113,7 +113,7 @@ public final class QueueEmptier {
     }
 
     /** Returns the progress of the last emptying, or empty if there was none since this service broker started. */
-    public Optional<Emptying> progress(String service) {
+    public Optional<EmptyingProgress> progress(String service) {
         return Optional.ofNullable(progressByService.get(service));
     }
 
@@ -126,7 +126,7 @@ public final class QueueEmptier {
      *     ends
      * @param routesSwitched as in {@link #bypass}; null for an operator's request
      */
-    private Emptying empty(
+    private EmptyingProgress empty(
             String service, boolean setAside, CountDownLatch oldInstancesExited, @Nullable CountDownLatch routesSwitched) {
         Map<String, QueueTakeover> takeovers = new LinkedHashMap<>();
         List<String> errors = new ArrayList<>();
@@ -167,19 +167,19 @@ public final class QueueEmptier {
             takeovers.values().forEach(QueueTakeover::close);
         }
         log.info("{} {} kanban that waited for {}", setAside ? "set aside" : "dropped", count, service);
-        return new Emptying(false, count, String.join("; ", errors));
+        return new EmptyingProgress(false, count, String.join("; ", errors));
     }
 
     /**
      * Records a dropped kanban in the kanban log, so that its flow does not appear to be in progress forever. The
      * service and the instance number in the headers are left empty, so that the log derives them from the queue name.
      */
-    private void recordDrop(Channel channel, AMQP.BasicProperties kanban, String queue) throws IOException {
+    private void recordDrop(Channel channel, AMQP.BasicProperties properties, String queue) throws IOException {
         Instant now = clock.instant();
         ManualActionLog.publish(
                 channel,
                 ManualAction.DROPPED,
-                DeadHeaders.toDeadLetterProperties(kanban, new DeadHeaders.FailureInfo("", queue, "", 0, now)),
+                DeadHeaders.toDeadLetterProperties(properties, new DeadHeaders.FailureInfo("", queue, "", 0, now)),
                 now,
                 clock);
     }

@@ -78,7 +78,7 @@ public final class Explainer {
                 facts.id().copy(),
                 facts.status().mode().apiName(),
                 facts.status().state().apiName(),
-                causes.stream().map(Explanation.Shown::of).toList());
+                causes.stream().map(Explanation.CauseView::of).toList());
     }
 
     /** Returns whether to query the platform, which is useful only for an instance that should be running now. */

@@ -23,7 +23,7 @@ public record Explanation(String name, List<Instance> instances) {
      * @param state its current state
      * @param causes why it is not running, the root cause first; empty if it runs normally
      */
-    public record Instance(int number, int copy, String mode, String state, List<Shown> causes) {
+    public record Instance(int number, int copy, String mode, String state, List<CauseView> causes) {
         public Instance {
             causes = List.copyOf(causes);
         }
@@ -36,9 +36,9 @@ public record Explanation(String name, List<Instance> instances) {
      * @param what the problem
      * @param todo the advice on how to fix it
      */
-    public record Shown(String code, String what, String todo) {
-        static Shown of(Cause cause) {
-            return new Shown(cause.code().apiName(), cause.problem(), cause.advice());
+    public record CauseView(String code, String what, String todo) {
+        static CauseView of(Cause cause) {
+            return new CauseView(cause.code().apiName(), cause.problem(), cause.advice());
         }
     }
 }

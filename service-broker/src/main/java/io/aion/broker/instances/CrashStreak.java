@@ -9,7 +9,7 @@ import java.time.Instant;
  *
  * @param count the number of failed runs
  * @param firstFailureAt when the first failed run ended
- * @param longestRun the duration of the longest failed run. A run longer than {@link #MAX_RUN_DURATION} starts a new
+ * @param longestRun the duration of the longest failed run. A run longer than {@link #STREAK_RESET_THRESHOLD} starts a new
  *     streak, and its duration is not counted
  */
 record CrashStreak(int count, Instant firstFailureAt, Duration longestRun) {
@@ -17,11 +17,11 @@ record CrashStreak(int count, Instant firstFailureAt, Duration longestRun) {
     static final CrashStreak NONE = new CrashStreak(0, Instant.EPOCH, Duration.ZERO);
 
     /** A run that lasts longer than this starts a new streak when it fails. */
-    private static final Duration MAX_RUN_DURATION = Duration.ofMinutes(30);
+    private static final Duration STREAK_RESET_THRESHOLD = Duration.ofMinutes(30);
 
     /** Returns the streak with another failed run. */
     CrashStreak withFailure(Instant endedAt, Duration runDuration) {
-        if (runDuration.compareTo(MAX_RUN_DURATION) > 0) {
+        if (runDuration.compareTo(STREAK_RESET_THRESHOLD) > 0) {
             return new CrashStreak(1, endedAt, Duration.ZERO);
         }
         return new CrashStreak(

@@ -31,7 +31,7 @@ public final class InstancePlan {
      * @param limits the backoff and retry limits
      * @param now the time of the observation
      */
-    public static Outcome plan(
+    public static PlanOutcome plan(
             List<DesiredInstance> desired,
             Map<String, String> newNames,
             ObservedInstances observed,
@@ -85,13 +85,13 @@ public final class InstancePlan {
      * @param wakeUpAt when to plan again even without an event; empty for never
      * @param evaluating the instances whose last run is still being evaluated. Their queues must be read again
      */
-    public record Outcome(
+    public record PlanOutcome(
             List<Action> actions,
             PlannerState plannerState,
             List<InstanceStatus> statuses,
             Optional<Instant> wakeUpAt,
             Set<InstanceNumber> evaluating) {
-        public Outcome {
+        public PlanOutcome {
             actions = List.copyOf(actions);
             statuses = List.copyOf(statuses);
             evaluating = Set.copyOf(evaluating);
@@ -118,8 +118,8 @@ public final class InstancePlan {
             }
         }
 
-        Outcome outcome() {
-            return new Outcome(actions, new PlannerState(states), statuses, wakeUpAt, evaluating);
+        PlanOutcome outcome() {
+            return new PlanOutcome(actions, new PlannerState(states), statuses, wakeUpAt, evaluating);
         }
     }
 }

@@ -36,10 +36,10 @@ final class InstancePlannerState {
      * starts only once per definition.
      */
     Optional<String> lastFingerprint = Optional.empty();
-    /** The interval from which {@code nextDue} was computed. */
+    /** The interval from which {@code nextStartAt} was computed. */
     Optional<Duration> interval = Optional.empty();
     /** The next scheduled start. */
-    Optional<Instant> nextDue = Optional.empty();
+    Optional<Instant> nextStartAt = Optional.empty();
     /** The number of scheduled starts that were skipped because the instance was still running. */
     long skippedStarts;
     /** The number of starts after an unrequested exit. */
@@ -60,7 +60,7 @@ final class InstancePlannerState {
         everStarted = other.everStarted;
         lastFingerprint = other.lastFingerprint;
         interval = other.interval;
-        nextDue = other.nextDue;
+        nextStartAt = other.nextStartAt;
         skippedStarts = other.skippedStarts;
         restarts = other.restarts;
         lastExit = other.lastExit;

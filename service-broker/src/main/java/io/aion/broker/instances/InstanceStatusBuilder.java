@@ -198,7 +198,7 @@ final class InstanceStatusBuilder {
                         : awaitingKanbanState(
                                 "no kanban has arrived yet; the first one starts it, and then it keeps running");
             case ON_DEMAND -> awaitingKanbanState("no kanban is waiting" + lastFailureClause());
-            case INTERVAL -> new InstanceState.Waiting("next start" + lastFailureClause() + skippedClause(), plannerState.nextDue);
+            case INTERVAL -> new InstanceState.Waiting("next start" + lastFailureClause() + skippedClause(), plannerState.nextStartAt);
             case STARTUP -> startupModeState();
         };
     }

@@ -98,8 +98,8 @@ final class RunEvaluator {
     private RunVerdict evaluate(HeadInspection result, Exit exit, FailureState backoff, boolean wasConsuming) {
         return switch (result) {
             case HeadInspection.Empty empty -> new RunVerdict.Progressed(Optional.empty());
-            case HeadInspection.Failed unanswered -> new RunVerdict.Failed(Optional.empty(), false);
-            case HeadInspection.DeadLettered parked -> new RunVerdict.DeadLettered();
+            case HeadInspection.Failed failed -> new RunVerdict.Failed(Optional.empty(), false);
+            case HeadInspection.DeadLettered deadLettered -> new RunVerdict.DeadLettered();
             case HeadInspection.Found(String runId, Head head) -> {
                 Optional<Head> previousHead = backoff.head();
                 boolean madeProgress = previousHead.isPresent()

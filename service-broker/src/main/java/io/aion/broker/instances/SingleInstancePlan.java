@@ -95,9 +95,9 @@ final class SingleInstancePlan {
         if (state.lastFingerprint.isEmpty() && !latest.isStopping()) {
             state.lastFingerprint = Optional.of(latest.fingerprint());
         }
-        if (state.nextDue.isEmpty() && desired.interval().isPresent()) {
+        if (state.nextStartAt.isEmpty() && desired.interval().isPresent()) {
             state.interval = desired.interval();
-            state.nextDue =
+            state.nextStartAt =
                     Optional.of(latest.startedAt().plus(desired.interval().get()));
         }
         // Reset the backoff only when minCopies runs are stable, so that healthy copies can't hide a copy that keeps
@@ -139,9 +139,9 @@ final class SingleInstancePlan {
         boolean deadLettered = false;
         if (exit.stopRequested()) {
             state.backoff = state.backoff.withoutHead();
-        } else if (desired.mode() == StartMode.ALWAYS || startedForKanban(run)) {
-            boolean othersAlive = !liveRuns.isEmpty();
-            RunVerdict verdict = new RunEvaluator(desired, backlog, observed.inspection(), othersAlive, limits, now)
+        } else if (desired.mode() == StartMode.ALWAYS || wasStartedForKanban(run)) {
+            boolean otherCopiesRunning = !liveRuns.isEmpty();
+            RunVerdict verdict = new RunEvaluator(desired, backlog, observed.inspection(), otherCopiesRunning, limits, now)
                     .evaluate(run, exit, state);
             if (verdict instanceof RunVerdict.Undecided(Optional<Instant> retryAt, Optional<Action> inspection)) {
                 retryAt.ifPresent(wakeUp::isDue);
@@ -189,7 +189,7 @@ final class SingleInstancePlan {
     }
 
     /** Returns whether the run was started by a waiting kanban. */
-    private boolean startedForKanban(Run run) {
+    private boolean wasStartedForKanban(Run run) {
         return desired.mode() != StartMode.INTERVAL
                 && desired.hasQueue()
                 && run.waitingAtStart().isPresent();
@@ -266,7 +266,7 @@ final class SingleInstancePlan {
     /** Returns how many starts are due, ignoring the limit on copies. */
     private int countDueStarts(Launchable.Ready ready) {
         boolean noneAlive = liveRuns.isEmpty();
-        int kanbanStarts = startsForKanban();
+        int kanbanStarts = countStartsForKanban();
         if (noneAlive && state.restartPending) {
             // An on-demand instance is not started without a kanban, because it would exit immediately.
             state.restartPending = desired.mode() != StartMode.ON_DEMAND;
@@ -294,7 +294,7 @@ final class SingleInstancePlan {
      * Returns how many starts the waiting kanban need. That is at most one, unless the instance may have several
      * copies. Then each waiting kanban needs a copy, and copies that are still starting count toward that number.
      */
-    private int startsForKanban() {
+    private int countStartsForKanban() {
         if (!(backlog instanceof Backlog.Known known) || known.ready() == 0 || isInBackoff(state.backoff.kanbanRetryAt())) {
             return 0;
         }
@@ -316,22 +316,22 @@ final class SingleInstancePlan {
      */
     private void updateSchedule() {
         if (desired.mode() != StartMode.INTERVAL || desired.interval().isEmpty()) {
-            state.nextDue = Optional.empty();
+            state.nextStartAt = Optional.empty();
             return;
         }
         Duration interval = desired.interval().get();
-        if (state.nextDue.isEmpty() || !desired.interval().equals(state.interval)) {
-            boolean startsNow = desired.startsImmediately() && state.nextDue.isEmpty();
+        if (state.nextStartAt.isEmpty() || !desired.interval().equals(state.interval)) {
+            boolean startsNow = desired.startsImmediately() && state.nextStartAt.isEmpty();
             state.interval = desired.interval();
-            state.nextDue = Optional.of(startsNow ? now : now.plus(interval));
+            state.nextStartAt = Optional.of(startsNow ? now : now.plus(interval));
         }
-        Instant next = state.nextDue.get();
+        Instant next = state.nextStartAt.get();
         if (wakeUp.isDue(next)) {
             long dueCount = Duration.between(next, now).dividedBy(interval) + 1;
-            state.nextDue = Optional.of(next.plus(interval.multipliedBy(dueCount)));
+            state.nextStartAt = Optional.of(next.plus(interval.multipliedBy(dueCount)));
             intervalDue = liveRuns.size() < desired.maxCopies();
             state.skippedStarts += intervalDue ? 0 : dueCount;
-            wakeUp.isDue(state.nextDue.get());
+            wakeUp.isDue(state.nextStartAt.get());
         }
     }
 
@@ -344,11 +344,11 @@ final class SingleInstancePlan {
                 || desired.mode() == StartMode.ON_DEMAND
                 || (desired.mode() == StartMode.STARTUP
                         && Optional.of(ready.fingerprint()).equals(state.lastFingerprint));
-        OptionalInt waiting = tracksProgress && backlog instanceof Backlog.Known known
+        OptionalInt waitingCount = tracksProgress && backlog instanceof Backlog.Known known
                 ? OptionalInt.of(known.ready())
                 : OptionalInt.empty();
         actions.add(new Action.Start(
-                new InstanceId(desired.key().service(), desired.key().number(), copy), ready.fingerprint(), waiting));
+                new InstanceId(desired.key().service(), desired.key().number(), copy), ready.fingerprint(), waitingCount));
         state.everStarted = true;
         state.restartPending = false;
         state.lastFingerprint = Optional.of(ready.fingerprint());
@@ -357,15 +357,15 @@ final class SingleInstancePlan {
     }
 
     private int firstFreeCopy() {
-        Set<Integer> used = new HashSet<>();
-        liveRuns.forEach(run -> used.add(run.id().copy()));
+        Set<Integer> usedCopies = new HashSet<>();
+        liveRuns.forEach(run -> usedCopies.add(run.id().copy()));
         for (Action action : actions) {
             if (action instanceof Action.Start start) {
-                used.add(start.id().copy());
+                usedCopies.add(start.id().copy());
             }
         }
         int copy = 1;
-        while (used.contains(copy)) {
+        while (usedCopies.contains(copy)) {
             copy++;
         }
         return copy;

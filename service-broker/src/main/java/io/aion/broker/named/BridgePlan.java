@@ -86,7 +86,7 @@ final class BridgePlan {
      *
      * @param patternLength the length of the policy's pattern with this bridge included
      */
-    private String findConflict(String bridge, TracedRoute traced, SortedSet<String> namedQueues, int patternLength) {
+    private String findConflict(String bridge, TracedRoute route, SortedSet<String> namedQueues, int patternLength) {
         QueueInfo existing = host.queues().get(bridge);
         String exchangeType = host.tracedExchangeType().orElse(TOPIC);
         if (!exchangeType.equals(TOPIC)) {
@@ -114,8 +114,8 @@ final class BridgePlan {
             return "the queue '" + copyQueue + "' exists with other properties or another policy; nothing was changed. "
                     + "Delete it, or remove 'traced'";
         }
-        if (!host.queues().containsKey(traced.target()) && !namedQueues.contains(traced.target())) {
-            return "the queue '" + traced.target() + "', its target, does not exist";
+        if (!host.queues().containsKey(route.target()) && !namedQueues.contains(route.target())) {
+            return "the queue '" + route.target() + "', its target, does not exist";
         }
         return patternLength > VirtualHostPlan.MAX_PATTERN_LENGTH ? VirtualHostPlan.TOO_MANY_QUEUES_REASON : "";
     }
@@ -133,11 +133,11 @@ final class BridgePlan {
     /** Returns the bridges that are fully set up, so that no message sent to them is lost. */
     SortedSet<QueueId> readyBridges() {
         SortedSet<QueueId> ready = new TreeSet<>();
-        plannedBridges.forEach((bridge, traced) -> {
+        plannedBridges.forEach((bridge, route) -> {
             QueueInfo existing = host.queues().get(bridge);
             if (existing != null
                     && existing.policy().equals(NamedPolicies.BRIDGE_POLICY)
-                    && host.tracedBindings().contains(new QueueBinding(traced.target(), TracedRoute.bindingKeyFor(traced.target())))
+                    && host.tracedBindings().contains(new QueueBinding(route.target(), TracedRoute.bindingKeyFor(route.target())))
                     && host.tracedBindings().contains(copyBinding())) {
                 ready.add(new QueueId(hostName, bridge));
             }

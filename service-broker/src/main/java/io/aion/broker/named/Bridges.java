@@ -59,9 +59,9 @@ public record Bridges(
             if (isOwnHost && Ownership.isReserved(target)) {
                 return target;
             }
-            TracedRoute traced = new TracedRoute(service.name(), instanceNumber, target, isOwnHost ? "" : host.get());
-            QueueId id = new QueueId(host.get(), traced.bridgeQueue());
-            if (traced.logRoutingKey().getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES) {
+            TracedRoute route = new TracedRoute(service.name(), instanceNumber, target, isOwnHost ? "" : host.get());
+            QueueId id = new QueueId(host.get(), route.bridgeQueue());
+            if (route.logRoutingKey().getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES) {
                 untracedOutputs.put(
                         id,
                         "'traced' has no effect on '" + target
@@ -70,8 +70,8 @@ public record Bridges(
                                 + " bytes; choose a shorter one");
                 return target;
             }
-            routes.put(id, traced);
-            return traced.bridgeQueue();
+            routes.put(id, route);
+            return route.bridgeQueue();
         };
         namedQueues.get().to().forEach((variable, targets) -> {
             List<String> bridgeNames = targets.stream().map(toBridgeName).toList();

@@ -85,8 +85,8 @@ public record NamedQueueView(
                     !reason.isEmpty() ? FAULT : users.readers().isEmpty() ? UNREAD : OK,
                     reason));
         });
-        desired.bridges().forEach((id, traced) -> {
-            QueueUsers users = QueueUsers.ofWriter(traced.service(), "");
+        desired.bridges().forEach((id, route) -> {
+            QueueUsers users = QueueUsers.ofWriter(route.service(), "");
             String fault = faults.getOrDefault(id, findQueue(observed, id) == null ? "it does not exist yet" : "");
             views.add(createView(id, users, observed, fault.isEmpty() ? BRIDGE : FAULT, fault));
         });
@@ -99,13 +99,13 @@ public record NamedQueueView(
                 views.add(createView(id, QueueUsers.NONE, observed, FAULT, reason));
             }
         });
-        for (String name : new TreeSet<>(observed.hostDetails().keySet())) {
-            ObservedNamedTopology.ObservedHost host = observed.hostDetails().get(name);
+        for (String hostName : new TreeSet<>(observed.hostDetails().keySet())) {
+            ObservedNamedTopology.ObservedHost host = observed.hostDetails().get(hostName);
             if (host == null) {
                 continue;
             }
             Stream.concat(host.managedQueues().stream(), host.managedBridges().stream())
-                    .map(queue -> new QueueId(name, queue))
+                    .map(queue -> new QueueId(hostName, queue))
                     .filter(id -> !desired.queues().containsKey(id)
                             && !desired.bridges().containsKey(id)
                             && !faults.containsKey(id))

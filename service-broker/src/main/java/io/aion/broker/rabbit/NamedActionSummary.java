@@ -20,9 +20,9 @@ final class NamedActionSummary {
     private NamedActionSummary() {}
 
     static String describe(List<NamedQueueAction> actions) {
-        String shown =
+        String listed =
                 actions.stream().limit(MAX_LISTED_ACTIONS).map(NamedActionSummary::describe).collect(Collectors.joining(", "));
-        return actions.size() > MAX_LISTED_ACTIONS ? shown + " and " + (actions.size() - MAX_LISTED_ACTIONS) + " more" : shown;
+        return actions.size() > MAX_LISTED_ACTIONS ? listed + " and " + (actions.size() - MAX_LISTED_ACTIONS) + " more" : listed;
     }
 
     static String describe(NamedQueueAction action) {

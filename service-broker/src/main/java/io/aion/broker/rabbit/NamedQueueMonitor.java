@@ -42,7 +42,7 @@ public final class NamedQueueMonitor implements AutoCloseable {
     private final NamedQueuesReconciler reconciler;
     private final NamedQueueSettings settings;
     private final NamedQueueFile stateFile;
-    private final LongFunction<OptionalLong> diskShare;
+    private final LongFunction<OptionalLong> budgetForUsage;
     private final Clock clock;
     private final NamedQueueUsage usage = new NamedQueueUsage();
     private final NamedQueueReaders readers;
@@ -56,7 +56,7 @@ public final class NamedQueueMonitor implements AutoCloseable {
     /**
      * Creates a monitor that does nothing before {@link #start}.
      *
-     * @param diskShare given the bytes that the named queues hold, returns how many they may hold, or empty until the
+     * @param budgetForUsage given the bytes that the named queues hold, returns how many they may hold, or empty until the
      *     disk has been measured
      * @param isRunning tests whether an instance's program is running
      */
@@ -64,14 +64,14 @@ public final class NamedQueueMonitor implements AutoCloseable {
             NamedQueuesReconciler reconciler,
             BrokerAddress address,
             AionHome home,
-            LongFunction<OptionalLong> diskShare,
+            LongFunction<OptionalLong> budgetForUsage,
             Predicate<Instance> isRunning,
             Clock clock) {
         this.readers = new NamedQueueReaders(isRunning);
         this.reconciler = reconciler;
         this.settings = reconciler.settings;
         this.stateFile = new NamedQueueFile(home);
-        this.diskShare = diskShare;
+        this.budgetForUsage = budgetForUsage;
         this.clock = clock;
         this.relays = new QueueRelays<>(address, settings.retryInterval(), settings.requestTimeout(), reader -> {
             String kanbanQueue = Names.beforeQueue(
@@ -145,7 +145,7 @@ public final class NamedQueueMonitor implements AutoCloseable {
                 .filter(load -> load.limit().isPresent())
                 .map(NamedQueueLoad::size)
                 .reduce(QueueSize.ZERO, QueueSize::plus);
-        OptionalLong budgetBytes = diskShare.apply(used.bytes());
+        OptionalLong budgetBytes = budgetForUsage.apply(used.bytes());
         if (budgetBytes.isEmpty()) {
             return;
         }

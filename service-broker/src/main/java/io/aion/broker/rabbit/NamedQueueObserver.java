@@ -36,7 +36,7 @@ final class NamedQueueObserver {
     private static final String LOAD_COLUMNS = "name,policy,effective_policy_definition,messages,message_bytes,"
             + "consumers,message_stats.deliver_get_details.rate,message_stats.get_empty_details.rate";
 
-    private static final ObservedNamedTopology EMPTY =
+    private static final ObservedNamedTopology NO_NAMED_QUEUES =
             new ObservedNamedTopology("", "", Set.of(), Map.of(), Map.of(), Map.of());
 
     /** The policies that mark a virtual host in which AION has created queues. */
@@ -73,7 +73,7 @@ final class NamedQueueObserver {
             }
         });
         if (hostsToRead.isEmpty() && !hasNamedReadPermission()) {
-            return EMPTY;
+            return NO_NAMED_QUEUES;
         }
         Set<String> virtualHosts = new HashSet<>();
         for (JsonNode node : api.get("/vhosts?columns=name")) {
@@ -210,18 +210,18 @@ final class NamedQueueObserver {
     }
 
     private Set<QueueBinding> readTracedBindings(String encodedHost) throws IOException, InterruptedException {
-        Set<QueueBinding> result = new HashSet<>();
+        Set<QueueBinding> queueBindings = new HashSet<>();
         Optional<JsonNode> bindings = api.find("/exchanges/" + encodedHost + "/" + TracedRoute.EXCHANGE + "/bindings/source");
         if (bindings.isEmpty()) {
-            return result;
+            return queueBindings;
         }
         for (JsonNode node : bindings.get()) {
             if (text(node, "destination_type").equals("queue")
                     && node.path("arguments").isEmpty()) {
-                result.add(new QueueBinding(text(node, "destination"), text(node, "routing_key")));
+                queueBindings.add(new QueueBinding(text(node, "destination"), text(node, "routing_key")));
             }
         }
-        return result;
+        return queueBindings;
     }
 
     private static QueueInfo parseQueue(JsonNode node) {

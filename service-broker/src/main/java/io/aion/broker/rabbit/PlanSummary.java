@@ -38,7 +38,7 @@ final class PlanSummary {
                         case TopologyAction.DeletePolicy(String name) -> "-" + name;
                     });
         }
-        String shown = String.join(", ", changes.stream().limit(MAX_LISTED_CHANGES).toList());
-        return changes.size() > MAX_LISTED_CHANGES ? shown + " and " + (changes.size() - MAX_LISTED_CHANGES) + " more" : shown;
+        String listed = String.join(", ", changes.stream().limit(MAX_LISTED_CHANGES).toList());
+        return changes.size() > MAX_LISTED_CHANGES ? listed + " and " + (changes.size() - MAX_LISTED_CHANGES) + " more" : listed;
     }
 }

@@ -138,24 +138,24 @@ public final class SpillManager {
         spilledBytes = spills.stream()
                 .mapToLong(spill -> observed.load(spill.packQueue()).bytes())
                 .sum();
-        long freeBytes = observed.diskSpace().remainingBytes(spilledBytes + namedQueueBytes, settings.maxSpillBytes());
+        long remainingBudgetBytes = observed.diskSpace().remainingBytes(spilledBytes + namedQueueBytes, settings.maxSpillBytes());
         for (String queue : pumps.keySet()) {
             if (spills.stream().noneMatch(spill -> spill.queue().equals(queue))) {
                 stop(queue);
             }
         }
-        spills.stream().filter(observed.plan()::isReady).forEach(spill -> controlPump(spill, observed, freeBytes));
-        updateReport(observed, freeBytes);
+        spills.stream().filter(observed.plan()::isReady).forEach(spill -> controlPump(spill, observed, remainingBudgetBytes));
+        updateReport(observed, remainingBudgetBytes);
         if (!isObservationCurrent) {
             return false;
         }
         for (Spill spill : spills) {
-            if (advance(spill, observed, freeBytes)) {
+            if (advance(spill, observed, remainingBudgetBytes)) {
                 return true;
             }
         }
         for (String queue : observed.loads().keySet()) {
-            if (needsSpill(queue, observed, freeBytes)
+            if (needsSpill(queue, observed, remainingBudgetBytes)
                     && execute(observed.plan().planStart(queue))) {
                 log.warn("nobody works off {}: its further kanban wait on disk", queue);
                 return true;
@@ -191,7 +191,7 @@ public final class SpillManager {
      * stalled and there is disk space. Without space, the spill drops its oldest kanban if services.yml says so, and
      * otherwise blocks the senders.
      */
-    private void controlPump(Spill spill, SpillObservation observed, long freeBytes) {
+    private void controlPump(Spill spill, SpillObservation observed, long remainingBudgetBytes) {
         SpillPump pump = pumps.computeIfAbsent(spill.queue(), queue -> {
             Optional<SpillFile.Spill> savedState = report.findActive(queue);
             // Resume from the saved count of packed kanban. RabbitMQ counts each pack as one message, so its count is
@@ -210,21 +210,21 @@ public final class SpillManager {
         // An empty target tells the pump not to refill the receiver's queue yet.
         pump.setInstructions(new Instructions(
                 observed.plan().mayRefillTarget(spill) ? spill.target() : "",
-                !isStalled(spill.target(), observed) ? SurplusPolicy.HOLD : freeBytes > 0 ? SurplusPolicy.PACK : whenDiskFull));
+                !isStalled(spill.target(), observed) ? SurplusPolicy.HOLD : remainingBudgetBytes > 0 ? SurplusPolicy.PACK : whenDiskFull));
     }
 
     /**
      * Advances a spill: declares its objects, diverts the route while the receiver is stalled, restores the route once
      * the pump has caught up, and finally deletes the empty queues. Returns whether the topology may have changed.
      */
-    private boolean advance(Spill spill, SpillObservation observed, long freeBytes)
+    private boolean advance(Spill spill, SpillObservation observed, long remainingBudgetBytes)
             throws IOException, InterruptedException {
         SpillPlan plan = observed.plan();
         if (!(pumps.get(spill.queue()) instanceof SpillPump pump)
                 || !plan.planMissingQueues(spill).isEmpty()) {
             return execute(plan.planMissingQueues(spill));
         }
-        if (needsSpill(spill.target(), observed, freeBytes)) {
+        if (needsSpill(spill.target(), observed, remainingBudgetBytes)) {
             return !plan.isDiverted(spill) && execute(plan.planDiversion(spill));
         }
         if (!pump.isKeepingUp() || !plan.mayRefillTarget(spill)) {
@@ -285,10 +285,10 @@ public final class SpillManager {
         return true;
     }
 
-    private boolean needsSpill(String queue, SpillObservation observed, long freeBytes) {
+    private boolean needsSpill(String queue, SpillObservation observed, long remainingBudgetBytes) {
         return observed.load(queue).isHalfFull(settings.limits().queueBytes())
                 && isStalled(queue, observed)
-                && (freeBytes > 0 || observed.dropsOldest(queue))
+                && (remainingBudgetBytes > 0 || observed.dropsOldest(queue))
                 // Never spill for a rule (a microservice that runs inside AION). Connected rules keep their order by
                 // counting what they send to each other's queues.
                 && observed.receiver(queue).filter(Microservice::isRule).isEmpty();
@@ -312,7 +312,7 @@ public final class SpillManager {
     }
 
     /** Reports the full queues, and for each spill its size and the hours until the disk budget is used up. */
-    private void updateReport(SpillObservation observed, long freeBytes) {
+    private void updateReport(SpillObservation observed, long remainingBudgetBytes) {
         List<SpillReport.FullQueue> fullQueues = new ArrayList<>();
         boolean areSendersBlocked = observed.isBlocked();
         for (String queue : observed.loads().keySet()) {
@@ -320,7 +320,7 @@ public final class SpillManager {
                     && Ownership.hasReader(queue)
                     && observed.load(observed.plan().entryQueue(queue))
                             .isFull(settings.limits().queueBytes())) {
-                boolean staysFull = isStalled(queue, observed) && freeBytes == 0 && !observed.dropsOldest(queue);
+                boolean staysFull = isStalled(queue, observed) && remainingBudgetBytes == 0 && !observed.dropsOldest(queue);
                 fullQueues.add(new SpillReport.FullQueue(queue, staysFull));
                 areSendersBlocked |= hasNoProgress(queue, observed);
             }
@@ -335,7 +335,7 @@ public final class SpillManager {
                     spill,
                     Optional.ofNullable(pumps.get(spill.queue())).map(SpillPump::stats),
                     observed.load(spill.intakeQueue()).kanbanCount(),
-                    bytesPerHour > 0 && isStalled(spill.target(), observed) ? freeBytes / bytesPerHour : null));
+                    bytesPerHour > 0 && isStalled(spill.target(), observed) ? remainingBudgetBytes / bytesPerHour : null));
         }
         report.update(spills, fullQueues, areSendersBlocked, observed.diskSpace());
     }

@@ -96,19 +96,19 @@ public final class SpillReport {
 
     /** Replaces the state. A spill that has ended stays listed for {@link #ENDED_SPILL_RETENTION} if it dropped kanban. */
     void update(List<Spill> activeSpills, List<FullQueue> newFullQueues, boolean areSendersBlocked, SpillBudget space) {
-        List<Spill> all = new ArrayList<>(activeSpills);
+        List<Spill> spills = new ArrayList<>(activeSpills);
         for (Spill previous : loadIfNeeded().spills()) {
             if (previous.ended() != null) {
                 if (Duration.between(previous.ended(), clock.instant()).abs().compareTo(ENDED_SPILL_RETENTION) < 0) {
-                    all.add(previous);
+                    spills.add(previous);
                 }
             } else if (previous.dropped() instanceof DroppedKanban dropped
                     && activeSpills.stream().noneMatch(entry -> entry.queue().equals(previous.queue()))) {
                 log.warn("for {}, {}", previous.target(), dropped.describe());
-                all.add(new Spill(previous.queue(), previous.target(), previous.since(), 0, 0, null, dropped, clock.instant()));
+                spills.add(new Spill(previous.queue(), previous.target(), previous.since(), 0, 0, null, dropped, clock.instant()));
             }
         }
-        state = new SpillFile.State(all, areSendersBlocked);
+        state = new SpillFile.State(spills, areSendersBlocked);
         fullQueues = List.copyOf(newFullQueues);
         diskSpace = space;
         saveIfDue();

@@ -62,14 +62,14 @@ public final class TopologyReconciler implements AutoCloseable {
     private final KanbanMover mover;
     private final TopologyExecutor executor;
     private final CachingConnectionFactory connectionFactory;
-    private final TopologyReporter report;
+    private final TopologyReporter reporter;
     private final ReconcilerThread thread;
     private final TopologyState state;
     private final BypassedBacklogs bypassedBacklogs;
     private final SourceHold sourceHold;
     private final SpillManager spills;
     private final BatchGates batchGates;
-    private final IdlePollSchedule idlePace = new IdlePollSchedule();
+    private final IdlePollSchedule idleSchedule = new IdlePollSchedule();
     private volatile Optional<PendingFile> pendingFile = Optional.empty();
     private volatile BooleanSupplier rulesUpdated = () -> false;
     private volatile Instant nextPlanDueAt = Instant.MAX;
@@ -87,11 +87,11 @@ public final class TopologyReconciler implements AutoCloseable {
         this.api = new ManagementApi(settings.managementUrl(), settings.requestTimeout());
         this.virtualHost = new VirtualHostSetup(
                 api, hostAddress, new MicroserviceUser(api, hostAddress, settings.passwordFile(), settings.amqpHostAndPort()));
-        this.report = new TopologyReporter(state, virtualHost, hostAddress.toString(), settings, clock);
+        this.reporter = new TopologyReporter(state, virtualHost, hostAddress.toString(), settings, clock);
         this.observer = new TopologyObserver(api, hostAddress.virtualHost(), steadyClock);
         this.connectionFactory = RabbitConnections.createFactory(address.connections(), "topology", settings.requestTimeout());
         connectionFactory.addConnectionListener(connection ->
-                Objects.requireNonNull(connection).getDelegate().addBlockedListener(report::onBlocked, () -> {}));
+                Objects.requireNonNull(connection).getDelegate().addBlockedListener(reporter::onBlocked, () -> {}));
         this.mover = new KanbanMover(connectionFactory, settings.requestTimeout(), settings.resyncInterval());
         this.executor = new TopologyExecutor(new RabbitTemplate(connectionFactory), api, mover, hostAddress.virtualHost());
         this.bypassedBacklogs = new BypassedBacklogs(new Notices(settings.home()));
@@ -271,7 +271,7 @@ public final class TopologyReconciler implements AutoCloseable {
         boolean isDueSooner = due.isBefore(now.plus(settings.resyncInterval()));
         return isDueSooner && due.isAfter(now)
                 ? Duration.between(now, due).plusMillis(1)
-                : idlePace.nextDelay(settings.resyncInterval());
+                : idleSchedule.nextDelay(settings.resyncInterval());
     }
 
     /**
@@ -297,7 +297,7 @@ public final class TopologyReconciler implements AutoCloseable {
         try {
             virtualHost.prepare();
             JsonNode nodes = virtualHost.readNodes();
-            report.setAlarm(ServerAlarm.describe(nodes));
+            reporter.setAlarm(ServerAlarm.describe(nodes));
             if (desired != null) {
                 runAgain = reconcile(desired, nodes);
             }
@@ -316,7 +316,7 @@ public final class TopologyReconciler implements AutoCloseable {
     private void standBy() {
         virtualHost.invalidate();
         observer.reset();
-        idlePace.recordPoll(false);
+        idleSchedule.recordPoll(false);
         sourceHold.reset();
         spills.standBy();
         batchGates.reset();
@@ -332,11 +332,11 @@ public final class TopologyReconciler implements AutoCloseable {
     private boolean reconcile(Topology desired, JsonNode nodes) throws IOException, InterruptedException {
         for (int round = 0; round < MAX_ROUNDS && desired == state.desired() && mayAct(); round++) {
             // While idle, most rounds read only the queues. If that reveals work, run again with a full observation.
-            boolean isPartial = idlePace.canSkipRoutes() && state.status().inPlace();
+            boolean isPartial = idleSchedule.canSkipRoutes() && state.status().inPlace();
             ObservedTopology observed = isPartial ? observer.observeQueues() : observer.observe();
             if (executor.deleteLeaderlessQueues(observed)
                     || batchGates.reconcile(desired, observed, steadyClock.now(), () -> !isPartial && mayAct())) {
-                idlePace.recordPoll(false);
+                idleSchedule.recordPoll(false);
                 continue;
             }
             // Holds and spills reroute kanban temporarily. Adjust the inputs of the plan, so that the plan does not
@@ -351,7 +351,7 @@ public final class TopologyReconciler implements AutoCloseable {
             // Delete nothing until a services.yml is known.
             Plan plan = state.isBaseline(desired) ? fullPlan.withoutRemovals() : fullPlan;
             boolean isIdle = plan.isEmpty() && spillPlan.spills().isEmpty() && isQuiet(observed);
-            idlePace.recordPoll(isIdle);
+            idleSchedule.recordPoll(isIdle);
             if (isPartial && !isIdle) {
                 virtualHost.invalidateIfReplaced(observed);
                 return true;
@@ -380,8 +380,8 @@ public final class TopologyReconciler implements AutoCloseable {
             }
             // Notify the listener after any change. The listener then checks the queues, and so finds kanban that
             // arrived before the activation hint of their queue was bound.
-            if (report.recordPass(
-                            plan.withPending(sourceHold.describePending()),
+            if (reporter.recordPass(
+                            plan.withPendingChanges(sourceHold.describePending()),
                             result,
                             observed,
                             desired,
@@ -403,14 +403,14 @@ public final class TopologyReconciler implements AutoCloseable {
      * progress.
      */
     private boolean isQuiet(ObservedTopology observed) {
-        return !report.hasAlarm()
+        return !reporter.hasAlarm()
                 && !observer.isAnyQueueHalfFull(settings.limits().queueBytes())
                 && !observed.queues().containsKey(Names.HOLD_QUEUE)
                 && pendingFile.flatMap(PendingFile::pendingEdges).isEmpty();
     }
 
     /** Advances a pending edge move and returns whether to run again immediately. */
-    private boolean moveEdges(HoldPlan holdPlan, Plan routePlan, Topology desired) throws IOException, InterruptedException {
+    private boolean moveEdges(HoldPlan holdPlan, Plan topologyPlan, Topology desired) throws IOException, InterruptedException {
         // Find the senders that a full queue may be rejecting. The counts are seconds old, so a half-full queue may be
         // full by now.
         Set<String> rejectedSenders = sourceHold.trackRejectedSenders(holdPlan.sendersThatMayResend(queue -> observer.loads()
@@ -422,13 +422,13 @@ public final class TopologyReconciler implements AutoCloseable {
         if (file.isEmpty()) {
             return false;
         }
-        if (report.hasAlarm()) {
+        if (reporter.hasAlarm()) {
             sourceHold.restartWait();
             return false;
         }
         if (movedEdges.isEmpty() || sourceHold.mustRelease(holdPlan, movedEdges.get())) {
             return sourceHold.release(
-                    holdPlan, routePlan.changesRoutes(), rulesUpdated, () -> mayAct() && report.refreshAlarm(), file.get());
+                    holdPlan, topologyPlan.changesRoutes(), rulesUpdated, () -> mayAct() && reporter.refreshAlarm(), file.get());
         }
         if (sourceHold.drain(holdPlan, movedEdges.get(), file.get())) {
             bypassedBacklogs.deadLetterBacklogs(movedEdges.get().bypassed().keySet());
@@ -442,8 +442,8 @@ public final class TopologyReconciler implements AutoCloseable {
             return;
         }
         // If only the management API is down, kanban keep flowing.
-        report.recordOutage(e, RabbitConnections.isReachable(connectionFactory));
-        idlePace.recordPoll(false);
+        reporter.recordOutage(e, RabbitConnections.isReachable(connectionFactory));
+        idleSchedule.recordPoll(false);
         sourceHold.reset();
         virtualHost.invalidate();
         observer.reset();

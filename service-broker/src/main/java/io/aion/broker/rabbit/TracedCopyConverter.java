@@ -61,34 +61,34 @@ final class TracedCopyConverter implements QueueRelay.RelayRoute {
         String key = delivery.getEnvelope().getRoutingKey();
         // The key of a copy is its bridge's name, without a virtual host. The host is added below, for the log.
         Optional<TracedRoute> bridge =
-                TracedRoute.parse(key).filter(traced -> traced.virtualHost().isEmpty());
+                TracedRoute.parse(key).filter(route -> route.virtualHost().isEmpty());
         if (bridge.isEmpty()) {
             log.warn("{} is for copies from bridges; a message with the key '{}' is dropped", source(), key);
         }
-        return bridge.map(traced -> new TracedRoute(traced.service(), traced.number(), traced.target(), sourceHost))
-                .map(traced -> toLogMessage(traced, delivery.getProperties(), delivery.getBody()));
+        return bridge.map(route -> new TracedRoute(route.service(), route.number(), route.target(), sourceHost))
+                .map(route -> toLogMessage(route, delivery.getProperties(), delivery.getBody()));
     }
 
-    private OutgoingMessage toLogMessage(TracedRoute traced, AMQP.BasicProperties properties, byte[] body) {
+    private OutgoingMessage toLogMessage(TracedRoute route, AMQP.BasicProperties properties, byte[] body) {
         Map<String, Object> originalHeaders = properties.getHeaders() == null ? Map.of() : properties.getHeaders();
         Instant forwardedAt = readForwardTime(originalHeaders).orElseGet(clock::instant);
         Map<String, Object> headers = new HashMap<>(originalHeaders);
         // Drop RabbitMQ's own headers, and CC and BCC, by which it would route the copy to further queues.
         headers.keySet().removeIf(name -> name.startsWith("x-") || name.equals("CC") || name.equals("BCC"));
-        headers.put(TrailHeaders.INSTANCE_NUMBER, traced.number());
+        headers.put(TrailHeaders.INSTANCE_NUMBER, route.number());
         // Keep the send time only if this microservice has set it. A microservice that passes on the headers it
         // received also passes on an old time.
-        if (!traced.service().equals(properties.getAppId()) || !headers.containsKey(TrailHeaders.SENT)) {
+        if (!route.service().equals(properties.getAppId()) || !headers.containsKey(TrailHeaders.SENT)) {
             headers.put(TrailHeaders.SENT, Micros.of(sendTime(forwardedAt)));
         }
         String id = properties.getMessageId();
         return new OutgoingMessage(
                 TracedRoute.EXCHANGE,
-                traced.logRoutingKey(),
+                route.logRoutingKey(),
                 properties
                         .builder()
-                        .appId(traced.service())
-                        .messageId(id == null || id.isEmpty() ? deriveId(traced.bridgeQueue(), forwardedAt, body) : id)
+                        .appId(route.service())
+                        .messageId(id == null || id.isEmpty() ? deriveId(route.bridgeQueue(), forwardedAt, body) : id)
                         .headers(headers)
                         // Drop the user ID and the expiration, on which RabbitMQ would act again. Delivery mode 2 is
                         // persistent.

@@ -24,10 +24,10 @@ record VirtualHostAddress(String user, String virtualHost, URI uri) {
     }
 
     /** Returns the URL for another user. A non-empty {@code amqpHostAndPort} replaces the host and port, and turns TLS off. */
-    String urlForUser(String name, String password, String amqpHostAndPort) {
+    String urlForUser(String userName, String password, String amqpHostAndPort) {
         String port = uri.getPort() < 0 ? "" : ":" + uri.getPort();
         String query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();
-        String userInfo = encodeSegment(name) + ":" + encodeSegment(password) + "@";
+        String userInfo = encodeSegment(userName) + ":" + encodeSegment(password) + "@";
         return amqpHostAndPort.isEmpty()
                 ? uri.getScheme() + "://" + userInfo + uri.getHost() + port + "/" + encodeSegment(virtualHost) + query
                 : "amqp://" + userInfo + amqpHostAndPort + "/" + encodeSegment(virtualHost);

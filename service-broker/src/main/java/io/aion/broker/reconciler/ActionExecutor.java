@@ -18,11 +18,11 @@ final class ActionExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(ActionExecutor.class);
 
     private final InstanceRuntime runtime;
-    private final InstanceQueues queueWatch;
+    private final InstanceQueues queues;
 
-    ActionExecutor(InstanceRuntime runtime, InstanceQueues queueWatch) {
+    ActionExecutor(InstanceRuntime runtime, InstanceQueues queues) {
         this.runtime = runtime;
-        this.queueWatch = queueWatch;
+        this.queues = queues;
     }
 
     /**
@@ -43,11 +43,11 @@ final class ActionExecutor {
                         launch.launch().ifPresent(resolved -> runtime.start(start.id(), resolved, start.waitingCount()));
                     }
                 }
-                case Action.Update change -> {
-                    LOG.info("{} goes over to its changed definition", change.id());
-                    ResolvedLaunch launch = file.launches().get(change.id().withoutCopy());
+                case Action.Update update -> {
+                    LOG.info("{} goes over to its changed definition", update.id());
+                    ResolvedLaunch launch = file.launches().get(update.id().withoutCopy());
                     if (launch != null) {
-                        launch.launch().ifPresent(resolved -> runtime.update(change.id(), change.runId(), resolved));
+                        launch.launch().ifPresent(resolved -> runtime.update(update.id(), update.runId(), resolved));
                     }
                 }
                 case Action.Stop stop -> {
@@ -55,7 +55,7 @@ final class ActionExecutor {
                     runtime.stop(stop.id(), stop.runId());
                 }
                 case Action.Forget forget -> runtime.forget(forget.id());
-                case Action.InspectHead inspection -> inspections.put(inspection.instance(), queueWatch.inspectHead(inspection));
+                case Action.InspectHead inspection -> inspections.put(inspection.instance(), queues.inspectHead(inspection));
             }
         }
         return inspections;

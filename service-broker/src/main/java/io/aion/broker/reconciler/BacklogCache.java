@@ -15,13 +15,13 @@ import java.util.Set;
  */
 final class BacklogCache {
 
-    private final InstanceQueues queueWatch;
+    private final InstanceQueues queues;
     private final Map<InstanceNumber, Backlog> backlogs = new HashMap<>();
     /** One string for each run at the last refresh: the run ID, followed by whether the run was alive. */
     private Set<String> seenRunStates = Set.of();
 
-    BacklogCache(InstanceQueues queueWatch) {
-        this.queueWatch = queueWatch;
+    BacklogCache(InstanceQueues queues) {
+        this.queues = queues;
     }
 
     Map<InstanceNumber, Backlog> backlogs() {
@@ -47,22 +47,22 @@ final class BacklogCache {
         runs.stream()
                 .filter(run -> !run.queue().isEmpty())
                 .forEach(run -> queueNames.put(run.id().withoutCopy(), run.queue()));
-        file.launches().forEach((key, launch) -> {
+        file.launches().forEach((instance, launch) -> {
             if (!launch.queue().isEmpty()) {
-                queueNames.put(key, launch.queue());
+                queueNames.put(instance, launch.queue());
             }
         });
         Set<InstanceNumber> endedInstances = collectNewlyEnded(runs);
         backlogs.keySet().retainAll(queueNames.keySet());
         queueNames.keySet()
-                .removeIf(key -> !readAll
-                        && !hintedServices.contains(key.service())
-                        && !endedInstances.contains(key)
-                        && !awaitingVerdict.contains(key)
-                        && isKnown(key));
+                .removeIf(instance -> !readAll
+                        && !hintedServices.contains(instance.service())
+                        && !endedInstances.contains(instance)
+                        && !awaitingVerdict.contains(instance)
+                        && isKnown(instance));
         if (!queueNames.isEmpty()) {
-            Map<String, Backlog> freshBacklogs = queueWatch.backlogs(queueNames.values());
-            queueNames.forEach((key, queue) -> backlogs.put(key, freshBacklogs.getOrDefault(queue, new Backlog.Unknown())));
+            Map<String, Backlog> freshBacklogs = queues.backlogs(queueNames.values());
+            queueNames.forEach((instance, queue) -> backlogs.put(instance, freshBacklogs.getOrDefault(queue, new Backlog.Unknown())));
         }
     }
 
@@ -71,8 +71,8 @@ final class BacklogCache {
         return !backlogs.keySet().stream().allMatch(this::isKnown);
     }
 
-    private boolean isKnown(InstanceNumber key) {
-        Backlog backlog = backlogs.get(key);
+    private boolean isKnown(InstanceNumber instance) {
+        Backlog backlog = backlogs.get(instance);
         return backlog != null && !(backlog instanceof Backlog.Unknown);
     }
 

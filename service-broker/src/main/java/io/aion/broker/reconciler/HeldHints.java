@@ -21,15 +21,15 @@ import java.util.function.Predicate;
  */
 final class HeldHints {
 
-    private final InstanceQueues queueWatch;
+    private final InstanceQueues queues;
     /** The time from a hint's arrival to its last check. */
     private final Duration holdTime;
 
     private final Set<String> newHints = ConcurrentHashMap.newKeySet();
     private final Map<String, HeldHint> heldHints = new HashMap<>();
 
-    HeldHints(InstanceQueues queueWatch, Duration holdTime) {
-        this.queueWatch = queueWatch;
+    HeldHints(InstanceQueues queues, Duration holdTime) {
+        this.queues = queues;
         this.holdTime = holdTime;
     }
 
@@ -82,7 +82,7 @@ final class HeldHints {
             Duration age = Duration.between(hint.arrivedAt(), now);
             if (startedServices.contains(service) || (age.compareTo(holdTime) >= 0 && canStart.test(service))) {
                 heldHints.remove(service);
-                queueWatch.releaseHint(service);
+                queues.releaseHint(service);
                 continue;
             }
             if (!canStart.test(service)) {

@@ -66,7 +66,7 @@ public final class InstanceReconciler implements AutoCloseable {
     private final Supplier<Optional<ServicesFile>> desiredFile;
     private final LaunchResolver launchResolver;
     private final InstanceRuntime runtime;
-    private final InstanceQueues queueWatch;
+    private final InstanceQueues queues;
     private final StateHandover stateHandover;
     private final ActionExecutor executor;
     private final ReconcilerSettings settings;
@@ -110,7 +110,7 @@ public final class InstanceReconciler implements AutoCloseable {
             Supplier<Optional<ServicesFile>> desiredFile,
             LaunchResolver launchResolver,
             InstanceRuntime runtime,
-            InstanceQueues queueWatch,
+            InstanceQueues queues,
             StateHandover stateHandover,
             ReconcilerSettings settings,
             LongSupplier leaderTerm,
@@ -119,14 +119,14 @@ public final class InstanceReconciler implements AutoCloseable {
         this.desiredFile = desiredFile;
         this.launchResolver = launchResolver;
         this.runtime = runtime;
-        this.queueWatch = queueWatch;
+        this.queues = queues;
         this.stateHandover = stateHandover;
-        this.executor = new ActionExecutor(runtime, queueWatch);
+        this.executor = new ActionExecutor(runtime, queues);
         this.settings = settings;
         this.clock = new SteadyClock(clock);
         this.runTimeConverter = new RunTimeConverter(this.clock);
-        this.hints = new HeldHints(queueWatch, settings.hintHoldTime());
-        this.backlogCache = new BacklogCache(queueWatch);
+        this.hints = new HeldHints(queues, settings.hintHoldTime());
+        this.backlogCache = new BacklogCache(queues);
         this.thread = Thread.ofPlatform().daemon().name("instances").unstarted(this::run);
     }
 
@@ -203,7 +203,7 @@ public final class InstanceReconciler implements AutoCloseable {
         closed = true;
         wakeSignal.release();
         Threads.join(thread, Duration.ofSeconds(15));
-        queueWatch.close();
+        queues.close();
     }
 
     private void run() {
@@ -254,7 +254,7 @@ public final class InstanceReconciler implements AutoCloseable {
         if (isFullPass) {
             // A failing instance is tried again as soon as its program files change.
             interventions.detectProgramChanges(file.failingLaunches(facts));
-            queueWatch.subscribeToHints(file.servicesStartedByKanban(), service -> {
+            queues.subscribeToHints(file.servicesStartedByKanban(), service -> {
                 hints.add(service);
                 wakeSignal.release();
             });
@@ -262,7 +262,7 @@ public final class InstanceReconciler implements AutoCloseable {
         // Plan and execute until nothing is left to do. Each round gets the results of the previous round's queue
         // inspections.
         Map<InstanceNumber, HeadInspection> inspections = new HashMap<>();
-        InstancePlan.Outcome outcome;
+        InstancePlan.PlanOutcome outcome;
         Set<String> startedServices = new HashSet<>();
         int round = 0;
         do {
@@ -304,7 +304,7 @@ public final class InstanceReconciler implements AutoCloseable {
 
     /** Discards all cached state, because another service broker may have changed the instances. */
     private void standBy() {
-        queueWatch.standBy();
+        queues.standBy();
         runtime.standBy();
         hints.clear();
         plannerState = PlannerState.empty();

@@ -44,11 +44,11 @@ final class Interventions {
      */
     void detectProgramChanges(Map<InstanceNumber, Launch> failingLaunches) {
         Map<InstanceNumber, Long> newChecksums = new HashMap<>();
-        failingLaunches.forEach((key, launch) -> {
+        failingLaunches.forEach((instance, launch) -> {
             long checksum = launch.programChecksum();
-            newChecksums.put(key, checksum);
-            if (programChecksums.getOrDefault(key, checksum) != checksum) {
-                submit(List.of(key), Intervention.PROGRAM_CHANGED);
+            newChecksums.put(instance, checksum);
+            if (programChecksums.getOrDefault(instance, checksum) != checksum) {
+                submit(List.of(instance), Intervention.PROGRAM_CHANGED);
             }
         });
         programChecksums = newChecksums;
@@ -63,9 +63,9 @@ final class Interventions {
         for (InterventionRequest request = pendingRequests.poll(); request != null; request = pendingRequests.poll()) {
             if (!request.completion().isCancelled()) {
                 takenRequests.add(request);
-                for (InstanceNumber key : request.instances()) {
+                for (InstanceNumber instance : request.instances()) {
                     // The enum constants are declared in ascending order of precedence.
-                    interventions.merge(key, request.intervention(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+                    interventions.merge(instance, request.intervention(), BinaryOperator.maxBy(Comparator.naturalOrder()));
                 }
             }
         }

@@ -105,7 +105,7 @@ record ResolvedServicesFile(ServicesFile file, Map<InstanceNumber, ResolvedLaunc
     /**
      * Returns the facts of every instance in a plan. Instances removed from services.yml are reported without a queue.
      */
-    List<InstanceFacts> facts(InstancePlan.Outcome outcome, Map<InstanceNumber, Backlog> backlogs) {
+    List<InstanceFacts> facts(InstancePlan.PlanOutcome outcome, Map<InstanceNumber, Backlog> backlogs) {
         return outcome.statuses().stream()
                 .map(status -> {
                     InstanceNumber key = status.id().withoutCopy();

@@ -39,19 +39,19 @@ final class Launcher {
             "XDG_RUNTIME_DIR");
 
     private final Path script;
-    private final Optional<String> setsid;
+    private final Optional<String> setsidPath;
     private final Optional<Path> javaHome;
 
     /**
      * Creates the launcher and writes the wrapper script.
      *
      * @param runsFolder the folder for the script
-     * @param setsid the path of {@code setsid}, if available
+     * @param setsidPath the path of {@code setsidPath}, if available
      * @param javaHome the Java installation for microservices, if it is not inherited
      */
-    Launcher(Path runsFolder, Optional<String> setsid, Optional<Path> javaHome) throws IOException {
+    Launcher(Path runsFolder, Optional<String> setsidPath, Optional<Path> javaHome) throws IOException {
         this.script = writeScript(runsFolder);
-        this.setsid = setsid;
+        this.setsidPath = setsidPath;
         this.javaHome = javaHome;
     }
 
@@ -68,9 +68,9 @@ final class Launcher {
     /** Returns the builder for the process of one run. */
     ProcessBuilder processBuilder(ProcessLaunch launch, RunFolder folder, String runId) {
         List<String> command = new ArrayList<>();
-        setsid.ifPresent(command::add);
+        setsidPath.ifPresent(command::add);
         // The script's first argument tells it whether it has a session of its own.
-        command.addAll(List.of("sh", script.toString(), setsid.isPresent() ? "session" : "alone"));
+        command.addAll(List.of("sh", script.toString(), setsidPath.isPresent() ? "session" : "alone"));
         command.add(folder.path().toString());
         command.addAll(launch.command());
         File outputFile = folder.output(List.of()).currentFile().toFile();

@@ -75,7 +75,7 @@ final class LocalRun {
 
     /** Starts watching a newly created child process. */
     void watchChild(Process process) {
-        wrapperProcess = ProcessTable.find(process.pid()).map(entry -> new ProcessIdentity(entry.pid(), entry.startTicks()));
+        wrapperProcess = ProcessTable.find(process.pid()).map(info -> new ProcessIdentity(info.pid(), info.startTicks()));
         Thread.ofVirtual().name("run " + record.id()).start(() -> {
             process.onExit().join();
             watch();
@@ -87,11 +87,11 @@ final class LocalRun {
      * is recorded before this method returns.
      */
     boolean adopt() {
-        Optional<ProcessIdentity> recordedPid = folder.readPid();
+        Optional<ProcessIdentity> recordedProcess = folder.readProcessIdentity();
         // Some programs overwrite their environment to set a process title, so accept the parent's marker too.
-        Optional<ProcessInfo> program = recordedPid.flatMap(LocalRun::findAlive)
-                .filter(entry -> ProcessTable.hasMarker(entry.pid(), record.runId())
-                        || ProcessTable.hasMarker(entry.parentPid(), record.runId()));
+        Optional<ProcessInfo> program = recordedProcess.flatMap(LocalRun::findAlive)
+                .filter(info -> ProcessTable.hasMarker(info.pid(), record.runId())
+                        || ProcessTable.hasMarker(info.parentPid(), record.runId()));
         List<ProcessInfo> members = program.isPresent() ? List.of() : ProcessTable.processesOfRun(record.runId());
         isStopping = folder.isStopRequested();
         if (program.isEmpty() && members.isEmpty()) {
@@ -99,17 +99,17 @@ final class LocalRun {
             return false;
         }
         if (program.isPresent()) {
-            programProcess = recordedPid;
+            programProcess = recordedProcess;
             wrapperProcess = program.map(ProcessInfo::parentPid)
                     .filter(parent -> ProcessTable.hasMarker(parent, record.runId()))
                     .flatMap(ProcessTable::find)
-                    .map(entry -> new ProcessIdentity(entry.pid(), entry.startTicks()));
-        } else if (recordedPid.isEmpty()) {
+                    .map(info -> new ProcessIdentity(info.pid(), info.startTicks()));
+        } else if (recordedProcess.isEmpty()) {
             // The service broker died during the start. The wrapper is about to record the PID.
             wrapperProcess = members.stream()
-                    .filter(entry -> !ProcessTable.hasMarker(entry.parentPid(), record.runId()))
+                    .filter(info -> !ProcessTable.hasMarker(info.parentPid(), record.runId()))
                     .findFirst()
-                    .map(entry -> new ProcessIdentity(entry.pid(), entry.startTicks()));
+                    .map(info -> new ProcessIdentity(info.pid(), info.startTicks()));
         } else {
             // Only leftover children are alive, and the recorded PID may have been reused.
             isProgramGone = true;
@@ -153,21 +153,21 @@ final class LocalRun {
                 record.queue(),
                 record.waitingCount(),
                 record.startedAt(),
-                programPid().map(found -> OptionalLong.of(found.pid())).orElseGet(OptionalLong::empty),
+                programIdentity().map(found -> OptionalLong.of(found.pid())).orElseGet(OptionalLong::empty),
                 isStopping,
                 Optional.ofNullable(currentExit));
     }
 
-    private Optional<ProcessIdentity> programPid() {
+    private Optional<ProcessIdentity> programIdentity() {
         if (programProcess.isEmpty() && !isProgramGone) {
-            programProcess = folder.readPid();
+            programProcess = folder.readProcessIdentity();
         }
         return programProcess;
     }
 
     /** Returns the program's process if it is alive. */
     private Optional<ProcessInfo> findProgram() {
-        return programPid().flatMap(LocalRun::findAlive);
+        return programIdentity().flatMap(LocalRun::findAlive);
     }
 
     private static Optional<ProcessInfo> findAlive(ProcessIdentity process) {
@@ -250,7 +250,7 @@ final class LocalRun {
                 () -> {
                     // Right after the start, the wrapper may fork the program while the process table is being read. An
                     // empty list of members therefore counts only if the program was forked before the read.
-                    boolean hasForked = programPid().isPresent() || !isWrapperAlive();
+                    boolean hasForked = programIdentity().isPresent() || !isWrapperAlive();
                     List<ProcessInfo> members = members();
                     for (ProcessInfo member : members) {
                         if (signalledPids.add(member.pid())) {
@@ -283,7 +283,7 @@ final class LocalRun {
     private List<ProcessInfo> members() {
         long wrapperPid = wrapperProcess.map(ProcessIdentity::pid).orElse(-1L);
         return ProcessTable.processesOfRun(record.runId(), isOrphaned ? -1 : wrapperPid).stream()
-                .filter(entry -> entry.pid() != wrapperPid)
+                .filter(info -> info.pid() != wrapperPid)
                 .toList();
     }
 

@@ -50,19 +50,19 @@ public final class LocalRuntime implements InstanceRuntime {
     private final Launcher launcher;
     private final SecureRandom random = new SecureRandom();
     private final Map<InstanceId, LocalRun> runsByInstance = new ConcurrentHashMap<>();
-    private final LeftoverRunFolders oldRuns;
+    private final LeftoverRunFolders leftoverFolders;
     private final ScheduledExecutorService housekeeping;
     private volatile Runnable changeListener = () -> {};
 
-    private LocalRuntime(LocalRuntimeSettings settings, Clock clock, HomeLock lock, Optional<String> setsid)
+    private LocalRuntime(LocalRuntimeSettings settings, Clock clock, HomeLock lock, Optional<String> setsidPath)
             throws IOException {
         this.settings = settings;
         this.clock = clock;
         this.lock = lock;
         this.runsFolder = settings.home().resolve("run");
         Files.createDirectories(runsFolder);
-        this.oldRuns = new LeftoverRunFolders(runsFolder);
-        this.launcher = new Launcher(runsFolder, setsid, settings.javaHome());
+        this.leftoverFolders = new LeftoverRunFolders(runsFolder);
+        this.launcher = new Launcher(runsFolder, setsidPath, settings.javaHome());
         adoptRuns();
         this.housekeeping = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("instance-housekeeping").factory());
@@ -82,17 +82,17 @@ public final class LocalRuntime implements InstanceRuntime {
         return open(settings, clock, Launcher.findOnPath("setsid"));
     }
 
-    static LocalRuntime open(LocalRuntimeSettings settings, Clock clock, Optional<String> setsid) throws IOException {
+    static LocalRuntime open(LocalRuntimeSettings settings, Clock clock, Optional<String> setsidPath) throws IOException {
         if (!Files.isReadable(Path.of("/proc/self/stat"))) {
             throw new IllegalStateException("microservices as local processes need Linux with /proc mounted");
         }
-        if (setsid.isEmpty()) {
+        if (setsidPath.isEmpty()) {
             LOG.warn("setsid (package util-linux) is not installed: microservices share AION's session;"
                     + " a program that cleans its environment can't be found again");
         }
         HomeLock lock = HomeLock.acquire(settings.home());
         try {
-            return new LocalRuntime(settings, clock, lock, setsid);
+            return new LocalRuntime(settings, clock, lock, setsidPath);
         } catch (IOException | RuntimeException e) {
             lock.close();
             throw e;
@@ -173,7 +173,7 @@ public final class LocalRuntime implements InstanceRuntime {
 
     @Override
     public void setDesired(Map<InstanceNumber, ResolvedLaunch> launches) {
-        oldRuns.deleteRemoved(runsByInstance.keySet(), launches.keySet());
+        leftoverFolders.deleteRemoved(runsByInstance.keySet(), launches.keySet());
     }
 
     @Override
@@ -274,7 +274,7 @@ public final class LocalRuntime implements InstanceRuntime {
                 Optional<RunRecord> savedRecord = folder.readRecord();
                 if (!isSameBoot || savedRecord.isEmpty()) {
                     folder.clear();
-                    oldRuns.add(folder);
+                    leftoverFolders.add(folder);
                     continue;
                 }
                 RunRecord record = correctStartTime(folder, savedRecord.get());
@@ -292,8 +292,8 @@ public final class LocalRuntime implements InstanceRuntime {
 
     /** Corrects the recorded start time if the wall clock was set after the start. */
     private RunRecord correctStartTime(RunFolder folder, RunRecord record) {
-        return folder.readPid()
-                .flatMap(pid -> ProcessTable.age(pid.startTicks()))
+        return folder.readProcessIdentity()
+                .flatMap(process -> ProcessTable.age(process.startTicks()))
                 .map(clock.instant()::minus)
                 .filter(actualStart -> Duration.between(record.startedAt(), actualStart).abs().compareTo(START_TOLERANCE) > 0)
                 .map(record::withStartTime)

@@ -50,10 +50,10 @@ public final class ProcessLaunchResolver implements LaunchResolver {
     public ProcessLaunchResolver(LaunchSettings settings, Path readyMadeDir) {
         this.settings = settings;
         this.connectorScript = readyMadeDir.toAbsolutePath().resolve("run");
-        Map<String, String> all = new LinkedHashMap<>(settings.baseVariables());
-        all.put("AION_HOME", settings.home().toString());
-        all.put("AION_SERVICES_DIR", settings.servicesDir().toString());
-        this.baseVariables = all;
+        Map<String, String> allVariables = new LinkedHashMap<>(settings.baseVariables());
+        allVariables.put("AION_HOME", settings.home().toString());
+        allVariables.put("AION_SERVICES_DIR", settings.servicesDir().toString());
+        this.baseVariables = allVariables;
     }
 
     @Override
@@ -108,17 +108,17 @@ public final class ProcessLaunchResolver implements LaunchResolver {
     @Override
     public Variables variables(ServicesFile file, Microservice service, int instanceNumber) throws IOException {
         String url = settings.rabbitmqUrl().get().orElse("");
-        Map<String, String> all = new LinkedHashMap<>(baseVariables);
+        Map<String, String> sharedVariables = new LinkedHashMap<>(baseVariables);
         // For each microservice that this one refers to, set the variable with its host. All of them run on this
         // machine.
         HostVariables.referencedBy(file, service)
-                .forEach(other -> all.put(HostVariables.nameFor(other.name()), "127.0.0.1"));
+                .forEach(other -> sharedVariables.put(HostVariables.nameFor(other.name()), "127.0.0.1"));
         return Variables.of(
                 file,
                 service,
                 instanceNumber,
                 new Variables.SharedInputs(
-                        all,
+                        sharedVariables,
                         settings.effectiveDeviceName(file),
                         url,
                         configuredUrl -> RabbitHost.localize(configuredUrl, url),
@@ -146,13 +146,13 @@ public final class ProcessLaunchResolver implements LaunchResolver {
     private ProcessLaunch buildLaunch(
             List<String> configuredCommand, Path localDirectory, FetchedFolders fetchedFolders, Variables variables, String queue) {
         Path directory = fetchedFolders.redirect(localDirectory);
-        List<Path> paths = programCandidates(configuredCommand.getFirst(), localDirectory, fetchedFolders);
-        Optional<Path> found = paths.stream().filter(Files::exists).findFirst();
+        List<Path> candidates = programCandidates(configuredCommand.getFirst(), localDirectory, fetchedFolders);
+        Optional<Path> existingProgram = candidates.stream().filter(Files::exists).findFirst();
         List<String> command =
                 new ArrayList<>(configuredCommand.stream().map(fetchedFolders::redirect).toList());
-        found.or(() -> paths.stream().findFirst()).ifPresent(program -> command.set(0, program.toString()));
+        existingProgram.or(() -> candidates.stream().findFirst()).ifPresent(program -> command.set(0, program.toString()));
         return new ProcessLaunch(
-                command, directory, variables.values(), queue, variables.secrets(), found.isPresent() ? List.of() : paths);
+                command, directory, variables.values(), queue, variables.secrets(), existingProgram.isPresent() ? List.of() : candidates);
     }
 
     /**

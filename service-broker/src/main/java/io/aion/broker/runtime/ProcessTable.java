@@ -96,7 +96,7 @@ final class ProcessTable {
 
     /** Returns the process with the given PID and start time, if it is alive. */
     static Optional<ProcessInfo> findAlive(long pid, long startTicks) {
-        return find(pid).filter(entry -> entry.startTicks() == startTicks && !entry.isDead());
+        return find(pid).filter(info -> info.startTicks() == startTicks && !info.isDead());
     }
 
     /** Returns whether the initial environment of a process contains the marker of the run. */
@@ -143,18 +143,18 @@ final class ProcessTable {
         Set<Long> sessions = new HashSet<>(Set.of(leaderPid));
         long ownSession =
                 find(ProcessHandle.current().pid()).map(ProcessInfo::sessionId).orElse(0L);
-        for (ProcessInfo entry : processes) {
-            boolean isMarked = hasMarker(entry.pid(), runId);
-            isMarkedByPid.put(entry.pid(), isMarked);
+        for (ProcessInfo info : processes) {
+            boolean isMarked = hasMarker(info.pid(), runId);
+            isMarkedByPid.put(info.pid(), isMarked);
             // Count only sessions whose leader belongs to the run.
-            if (isMarked && entry.sessionId() == entry.pid() && entry.sessionId() != ownSession) {
-                sessions.add(entry.sessionId());
+            if (isMarked && info.sessionId() == info.pid() && info.sessionId() != ownSession) {
+                sessions.add(info.sessionId());
             }
         }
         List<ProcessInfo> members = new ArrayList<>();
-        for (ProcessInfo entry : processes) {
-            if (isMarkedByPid.getOrDefault(entry.pid(), false) || sessions.contains(entry.sessionId())) {
-                members.add(entry);
+        for (ProcessInfo info : processes) {
+            if (isMarkedByPid.getOrDefault(info.pid(), false) || sessions.contains(info.sessionId())) {
+                members.add(info);
             }
         }
         return members;
@@ -166,7 +166,7 @@ final class ProcessTable {
                 PROC, path -> Character.isDigit(path.getFileName().toString().charAt(0)))) {
             for (Path process : processes) {
                 find(Long.parseLong(process.getFileName().toString()))
-                        .filter(entry -> !entry.isDead())
+                        .filter(info -> !info.isDead())
                         .ifPresent(entries::add);
             }
         } catch (IOException e) {
@@ -190,13 +190,13 @@ final class ProcessTable {
 
     /** Returns an ID that changes with each boot of the machine or container. */
     static String bootId() {
-        String boot;
+        String kernelBootId;
         try {
-            boot = Files.readString(PROC.resolve("sys/kernel/random/boot_id")).trim();
+            kernelBootId = Files.readString(PROC.resolve("sys/kernel/random/boot_id")).trim();
         } catch (IOException e) {
-            boot = "unknown";
+            kernelBootId = "unknown";
         }
         // The start time of process 1 changes when a container restarts.
-        return boot + "/" + find(1).map(ProcessInfo::startTicks).orElse(0L);
+        return kernelBootId + "/" + find(1).map(ProcessInfo::startTicks).orElse(0L);
     }
 }

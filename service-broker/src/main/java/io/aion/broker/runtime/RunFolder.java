@@ -217,7 +217,7 @@ final class RunFolder {
     }
 
     /** Returns the process of the run, once the wrapper script has recorded it. */
-    Optional<ProcessIdentity> readPid() {
+    Optional<ProcessIdentity> readProcessIdentity() {
         return readLine("pid")
                 .map(line -> line.split(" "))
                 .filter(parts -> parts.length == 2)

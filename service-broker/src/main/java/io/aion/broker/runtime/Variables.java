@@ -183,11 +183,11 @@ public record Variables(Map<String, String> values, Set<String> confidentialName
         Map<String, Object> fields = new TreeMap<>();
         for (Microservice sender : file.microservices().values()) {
             if (sender.has(Trait.RAISES_ALARMS)
-                    && sender.readyMade().orElseThrow().settings().get("by") instanceof String by
+                    && sender.readyMade().orElseThrow().settings().get("by") instanceof String keyField
                     && sender.nextService().values().stream()
                             .flatMap(List::stream)
                             .anyMatch(next -> next.name().equals(receiver.name()))) {
-                fields.put(sender.name(), by);
+                fields.put(sender.name(), keyField);
             }
         }
         return fields;

@@ -185,7 +185,7 @@ public final class BatchPlan {
         String fanout = FANOUT_PREFIX + Names.afterKey(sender, instanceNumber);
         Set<Binding> bindings = new HashSet<>(Set.of(Binding.queue(fanout, "", Names.LOG_STREAM)));
         for (Destination target : InstanceRoutes.of(file).destinations(sender, Kanban.DEFAULT_KEY, instanceNumber)) {
-            if (!target.isLocal() || !takesBatchesNow(target.queue()) || !isUsable.test(target.queue())) {
+            if (!target.isLocal() || !canTakeBatchesNow(target.queue()) || !isUsable.test(target.queue())) {
                 return;
             }
             bindings.add(Binding.queue(fanout, "", target.queue()));
@@ -197,7 +197,7 @@ public final class BatchPlan {
      * Returns whether the queue can take batches now. Its reader must qualify for them. The queue itself must be as
      * desired, and have neither a second queue nor a spill (a disk buffer).
      */
-    private boolean takesBatchesNow(String queue) {
+    private boolean canTakeBatchesNow(String queue) {
         return readerMatches(
                         queue,
                         reader -> reader.acceptsBatches()

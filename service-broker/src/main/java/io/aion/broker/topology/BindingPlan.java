@@ -65,11 +65,11 @@ final class BindingPlan {
                 .collect(Collectors.toUnmodifiableSet());
         Predicate<String> isReady = queue -> observed.queues().containsKey(queue) && !newQueues.contains(queue);
         this.moves = moves.stream().filter(move -> isReady.test(move.to())).toList();
-        Set<String> notReady =
+        Set<String> unreadyQueues =
                 moves.stream().map(Move::to).filter(isReady.negate()).collect(Collectors.toCollection(HashSet::new));
-        notReady.addAll(newQueues.names());
+        unreadyQueues.addAll(newQueues.names());
         this.frozenPaths = missing.stream()
-                .filter(binding -> binding.toQueue() && notReady.contains(binding.destination()))
+                .filter(binding -> binding.toQueue() && unreadyQueues.contains(binding.destination()))
                 .map(BindingPlan::pathOf)
                 .collect(Collectors.toUnmodifiableSet());
     }

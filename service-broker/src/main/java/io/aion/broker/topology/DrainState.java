@@ -95,8 +95,8 @@ record DrainState(
                 .collect(Collectors.toCollection(TreeSet::new));
         // A replaced queue becomes idle only once it is unbound, so unbind it as soon as no active instance can send to
         // it. Do not wait until the sender's queue is deleted: a foreign binding can prevent that forever.
-        Set<String> toUnbind = new HashSet<>(deletable);
-        replaced.stream().filter(name -> !reachableQueues.contains(name)).forEach(toUnbind::add);
+        Set<String> queuesToUnbind = new HashSet<>(deletable);
+        replaced.stream().filter(name -> !reachableQueues.contains(name)).forEach(queuesToUnbind::add);
         Set<String> desiredSenders = desired.exchanges().keySet().stream()
                 .filter(exchange -> exchange.startsWith(Names.AFTER_PREFIX))
                 .flatMap(exchange -> Ownership.publisherOf(exchange).stream())
@@ -105,7 +105,7 @@ record DrainState(
                 Collections.unmodifiableSet(draining),
                 Collections.unmodifiableSet(deletable),
                 idle,
-                toUnbind,
+                queuesToUnbind,
                 removed,
                 desiredSenders);
     }

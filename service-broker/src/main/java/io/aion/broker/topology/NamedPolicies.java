@@ -29,10 +29,10 @@ public final class NamedPolicies {
     private NamedPolicies() {}
 
     /** Returns the policy for the named queues that match a pattern. */
-    public static Policy forNamedQueues(String pattern, TopologyLimits limits, QueueSize limit) {
+    public static Policy forNamedQueues(String pattern, TopologyLimits limits, QueueSize sizeLimit) {
         Map<String, Object> definition = new HashMap<>(Policies.inputQueue(limits));
-        definition.put("max-length-bytes", limit.bytes());
-        definition.put("max-length", limit.messages());
+        definition.put("max-length-bytes", sizeLimit.bytes());
+        definition.put("max-length", sizeLimit.messages());
         return new Policy(Policy.NAMED, pattern, definition);
     }
 
@@ -49,9 +49,9 @@ public final class NamedPolicies {
      * dead-lettered with the bridge's name as their routing key. Dead-lettering is at-least-once, so the messages stay
      * in the bridge while the target queue is full.
      */
-    public static Policy forBridges(String pattern, TopologyLimits limits, QueueSize limit) {
+    public static Policy forBridges(String pattern, TopologyLimits limits, QueueSize sizeLimit) {
         Map<String, Object> definition =
-                new HashMap<>(forNamedQueues(pattern, limits, limit).definition());
+                new HashMap<>(forNamedQueues(pattern, limits, sizeLimit).definition());
         definition.put("message-ttl", 0L);
         definition.put("dead-letter-exchange", TracedRoute.EXCHANGE);
         return new Policy(BRIDGE_POLICY, pattern, definition);

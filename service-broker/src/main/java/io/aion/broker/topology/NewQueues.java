@@ -24,16 +24,16 @@ record NewQueues(Set<String> names, Optional<Instant> nextReadyAt) {
         if (delay.isZero()) {
             return new NewQueues(names, nextReadyAt);
         }
-        Set<String> bound = observed.boundQueues();
-        Set<String> toBeBound = Topology.boundQueues(desired.bindings());
+        Set<String> boundQueues = observed.boundQueues();
+        Set<String> queuesToBind = Topology.boundQueues(desired.bindings());
         for (Queue queue : desired.queues().values()) {
             ObservedQueue existing = observed.queues().get(queue.name());
             // To split waiting batches of readings into single kanban, AION moves them to a temporary queue
             // (UNPACKED_SUFFIX) and back. Both queues then receive kanban, even without a binding.
-            boolean willReceive = toBeBound.contains(queue.name())
+            boolean willReceive = queuesToBind.contains(queue.name())
                     || queue.name().endsWith(Names.UNPACKED_SUFFIX)
                     || observed.queues().containsKey(queue.name() + Names.UNPACKED_SUFFIX);
-            if (!queue.kind().isQuorum() || bound.contains(queue.name()) || !willReceive) {
+            if (!queue.kind().isQuorum() || boundQueues.contains(queue.name()) || !willReceive) {
                 continue;
             }
             if (existing == null) {

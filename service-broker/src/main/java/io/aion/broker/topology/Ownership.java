@@ -107,8 +107,8 @@ public final class Ownership {
 
     /** Returns the instance to which an input queue, a second queue or a {@code to.} bridge belongs. */
     static Optional<InstanceRef> instanceRefOf(String queue) {
-        Matcher second = SECOND_QUEUE.matcher(queue);
-        Matcher matcher = second.matches() ? second : INSTANCE_QUEUE.matcher(queue);
+        Matcher secondQueueMatcher = SECOND_QUEUE.matcher(queue);
+        Matcher matcher = secondQueueMatcher.matches() ? secondQueueMatcher : INSTANCE_QUEUE.matcher(queue);
         return matcher.matches()
                 ? Optional.of(new InstanceRef(Names.unescape(matcher.group(1)), Integer.parseInt(matcher.group(2))))
                 : Optional.empty();
@@ -139,17 +139,17 @@ public final class Ownership {
 
     /** Returns the service for which kanban wait in this queue, whether it runs on this device or another one. */
     public static Optional<String> serviceOf(String queue) {
-        Matcher device = DEVICE_QUEUE.matcher(queue);
-        return device.matches()
-                ? Optional.of(Names.unescape(device.group(2)))
+        Matcher deviceMatcher = DEVICE_QUEUE.matcher(queue);
+        return deviceMatcher.matches()
+                ? Optional.of(Names.unescape(deviceMatcher.group(2)))
                 : instanceRefOf(queue).filter(instance -> isInputQueue(queue)).map(InstanceRef::service);
     }
 
     /** Returns the instance number in a queue's name, or 0 if it has none. */
     public static int instanceNumberOf(String queue) {
-        Matcher device = DEVICE_QUEUE.matcher(queue);
-        return device.matches()
-                ? Integer.parseInt(device.group(3))
+        Matcher deviceMatcher = DEVICE_QUEUE.matcher(queue);
+        return deviceMatcher.matches()
+                ? Integer.parseInt(deviceMatcher.group(3))
                 : instanceRefOf(queue).map(InstanceRef::number).orElse(0);
     }
 

@@ -26,7 +26,7 @@ final class Policies {
      * The policy of the temporary queues into which batches of readings are unpacked. It has no size limit, because
      * unpacking enlarges a backlog, and the reader starts only when all batches are unpacked.
      */
-    static final Policy UNPACKED = new Policy(
+    static final Policy UNPACKED_QUEUES_POLICY = new Policy(
             Policy.UNPACKED,
             "^" + Policy.escapeRegex(Names.BEFORE_PREFIX) + ".*" + Policy.escapeRegex(Names.UNPACKED_SUFFIX) + "$",
             Map.of("delivery-limit", DELIVERY_LIMIT));

@@ -105,7 +105,7 @@ record QueueMigration(Topology topology, Set<String> replacedQueues, List<Move> 
         }
         Map<String, Policy> policies = new LinkedHashMap<>(desired.policies());
         if (secondQueues.values().stream().anyMatch(name -> name.endsWith(Names.UNPACKED_SUFFIX))) {
-            policies.put(Policy.UNPACKED, Policies.UNPACKED);
+            policies.put(Policy.UNPACKED, Policies.UNPACKED_QUEUES_POLICY);
         }
         return new Topology(desired.exchanges(), queues, bindings, policies, desired.successors(), desired.ruleQueues());
     }

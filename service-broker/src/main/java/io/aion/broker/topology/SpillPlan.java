@@ -104,7 +104,7 @@ public final class SpillPlan {
             return desired;
         }
         Map<String, Queue> queues = new LinkedHashMap<>(desired.queues());
-        Map<String, Successor> renamed = new HashMap<>(desired.successors());
+        Map<String, Successor> successors = new HashMap<>(desired.successors());
         for (Spill spill : spills) {
             if (queues.containsKey(spill.target())) {
                 for (String name : List.of(spill.target(), spill.intakeQueue())) {
@@ -117,7 +117,7 @@ public final class SpillPlan {
             // Postpone a rename while the target is too new to receive kanban. TopologyPlan would not wait by itself,
             // because the spill leaves the target without bindings.
             if (!isOldEnough(spill.target())) {
-                Ownership.serviceOf(spill.queue()).ifPresent(renamed::remove);
+                Ownership.serviceOf(spill.queue()).ifPresent(successors::remove);
             }
         }
         Set<Binding> bindings = new LinkedHashSet<>();
@@ -127,7 +127,7 @@ public final class SpillPlan {
         }
         Map<String, Policy> policies = new LinkedHashMap<>(desired.policies());
         policies.put(POLICY.name(), POLICY);
-        return new Topology(desired.exchanges(), queues, bindings, policies, renamed, desired.ruleQueues());
+        return new Topology(desired.exchanges(), queues, bindings, policies, successors, desired.ruleQueues());
     }
 
     /**

@@ -106,7 +106,7 @@ public sealed interface TopologyAction {
         }
 
         /** Returns a copy with additional changes in progress. */
-        public Plan withPending(List<String> additional) {
+        public Plan withPendingChanges(List<String> additional) {
             return new Plan(
                     actions,
                     drainingQueues,

@@ -88,21 +88,21 @@ public final class TopologyPlan {
      * bindings would pass their kanban to {@code unrouted}. A client may send to a direct exchange right after
      * services.yml is applied, so such an exchange is declared immediately before its first binding.
      */
-    private void addRoutes(BindingPlan bindings) {
+    private void addRoutes(BindingPlan bindingPlan) {
         Map<String, TopologyAction> deferredDeclarations = new HashMap<>();
         for (Exchange exchange : desired.exchanges().values()) {
             // A frozen exchange lies on a route that must not change yet.
-            if (observed.exchanges().containsKey(exchange.name()) || bindings.isFrozen(exchange.name())) {
+            if (observed.exchanges().containsKey(exchange.name()) || bindingPlan.isFrozen(exchange.name())) {
                 continue;
             }
             TopologyAction declaration = new TopologyAction.DeclareExchange(exchange);
-            if (exchange.type().equals(Exchange.DIRECT) && bindings.getsNewBinding(exchange.name())) {
+            if (exchange.type().equals(Exchange.DIRECT) && bindingPlan.getsNewBinding(exchange.name())) {
                 deferredDeclarations.put(exchange.name(), declaration);
             } else {
                 actions.add(declaration);
             }
         }
-        actions.addAll(withDeclarations(deferredDeclarations, bindings.actions()));
+        actions.addAll(withDeclarations(deferredDeclarations, bindingPlan.actions()));
     }
 
     /**

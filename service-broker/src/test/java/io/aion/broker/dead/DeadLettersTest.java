@@ -82,7 +82,7 @@ class DeadLettersTest {
         park("one", WORK);
         park("two", WORK);
         for (int i = 0; i < 20; i++) {
-            assertThat(letters.list("dead")).extracting(Parked::id).containsExactly("one", "two");
+            assertThat(letters.list("dead")).extracting(ParkedKanban::id).containsExactly("one", "two");
             assertThat(letters.get("two")).isPresent();
         }
         assertThat(host.countMessages("dead")).isZero(); // held, not gone:
@@ -98,14 +98,14 @@ class DeadLettersTest {
     @Test
     void showsWhatAndWhy() throws Exception {
         park("one", WORK);
-        Parked parked = letters.list("dead").getFirst();
+        ParkedKanban parked = letters.list("dead").getFirst();
         assertThat(parked.reason()).isEqualTo("handler failed 5 times");
         assertThat(parked.from()).isEqualTo(WORK);
         assertThat(parked.trail().flow()).isEqualTo("flow of one");
         assertThat(parked.kanban()).isNotNull();
         channel.basicPublish("", "dead", null, "{bad".getBytes(StandardCharsets.UTF_8));
         await().until(() -> letters.list("dead").size() == 2);
-        Parked bad = letters.list("dead").getLast();
+        ParkedKanban bad = letters.list("dead").getLast();
         assertThat(bad.id()).isEqualTo("unnamed");
         assertThat(bad.text().isEmpty() && bad.kanban() == null).isFalse();
     }
@@ -120,7 +120,7 @@ class DeadLettersTest {
         letters.drop("unnamed~2");
         channel.basicPublish("", "dead", null, KanbanCodec.toJson(Kanban.empty()));
         await().until(() -> letters.list("dead").size() == 2);
-        assertThat(letters.list("dead")).extracting(Parked::id).containsExactly("unnamed~3", "unnamed~4");
+        assertThat(letters.list("dead")).extracting(ParkedKanban::id).containsExactly("unnamed~3", "unnamed~4");
     }
 
     /** Which of the two was meant was a matter of chance. */
@@ -137,7 +137,7 @@ class DeadLettersTest {
         channel.waitForConfirmsOrDie(20_000);
         await().until(() ->
                 letters.list("dead").size() == 2 && letters.list("unrouted").size() == 2);
-        List<Parked> unrouted = letters.list("unrouted");
+        List<ParkedKanban> unrouted = letters.list("unrouted");
         assertThat(letters.drop(unrouted.getFirst().id())).isTrue();
         assertThat(letters.drop(letters.list("dead").getLast().id())).isTrue();
         assertThat(letters.list("dead")).extracting(p -> p.trail().id()).containsExactly("x");
@@ -157,7 +157,7 @@ class DeadLettersTest {
     void resendsWithItsIdToTheQueueItCameFrom() throws Exception {
         park("one", WORK);
         park("one", WORK);
-        assertThat(letters.list("dead")).extracting(Parked::id).containsExactly("one", "one~2");
+        assertThat(letters.list("dead")).extracting(ParkedKanban::id).containsExactly("one", "one~2");
         assertThat(letters.resend("one~2")).contains(WORK);
         assertThat(letters.resend("nobody")).isEmpty();
         GetResponse again = await().until(() -> channel.basicGet(WORK, true), Objects::nonNull);
@@ -166,7 +166,7 @@ class DeadLettersTest {
                 .doesNotContainKey(DeadHeaders.REASON)
                 .containsKey("aion-resent")
                 .containsEntry("mine", 7);
-        assertThat(letters.list("dead")).extracting(Parked::id).containsExactly("one");
+        assertThat(letters.list("dead")).extracting(ParkedKanban::id).containsExactly("one");
     }
 
     @Test
@@ -261,16 +261,16 @@ class DeadLettersTest {
                 channel.basicReject(given.getEnvelope().getDeliveryTag(), false);
             }
             await().until(() -> letters.list("dead").size() == 3);
-            List<Parked> all = letters.list("dead");
-            assertThat(all).extracting(Parked::virtualHost).containsExactly(host.name(), other.name(), other.name());
-            assertThat(all).extracting(Parked::id).containsExactly("same", "same~2", "same~3");
+            List<ParkedKanban> all = letters.list("dead");
+            assertThat(all).extracting(ParkedKanban::virtualHost).containsExactly(host.name(), other.name(), other.name());
+            assertThat(all).extracting(ParkedKanban::id).containsExactly("same", "same~2", "same~3");
             assertThat(all.get(1).from()).isEqualTo("work");
             assertThat(all.get(1).reason()).contains("rejected");
             assertThat(letters.resend("same~2")).contains("work");
             GetResponse again = await().until(() -> channel.basicGet("work", true), Objects::nonNull);
             assertThat(again.getProps().getHeaders()).containsEntry("mine", 7).doesNotContainKey("x-death");
             assertThat(letters.drop("same~3")).isTrue();
-            assertThat(letters.list("dead")).extracting(Parked::id).containsExactly("same");
+            assertThat(letters.list("dead")).extracting(ParkedKanban::id).containsExactly("same");
             others.set(Set.of());
             assertThat(letters.list("dead")).hasSize(1);
         }
@@ -304,15 +304,15 @@ class DeadLettersTest {
             for (int i = 0; i < 4; i++) {
                 park("k" + i, WORK);
             }
-            assertThat(few.list("dead")).extracting(Parked::id).containsExactly("k0", "k1");
+            assertThat(few.list("dead")).extracting(ParkedKanban::id).containsExactly("k0", "k1");
             few.drop("k0");
-            assertThat(few.list("dead")).extracting(Parked::id).containsExactly("k1", "k2");
+            assertThat(few.list("dead")).extracting(ParkedKanban::id).containsExactly("k1", "k2");
             host.closeConnections();
             connection = host.connect();
             channel = connection.createChannel();
             await().ignoreExceptions()
                     .untilAsserted(() ->
-                            assertThat(few.list("dead")).extracting(Parked::id).containsExactly("k1", "k2"));
+                            assertThat(few.list("dead")).extracting(ParkedKanban::id).containsExactly("k1", "k2"));
         } finally {
             few.close();
         }
@@ -326,13 +326,13 @@ class DeadLettersTest {
                 channel.basicPublish("unrouted", "", properties("un" + id, Map.of()), body());
                 channel.waitForConfirmsOrDie(20_000);
             }
-            assertThat(few.list("dead")).extracting(Parked::id).containsExactly("a", "b");
-            assertThat(few.list("unrouted")).extracting(Parked::id).containsExactly("una");
+            assertThat(few.list("dead")).extracting(ParkedKanban::id).containsExactly("a", "b");
+            assertThat(few.list("unrouted")).extracting(ParkedKanban::id).containsExactly("una");
             assertThat(few.hasMore()).isTrue();
             few.drop("a");
             few.drop("b");
-            assertThat(few.list("unrouted")).extracting(Parked::id).containsExactly("una", "unb");
-            assertThat(few.list("dead")).extracting(Parked::id).containsExactly("c");
+            assertThat(few.list("unrouted")).extracting(ParkedKanban::id).containsExactly("una", "unb");
+            assertThat(few.list("dead")).extracting(ParkedKanban::id).containsExactly("c");
         }
     }
 
@@ -344,7 +344,7 @@ class DeadLettersTest {
                 park("k" + i, WORK);
             }
             await().until(() -> few.list("unrouted").size() == 8);
-            assertThat(few.list("dead")).extracting(Parked::id).containsExactly("k0", "k1", "k2", "k3");
+            assertThat(few.list("dead")).extracting(ParkedKanban::id).containsExactly("k0", "k1", "k2", "k3");
         }
     }
 

@@ -77,8 +77,8 @@ class DrainTest {
     void toDeadWithReasonAndPlace() throws Exception {
         assertThat(drain.drainToDeadLetters("gone"))
                 .containsExactly(
-                        new Drain.Drained("before.gone.001", "dead", 2, ""),
-                        new Drain.Drained("before.gone.002", "dead", 1, ""));
+                        new Drain.QueueResult("before.gone.001", "dead", 2, ""),
+                        new Drain.QueueResult("before.gone.002", "dead", 1, ""));
         List<GetResponse> dead = taken("dead", 3);
         assertThat(dead).extracting(DrainTest::text).containsExactly("one", "two", "three");
         DeadHeaders.FailureInfo why = DeadHeaders.read(dead.get(2).getProps().getHeaders());
@@ -95,8 +95,8 @@ class DrainTest {
     void toAnotherServiceByNumber() throws Exception {
         assertThat(drain.drainToService("gone", OTHER))
                 .containsExactly(
-                        new Drain.Drained("before.gone.001", "before.other 1", 2, ""),
-                        new Drain.Drained("before.gone.002", "before.other 1", 1, ""));
+                        new Drain.QueueResult("before.gone.001", "before.other 1", 2, ""),
+                        new Drain.QueueResult("before.gone.002", "before.other 1", 1, ""));
         assertThat(taken("before.other.001", 3)).extracting(DrainTest::text).containsExactly("one", "two", "three");
     }
 
@@ -104,7 +104,7 @@ class DrainTest {
     void leavesAQueueToTheInstanceThatStillReadsIt() throws Exception {
         Channel instance = connection.createChannel();
         instance.basicConsume("before.gone.001", false, (tag, delivery) -> {}, tag -> {});
-        List<Drain.Drained> drained = drain.drainToDeadLetters("gone");
+        List<Drain.QueueResult> drained = drain.drainToDeadLetters("gone");
         assertThat(drained.get(0).moved()).isZero();
         assertThat(drained.get(0).trouble()).contains("still has a consumer");
         assertThat(drained.get(1).moved()).isEqualTo(1);

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.Delivery;
-import io.aion.broker.dead.QueueEmptier.Emptying;
+import io.aion.broker.dead.QueueEmptier.EmptyingProgress;
 import io.aion.broker.rabbit.Owners;
 import io.aion.broker.rabbit.TopologyReconciler;
 import io.aion.broker.topology.Files;
@@ -84,7 +84,7 @@ class QueueEmptierTest {
         Channel instance = connection.createChannel();
         List<String> prefetched = read(instance);
         await().until(() -> prefetched.size() == 10);
-        Emptying done = empty(true, service -> {
+        EmptyingProgress done = empty(true, service -> {
             try {
                 publish(1, List.of("later"));
                 instance.close();
@@ -92,10 +92,10 @@ class QueueEmptierTest {
                 throw new AssertionError(e);
             }
         });
-        assertThat(done).isEqualTo(new Emptying(false, 101, ""));
-        List<Parked> dead = letters.list("dead");
+        assertThat(done).isEqualTo(new EmptyingProgress(false, 101, ""));
+        List<ParkedKanban> dead = letters.list("dead");
         assertThat(dead)
-                .extracting(Parked::id)
+                .extracting(ParkedKanban::id)
                 .hasSize(101)
                 .startsWith("k0", "k1")
                 .endsWith("k99", "second");
@@ -109,7 +109,7 @@ class QueueEmptierTest {
     @Test
     void dropsWithoutARestartWhereNobodyReadsAndTellsTheLog() throws Exception {
         List<String> restarted = new CopyOnWriteArrayList<>();
-        assertThat(empty(false, restarted::add)).isEqualTo(new Emptying(false, 101, ""));
+        assertThat(empty(false, restarted::add)).isEqualTo(new EmptyingProgress(false, 101, ""));
         assertThat(restarted).isEmpty();
         assertThat(letters.list("dead")).isEmpty();
         publish(1, List.of("later"));
@@ -133,12 +133,12 @@ class QueueEmptierTest {
     void saysSoIfTheReaderStays() throws Exception {
         List<String> prefetched = read(connection.createChannel());
         await().until(() -> prefetched.size() == 10);
-        Emptying done = empty(false, service -> {});
+        EmptyingProgress done = empty(false, service -> {});
         assertThat(done.count()).isEqualTo(1);
         assertThat(done.trouble()).contains("a consumer that AION did not start reads " + FIRST);
     }
 
-    private Emptying empty(boolean keep, QueueEmptier.Restarter restart) {
+    private EmptyingProgress empty(boolean keep, QueueEmptier.Restarter restart) {
         QueueEmptier emptier = new QueueEmptier(owner, owner.mover(), restart, CLOCK);
         assertThat(emptier.start("slow", keep)).isTrue();
         return await().until(() -> emptier.progress("slow").orElseThrow(), state -> !state.running());

@@ -149,7 +149,7 @@ class InstanceCausesTest {
         List<InstanceStatus> statuses = List.of();
         for (int i = 1; i <= 3; i++) {
             Run run = run("run" + i, Optional.of(exit(OptionalInt.of(3), "no camera")), false);
-            InstancePlan.Outcome outcome = InstancePlan.plan(
+            InstancePlan.PlanOutcome outcome = InstancePlan.plan(
                     List.of(wanted),
                     Map.of(),
                     new ObservedInstances(List.of(run), Map.of(), Map.of(), Map.of(), Map.of()),
@@ -192,7 +192,7 @@ class InstanceCausesTest {
     @Test
     void whatIsOnItsWayOut() {
         assertCause(facts(StartMode.ALWAYS, READY, EMPTY, run(Optional.empty(), true)), CauseCode.ENDING, "is stopping");
-        InstancePlan.Outcome removed = InstancePlan.plan(
+        InstancePlan.PlanOutcome removed = InstancePlan.plan(
                 List.of(),
                 Map.of(),
                 new ObservedInstances(
@@ -243,7 +243,7 @@ class InstanceCausesTest {
 
     private static InstanceFacts facts(DesiredInstance wanted, Backlog backlog, List<Run> runs) {
         Map<InstanceNumber, Backlog> backlogs = Map.of(ID.withoutCopy(), backlog);
-        InstancePlan.Outcome outcome = InstancePlan.plan(
+        InstancePlan.PlanOutcome outcome = InstancePlan.plan(
                 List.of(wanted),
                 Map.of(),
                 new ObservedInstances(runs, backlogs, Map.of(), Map.of(), Map.of()),

@@ -222,8 +222,8 @@ class InstancePlanPropertyTest {
     private static final class Loop {
         private final Device device;
         private PlannerState memory = PlannerState.empty();
-        private InstancePlan.Outcome last =
-                new InstancePlan.Outcome(List.of(), PlannerState.empty(), List.of(), Optional.empty(), Set.of());
+        private InstancePlan.PlanOutcome last =
+                new InstancePlan.PlanOutcome(List.of(), PlannerState.empty(), List.of(), Optional.empty(), Set.of());
 
         Loop(Device device) {
             this.device = device;
@@ -264,7 +264,7 @@ class InstancePlanPropertyTest {
             throw new AssertionError("does not come to rest within one moment");
         }
 
-        private void check(ObservedInstances observed, InstancePlan.Outcome outcome) {
+        private void check(ObservedInstances observed, InstancePlan.PlanOutcome outcome) {
             for (Action action : outcome.actions()) {
                 if (action instanceof Action.Stop stop) {
                     stoppedForAReason(observed, stop);

@@ -28,7 +28,7 @@ abstract class PlannedInstance {
     final Map<InstanceNumber, HeadInspection> examined = new HashMap<>();
     final Map<InstanceNumber, InstanceStall> stuck = new HashMap<>();
     final Map<InstanceNumber, Intervention> interventions = new HashMap<>();
-    InstancePlan.Outcome outcome = plan();
+    InstancePlan.PlanOutcome outcome = plan();
     int made;
 
     static DesiredInstance wanted(StartMode mode, boolean atStart, int copies) {
@@ -62,11 +62,11 @@ abstract class PlannedInstance {
         examined.clear();
     }
 
-    InstancePlan.Outcome plan() {
+    InstancePlan.PlanOutcome plan() {
         return plan(List.of(wanted));
     }
 
-    InstancePlan.Outcome plan(List<DesiredInstance> all) {
+    InstancePlan.PlanOutcome plan(List<DesiredInstance> all) {
         Map<InstanceNumber, Backlog> backlogs = new HashMap<>();
         backlogs.put(KEY, backlog);
         outcome = InstancePlan.plan(

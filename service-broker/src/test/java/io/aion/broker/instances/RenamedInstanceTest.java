@@ -33,7 +33,7 @@ class RenamedInstanceTest {
 
     @Test
     void endsAtOnceSoThatItsKanbanCanGoOn() {
-        InstancePlan.Outcome outcome = plan(Map.of("old", "new"), backlog(0, 0));
+        InstancePlan.PlanOutcome outcome = plan(Map.of("old", "new"), backlog(0, 0));
         assertThat(outcome.actions()).containsExactly(new Action.Stop(RUN.id(), RUN.runId(), "its name is now new"));
     }
 
@@ -48,7 +48,7 @@ class RenamedInstanceTest {
         assertThat(plan(Map.of(), backlog(0, 0)).actions()).isEmpty();
     }
 
-    private static InstancePlan.Outcome plan(Map<String, String> renamed, Backlog ofNew) {
+    private static InstancePlan.PlanOutcome plan(Map<String, String> renamed, Backlog ofNew) {
         ObservedInstances observed = new ObservedInstances(
                 List.of(RUN), Map.of(OLD, backlog(3, 1), NEW, ofNew), Map.of(), Map.of(), Map.of());
         return InstancePlan.plan(List.of(WANTED), renamed, observed, PlannerState.empty(), InstanceLimits.DEFAULT, NOW);

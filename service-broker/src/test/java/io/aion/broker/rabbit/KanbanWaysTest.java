@@ -151,7 +151,7 @@ class KanbanWaysTest extends OwnedTopology {
             assertThat(drain.hasLeftovers("ot.her")).isFalse();
             assertThat(drain.hasLeftovers("device.ot%2Eher")).isTrue();
             assertThat(drain.drainToDeadLetters("device.ot%2Eher"))
-                    .containsExactly(new Drain.Drained("device.ot%2Eher", "dead", 1, ""));
+                    .containsExactly(new Drain.QueueResult("device.ot%2Eher", "dead", 1, ""));
         }
         assertThat(take("dead")).isEqualTo("a");
         await().until(() -> observe().queues().get("device.ot%2Eher") == null);

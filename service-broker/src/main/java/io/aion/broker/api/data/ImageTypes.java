@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** Detects image formats by their magic bytes. SVG is excluded, because it may contain scripts. */
 final class ImageTypes {
 
-    private static final int MAGIC_BYTES = 16;
+    private static final int MAX_SIGNATURE_BYTES = 16;
 
     private static final List<Signature> SIGNATURES = List.of(
             new Signature("image/jpeg", "\u00ff\u00d8\u00ff"),
@@ -29,7 +29,7 @@ final class ImageTypes {
     /** Returns the media type of an image, or an empty string for other content. */
     static String mediaTypeOf(ByteBuffer bytes) {
         // ISO 8859-1 maps each byte to the character with the same value, so the patterns can match bytes.
-        String prefix = new String(bytes.array(), 0, Math.min(MAGIC_BYTES, bytes.limit()), StandardCharsets.ISO_8859_1);
+        String prefix = new String(bytes.array(), 0, Math.min(MAX_SIGNATURE_BYTES, bytes.limit()), StandardCharsets.ISO_8859_1);
         return SIGNATURES.stream()
                 .filter(signature -> signature.prefix().matcher(prefix).lookingAt())
                 .map(Signature::mediaType)

@@ -97,7 +97,7 @@ public final class OriginalServer implements AutoCloseable {
     public OriginalServer(
             InetSocketAddress address,
             DesiredFile file,
-            ProgramApplier programApply,
+            ProgramApplier programApplier,
             OriginalWorkers workers,
             Supplier<List<InstanceFacts>> instances,
             BooleanSupplier isLeader) {
@@ -107,7 +107,7 @@ public final class OriginalServer implements AutoCloseable {
         String endpoint = address.getHostString() + ":" + address.getPort();
         try {
             server = NettyServerBuilder.forAddress(address)
-                    .addService(projectService(new ProjectCalls(file, programApply, workers, instances)))
+                    .addService(projectService(new ProjectCalls(file, programApplier, workers, instances)))
                     .addService(clusterService())
                     .executor(task -> Thread.ofVirtual().name("original-call").start(task))
                     .maxConcurrentCallsPerConnection(MAX_CONCURRENT_CALLS)

@@ -30,14 +30,14 @@ import tools.jackson.databind.json.JsonMapper;
 final class ProjectCalls {
 
     private final DesiredFile file;
-    private final ProgramApplier programApply;
+    private final ProgramApplier programApplier;
     private final OriginalWorkers workers;
     private final Supplier<List<InstanceFacts>> instances;
 
     ProjectCalls(
-            DesiredFile file, ProgramApplier programApply, OriginalWorkers workers, Supplier<List<InstanceFacts>> instances) {
+            DesiredFile file, ProgramApplier programApplier, OriginalWorkers workers, Supplier<List<InstanceFacts>> instances) {
         this.file = file;
-        this.programApply = programApply;
+        this.programApplier = programApplier;
         this.workers = workers;
         this.instances = instances;
     }
@@ -54,9 +54,9 @@ final class ProjectCalls {
 
     /** Removes the microservices that the setting names. As in aion-core, unknown names are ignored. */
     Map<String, Object> delete(Map<String, Object> setting) {
-        byte[] originalText = file.validText();
-        return ServicesEdits.removeMicroservices(originalText, microserviceNames(setting))
-                .map(text -> replaceFile(text, current -> ProgramPins.equalIgnoringPins(current, originalText)))
+        byte[] baseText = file.validText();
+        return ServicesEdits.removeMicroservices(baseText, microserviceNames(setting))
+                .map(text -> replaceFile(text, current -> ProgramPins.equalIgnoringPins(current, baseText)))
                 .orElseGet(() -> response("Success", OriginalMessages.CODE_OK));
     }
 
@@ -79,7 +79,7 @@ final class ProjectCalls {
         ApplyResult applied;
         try {
             // The argument false means that this is not a rollback.
-            applied = programApply.apply(text, false, isExpectedText, new Author("", "original"));
+            applied = programApplier.apply(text, false, isExpectedText, new Author("", "original"));
         } catch (ApplyException e) {
             return failureResponse(List.of("error: " + e.getMessage()));
         }

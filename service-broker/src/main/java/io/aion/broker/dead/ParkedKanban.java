@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param kanban the decoded kanban; null if the body is not a kanban
  * @param text the start of a body that is not a kanban; empty otherwise
  */
-public record Parked(
+public record ParkedKanban(
         String id,
         String virtualHost,
         String queue,
