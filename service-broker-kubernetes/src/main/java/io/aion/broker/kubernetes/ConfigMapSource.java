@@ -80,7 +80,7 @@ public final class ConfigMapSource implements ServicesSource {
     }
 
     @Override
-    public SourceContent readContent(long limit) throws IOException {
+    public SourceContent readContent(long maxBytes) throws IOException {
         // Check the store too, because the informer delivers the first event before it reports that it has synced.
         if (!informer.hasSynced() && informer.getStore().list().isEmpty()) {
             if (watchError.isEmpty()) {
@@ -94,7 +94,7 @@ public final class ConfigMapSource implements ServicesSource {
             return new SourceContent.Missing(updateCommand());
         }
         // Keep one byte more than the limit, so that the caller can tell that the file is too large.
-        return new SourceContent.Text(bytes.length > limit + 1 ? Arrays.copyOf(bytes, (int) limit + 1) : bytes);
+        return new SourceContent.Text(bytes.length > maxBytes + 1 ? Arrays.copyOf(bytes, (int) maxBytes + 1) : bytes);
     }
 
     /**

@@ -22,7 +22,7 @@ final class JobCreator {
     /** Distinguishes the requests of this process from those of other service brokers and of earlier processes. */
     private final String brokerId = UUID.randomUUID().toString();
     /** The run number that each request uses across its retries, by request epoch. */
-    private final Map<Long, Integer> runByEpoch = new ConcurrentHashMap<>();
+    private final Map<Long, Integer> runNumberByEpoch = new ConcurrentHashMap<>();
 
     JobCreator(ManagedCluster cluster, String namespace) {
         this.cluster = cluster;
@@ -39,7 +39,7 @@ final class JobCreator {
      */
     Job create(PendingRequest request, PodLaunch launch) {
         String requestId = brokerId + "/" + request.epoch();
-        int runNumber = runByEpoch.computeIfAbsent(
+        int runNumber = runNumberByEpoch.computeIfAbsent(
                 request.epoch(),
                 epoch -> Jobs.nextRunNumber(cluster.jobs(), request.id().withoutCopy()));
         while (true) {
@@ -54,16 +54,16 @@ final class JobCreator {
             }
             if (!Jobs.isFinished(job)
                     || requestId.equals(job.getMetadata().getAnnotations().get(Labels.REQUEST_ID))) {
-                runByEpoch.remove(request.epoch());
+                runNumberByEpoch.remove(request.epoch());
                 return job;
             }
             runNumber = Jobs.incrementRunNumber(runNumber);
-            runByEpoch.put(request.epoch(), runNumber);
+            runNumberByEpoch.put(request.epoch(), runNumber);
         }
     }
 
     /** Discards the state of an obsolete request. */
     void forget(PendingRequest request) {
-        runByEpoch.remove(request.epoch());
+        runNumberByEpoch.remove(request.epoch());
     }
 }

@@ -27,15 +27,15 @@ public final class KubernetesAccess implements AutoCloseable {
      * @throws IllegalStateException if the namespace is neither given nor detectable
      */
     public static KubernetesAccess open(String namespace, Duration requestTimeout, Duration reconnectDelay) {
-        Config detected = Config.autoConfigure(null);
-        String effectiveNamespace = namespace.isEmpty() ? detected.getNamespace() : namespace;
+        Config detectedConfig = Config.autoConfigure(null);
+        String effectiveNamespace = namespace.isEmpty() ? detectedConfig.getNamespace() : namespace;
         if (effectiveNamespace == null || effectiveNamespace.isEmpty()) {
             throw new IllegalStateException("aion.service-broker asks for Kubernetes (runtime, leader-election or"
                     + " services-config-map), and this process is in no cluster; set"
                     + " aion.service-broker.kubernetes.namespace and KUBECONFIG, or runtime=local");
         }
         int timeoutMillis = Math.toIntExact(requestTimeout.toMillis());
-        Config config = new ConfigBuilder(detected)
+        Config config = new ConfigBuilder(detectedConfig)
                 .withConnectionTimeout(timeoutMillis)
                 .withRequestTimeout(timeoutMillis)
                 // Callers retry failed requests themselves, so that they know the outcome of each attempt.

@@ -63,8 +63,8 @@ public final class KubernetesModule implements KubernetesSupport {
     }
 
     @Override
-    public LaunchResolver createResolver(LaunchSettings launches, InstanceRuntime runtime) throws IOException {
-        return new PodLaunchResolver(launches, podSettings, ((KubernetesRuntime) runtime)::notReadyReason);
+    public LaunchResolver createResolver(LaunchSettings launchSettings, InstanceRuntime runtime) throws IOException {
+        return new PodLaunchResolver(launchSettings, podSettings, ((KubernetesRuntime) runtime)::notReadyReason);
     }
 
     @Override

@@ -137,24 +137,24 @@ public final class KubernetesRuntime implements InstanceRuntime {
                 return;
             }
             // Keep the previous launch if the new one can't be resolved, for example because a secret is missing.
-            Optional<PodLaunch> launch = resolved.launch().map(KubernetesRuntime::asPod);
-            launch.or(() -> Optional.ofNullable(desiredLaunches.get(instance))).ifPresent(pod -> launches.put(instance, pod));
+            Optional<PodLaunch> launch = resolved.launch().map(KubernetesRuntime::asPodLaunch);
+            launch.or(() -> Optional.ofNullable(desiredLaunches.get(instance))).ifPresent(podLaunch -> launches.put(instance, podLaunch));
         });
         desiredLaunches = Map.copyOf(launches);
         supportingObjects.setDesired(launches.values());
         requestSender.syncSupportingObjects();
     }
 
-    private static PodLaunch asPod(Launch launch) {
-        if (launch instanceof PodLaunch pod) {
-            return pod;
+    private static PodLaunch asPodLaunch(Launch launch) {
+        if (launch instanceof PodLaunch podLaunch) {
+            return podLaunch;
         }
         throw new IllegalArgumentException("a runtime on Kubernetes makes pods, not " + launch);
     }
 
     @Override
-    public void start(InstanceId id, Launch launch, OptionalInt waiting) {
-        PodLaunch pod = asPod(launch);
+    public void start(InstanceId id, Launch launch, OptionalInt waitingCount) {
+        PodLaunch podLaunch = asPodLaunch(launch);
         Optional<ObservedRun> existing = findObserved(id);
         if (pendingRequests.containsKey(id)
                 || existing.filter(observedRun -> observedRun.run().isAlive()).isPresent()) {
@@ -162,14 +162,14 @@ public final class KubernetesRuntime implements InstanceRuntime {
         }
         String endedRunId = existing.map(observedRun -> observedRun.run().runId()).orElse("");
         submit(PendingRequest.of(
-                PendingRequest.RequestKind.START, id, epochCounter.incrementAndGet(), endedRunId, pod, waiting, clock.get()));
+                PendingRequest.RequestKind.START, id, epochCounter.incrementAndGet(), endedRunId, podLaunch, waitingCount, clock.get()));
     }
 
     @Override
     public void update(InstanceId id, String runId, Launch launch) {
-        PodLaunch pod = asPod(launch);
+        PodLaunch podLaunch = asPodLaunch(launch);
         // A Job cannot be changed in place, so stop it. The next run gets the new definition.
-        if (!pod.isDeployment(id)) {
+        if (!podLaunch.isDeployment(id)) {
             stop(id, runId);
             return;
         }
@@ -182,7 +182,7 @@ public final class KubernetesRuntime implements InstanceRuntime {
                 id,
                 epochCounter.incrementAndGet(),
                 runId,
-                pod,
+                podLaunch,
                 OptionalInt.empty(),
                 clock.get()));
     }
@@ -234,20 +234,20 @@ public final class KubernetesRuntime implements InstanceRuntime {
     @Override
     public Optional<? extends InstanceLog> log(InstanceId id) {
         return RunObservation.newestPod(cluster.pods(), id)
-                .map(pod -> cluster.log(pod, secrets(id), settings.requestTimeout()));
+                .map(podLaunch -> cluster.log(podLaunch, secrets(id), settings.requestTimeout()));
     }
 
     @Override
-    public Optional<String> previousLog(InstanceId id, int lines) {
+    public Optional<String> previousLog(InstanceId id, int maxLines) {
         return EndedRun.newest(cluster.pods(), id).map(run -> {
             PodLog log = cluster.log(run.pod(), secrets(id), settings.requestTimeout());
-            return run.restarted() ? log.lastBeforeRestart(lines) : log.lastLines(lines);
+            return run.restarted() ? log.lastBeforeRestart(maxLines) : log.lastLines(maxLines);
         });
     }
 
     /** Returns the desired Service of an instance, or empty if it has no ports or is not in services.yml. */
     public Optional<Service> desiredService(InstanceId id) {
-        return Optional.ofNullable(desiredLaunches.get(id.withoutCopy())).flatMap(PodLaunch::front);
+        return Optional.ofNullable(desiredLaunches.get(id.withoutCopy())).flatMap(PodLaunch::kubernetesService);
     }
 
     /** Returns the text with the secrets of the instance masked. */
@@ -285,7 +285,7 @@ public final class KubernetesRuntime implements InstanceRuntime {
         pendingRequests.clear();
         requestSender.deleteAll();
         synchronized (changeMonitor) {
-            Monitors.await(changeMonitor, settings.seenWithin().plusSeconds(podSettings.stopTimeoutSeconds()), requestSender::allDeleted);
+            Monitors.await(changeMonitor, settings.seenWithin().plusSeconds(podSettings.stopTimeoutSeconds()), requestSender::areAllDeleted);
         }
     }
 

@@ -103,18 +103,18 @@ final class ManagedCluster implements AutoCloseable {
     /**
      * Creates or updates an object with server-side apply.
      *
-     * @param knownManaged whether the object is known to be managed by AION; if not, it is looked up first
+     * @param isKnownManaged whether the object is known to be managed by AION; if not, it is looked up first
      * @throws ForeignObjectException if an object with that name exists and is not managed by AION
      */
-    <T extends HasMetadata> T apply(T desired, boolean knownManaged) {
+    <T extends HasMetadata> T apply(T desired, boolean isKnownManaged) {
         requireLeader();
-        boolean exists = knownManaged;
-        if (!knownManaged) {
-            T found = client.resource(desired).inNamespace(namespace).get();
-            if (found != null && !isManaged(found)) {
-                throw new ForeignObjectException(found);
+        boolean exists = isKnownManaged;
+        if (!isKnownManaged) {
+            T existing = client.resource(desired).inNamespace(namespace).get();
+            if (existing != null && !isManaged(existing)) {
+                throw new ForeignObjectException(existing);
             }
-            exists = found != null;
+            exists = existing != null;
         }
         var resource = client.resource(desired).inNamespace(namespace).fieldManager(FIELD_MANAGER);
         // Overwrite manual changes to an existing object. For a new object, a conflict is an error.
@@ -141,14 +141,14 @@ final class ManagedCluster implements AutoCloseable {
      * @throws ForeignObjectException if it is not managed by AION
      */
     Job fetchExisting(Job job) {
-        Job found = client.resource(job).inNamespace(namespace).get();
-        if (found == null) {
+        Job existing = client.resource(job).inNamespace(namespace).get();
+        if (existing == null) {
             throw new IllegalStateException(job.getMetadata().getName() + " was there and is gone");
         }
-        if (!isManaged(found)) {
-            throw new ForeignObjectException(found);
+        if (!isManaged(existing)) {
+            throw new ForeignObjectException(existing);
         }
-        return found;
+        return existing;
     }
 
     /**
@@ -203,8 +203,8 @@ final class ManagedCluster implements AutoCloseable {
 
     /** Thrown when a name is taken by an object that AION did not create. */
     static final class ForeignObjectException extends RuntimeException {
-        ForeignObjectException(HasMetadata found) {
-            super("there is a " + found.getKind() + " " + found.getMetadata().getName()
+        ForeignObjectException(HasMetadata existing) {
+            super("there is a " + existing.getKind() + " " + existing.getMetadata().getName()
                     + " that AION has not made, and does not touch; rename or delete it");
         }
     }

@@ -69,11 +69,11 @@ final class PageServices implements PublishedPorts {
     public List<String> addresses() {
         ServicesFile current = desiredState.current();
         Map<String, String> failures = current.pages().isEmpty() ? Map.of() : reconcile();
-        Stream<String> pages = current.pages().values().stream()
+        Stream<String> pageLines = current.pages().values().stream()
                 .map(page -> failures.get(page.name()) instanceof String reason
                         ? "warning: page " + page.name() + " can't be reached. " + reason
                         : endpoints.describe(page));
-        return Stream.concat(pages, current.microservices().values().stream().flatMap(endpoints::describe))
+        return Stream.concat(pageLines, current.microservices().values().stream().flatMap(endpoints::describe))
                 .toList();
     }
 
@@ -106,18 +106,18 @@ final class PageServices implements PublishedPorts {
      */
     private synchronized Map<String, String> reconcile() {
         Map<String, String> failures = new TreeMap<>();
-        Map<String, String> refused = new TreeMap<>();
+        Map<String, String> refusals = new TreeMap<>();
         applyAll().forEach((page, e) -> {
             failures.put(page, RequestSender.describe(e));
             // A Service keeps working while the API server is unreachable, so only a definite rejection marks a page as
             // refused.
             if (!(e instanceof KubernetesClientException apiError) || REJECTION_STATUSES.contains(apiError.getCode())) {
-                refused.put(page, RequestSender.describe(e));
+                refusals.put(page, RequestSender.describe(e));
             } else if (refusedPages.get(page) instanceof String earlierReason) {
-                refused.put(page, earlierReason);
+                refusals.put(page, earlierReason);
             }
         });
-        refusedPages = refused;
+        refusedPages = refusals;
         return failures;
     }
 
@@ -130,7 +130,7 @@ final class PageServices implements PublishedPorts {
         try {
             deleteObsolete(pages);
             if (!pages.isEmpty()) {
-                apply(PageResources.policy(pages));
+                apply(PageResources.buildPolicy(pages));
             }
         } catch (KubernetesClientException | ManagedCluster.ForeignObjectException e) {
             pages.forEach(page -> failures.put(page.name(), e));
@@ -138,7 +138,7 @@ final class PageServices implements PublishedPorts {
         }
         for (UserPage page : pages) {
             try {
-                apply(PageResources.service(page));
+                apply(PageResources.buildService(page));
             } catch (KubernetesClientException | ManagedCluster.ForeignObjectException e) {
                 failures.put(page.name(), e);
             }
@@ -166,7 +166,7 @@ final class PageServices implements PublishedPorts {
             }
         }
         if (pages.isEmpty()) {
-            var policy = client.resource(PageResources.policy(pages)).inNamespace(endpoints.namespace());
+            var policy = client.resource(PageResources.buildPolicy(pages)).inNamespace(endpoints.namespace());
             if (policy.get() instanceof HasMetadata existing && ManagedCluster.isManaged(existing)) {
                 policy.delete();
             }

@@ -51,14 +51,14 @@ final class PodDiscovery implements PodFinder {
 
     @Override
     public List<FoundPod> find() throws IOException, InterruptedException {
-        Informers started = informers();
-        Lister<Endpoints> endpoints = new Lister<>(started.endpoints().getIndexer(), access.namespace());
+        Informers startedInformers = informers();
+        Lister<Endpoints> endpoints = new Lister<>(startedInformers.endpoints().getIndexer(), access.namespace());
         DiscoveryClient discovery = new Fabric8DiscoveryClient(
                 access.client(),
-                List.of(new Lister<>(started.services().getIndexer(), access.namespace())),
+                List.of(new Lister<>(startedInformers.services().getIndexer(), access.namespace())),
                 List.of(endpoints),
-                List.of(started.services()),
-                List.of(started.endpoints()),
+                List.of(startedInformers.services()),
+                List.of(startedInformers.endpoints()),
                 KubernetesDiscoveryProperties.DEFAULT,
                 // A filter that accepts every Service.
                 _ -> true);
@@ -89,7 +89,7 @@ final class PodDiscovery implements PodFinder {
         if (informers != null) {
             return informers;
         }
-        Informers created = new Informers(
+        Informers newInformers = new Informers(
                 access.client()
                         .services()
                         .inNamespace(access.namespace())
@@ -101,10 +101,10 @@ final class PodDiscovery implements PodFinder {
                         .withName(SERVICE_NAME)
                         .runnableInformer(0));
         try {
-            CompletableFuture.allOf(start(created.services()), start(created.endpoints()))
+            CompletableFuture.allOf(start(newInformers.services()), start(newInformers.endpoints()))
                     .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-            informers = created;
-            return created;
+            informers = newInformers;
+            return newInformers;
         } catch (ExecutionException e) {
             throw new IOException(
                     "Kubernetes does not list them: "
@@ -114,8 +114,8 @@ final class PodDiscovery implements PodFinder {
             throw new IOException("Kubernetes has not answered within " + timeout.toSeconds() + " s", e);
         } finally {
             if (informers == null) {
-                created.services().close();
-                created.endpoints().close();
+                newInformers.services().close();
+                newInformers.endpoints().close();
             }
         }
     }

@@ -55,9 +55,9 @@ public final class PodLaunchResolver implements LaunchResolver {
     @Override
     public ResolvedLaunch resolve(ServicesFile file, Microservice service, int instanceNumber) {
         String queue = Variables.inputQueue(service, instanceNumber);
-        Optional<String> fault = PodCompiler.findError(service);
-        if (fault.isPresent()) {
-            return ResolvedLaunch.notReady(new Launchable.Invalid(fault.get()), queue);
+        Optional<String> error = PodCompiler.findError(service);
+        if (error.isPresent()) {
+            return ResolvedLaunch.notReady(new Launchable.Invalid(error.get()), queue);
         }
         Optional<String> reason = notReadyReason.get();
         if (reason.isPresent()) {
@@ -104,8 +104,8 @@ public final class PodLaunchResolver implements LaunchResolver {
     }
 
     @Override
-    public List<Fault> warnings(SplitFile split) {
-        ServicesFile file = split.masterFile().orElseThrow();
+    public List<Fault> warnings(SplitFile splitFile) {
+        ServicesFile file = splitFile.masterFile().orElseThrow();
         List<Fault> warnings = new ArrayList<>();
         for (Microservice service : file.microservices().values()) {
             warnings.addAll(PodWarnings.of(file, service, podSettings));
@@ -115,7 +115,7 @@ public final class PodLaunchResolver implements LaunchResolver {
                             "goes on with " + podSettings.nodeHome() + "/" + path + ", which no other microservice sees",
                             "to share it, stop AION and move the files of that folder to " + podSettings.nodeHome() + "/config")));
         }
-        split.workerParts().values().forEach(part -> warnings.addAll(PodWarnings.ofWorker(part.file(), podSettings)));
+        splitFile.workerParts().values().forEach(part -> warnings.addAll(PodWarnings.ofWorker(part.file(), podSettings)));
         // Worker devices of one group run the same microservices, and would repeat the same warnings.
         return warnings.stream().distinct().toList();
     }

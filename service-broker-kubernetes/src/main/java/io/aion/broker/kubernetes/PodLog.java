@@ -35,21 +35,21 @@ final class PodLog implements InstanceLog {
     }
 
     @Override
-    public String lastLines(int lines) {
-        return lastLines(pod, lines);
+    public String lastLines(int maxLines) {
+        return lastLines(pod, maxLines);
     }
 
     /** Returns the last lines of the previous container. */
-    String lastBeforeRestart(int lines) {
-        return lastLines(pod.terminated(), lines);
+    String lastBeforeRestart(int maxLines) {
+        return lastLines(pod.terminated(), maxLines);
     }
 
-    private String lastLines(TailPrettyLoggable container, int lines) {
-        if (lines == 0) {
+    private String lastLines(TailPrettyLoggable container, int maxLines) {
+        if (maxLines == 0) {
             return "";
         }
         try {
-            String text = container.tailingLines(lines).getLog();
+            String text = container.tailingLines(maxLines).getLog();
             return text == null ? "" : Variables.mask(text, secrets);
         } catch (KubernetesClientException e) {
             throw readFailure(e);
@@ -70,9 +70,9 @@ final class PodLog implements InstanceLog {
     }
 
     @Override
-    public InstanceLog.LogFollower follow(int lines) {
+    public InstanceLog.LogFollower follow(int maxLines) {
         try {
-            return new PodLogFollower(lines);
+            return new PodLogFollower(maxLines);
         } catch (KubernetesClientException e) {
             throw readFailure(e);
         }
@@ -82,8 +82,8 @@ final class PodLog implements InstanceLog {
         private final LogBuffer buffer = new LogBuffer(timeout);
         private final LogWatch watch;
 
-        PodLogFollower(int lines) {
-            watch = pod.tailingLines(lines).watchLog(buffer);
+        PodLogFollower(int maxLines) {
+            watch = pod.tailingLines(maxLines).watchLog(buffer);
         }
 
         @Override

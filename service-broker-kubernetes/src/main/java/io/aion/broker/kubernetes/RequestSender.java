@@ -49,16 +49,16 @@ final class RequestSender implements AutoCloseable {
     private final Function<InstanceId, List<String>> secrets;
     private final Supplier<ClockReading> clock;
     private final Runnable onChange;
-    private final ScheduledThreadPoolExecutor workers;
+    private final ScheduledThreadPoolExecutor executor;
     /** The epochs of the requests that are being sent. */
     private final Set<Long> inFlightEpochs = ConcurrentHashMap.newKeySet();
 
-    private final AtomicBoolean syncing = new AtomicBoolean();
+    private final AtomicBoolean isSyncing = new AtomicBoolean();
     /**
      * The failed Deployments that have no revision to roll back to. Maps each name to {@code UID/generation}, so that a
      * changed Deployment is checked again.
      */
-    private final Map<String, String> withoutPreviousRevision = new ConcurrentHashMap<>();
+    private final Map<String, String> deploymentsWithoutRollback = new ConcurrentHashMap<>();
 
     /** The last logged failure to update Services or the Secret. */
     private volatile String lastLoggedError = "";
@@ -87,18 +87,18 @@ final class RequestSender implements AutoCloseable {
         this.clock = clock;
         this.onChange = onChange;
         this.jobCreator = new JobCreator(cluster, podSettings.namespace());
-        workers = new ScheduledThreadPoolExecutor(
+        executor = new ScheduledThreadPoolExecutor(
                 settings.workers(),
                 Thread.ofPlatform().daemon().name("kubernetes-", 1).factory());
-        workers.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         // The pool rejects tasks only during shutdown.
-        workers.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+        executor.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     }
 
     /** Schedules a request, immediately or after the backoff for the given number of failures. */
     void schedule(PendingRequest request, int failureCount) {
         DoublingBackoff backoff = new DoublingBackoff(settings.firstPause(), settings.longestPause());
-        workers.schedule(
+        executor.schedule(
                 () -> attempt(request, failureCount),
                 failureCount == 0 ? 0 : backoff.delay(failureCount).toMillis(),
                 TimeUnit.MILLISECONDS);
@@ -165,13 +165,13 @@ final class RequestSender implements AutoCloseable {
                 yield applyDeployment(request, launch);
             }
             case STOP -> {
-                Optional<HasMetadata> object = workloads().stream()
+                Optional<HasMetadata> workload = workloads().stream()
                         .filter(candidate -> candidate.getMetadata().getUid().equals(request.uid()))
                         .findFirst();
-                object.ifPresent(cluster::delete);
+                workload.ifPresent(cluster::delete);
                 // A stop request carries a launch (pod definition) only if its object was created but was not visible
                 // yet. Throw, so that the request is retried until the informer reports the object.
-                if (object.isEmpty() && request.launch().isPresent()) {
+                if (workload.isEmpty() && request.launch().isPresent()) {
                     throw new IllegalStateException("it was made and is to be ended, and is not seen yet");
                 }
                 yield request.uid();
@@ -200,8 +200,8 @@ final class RequestSender implements AutoCloseable {
         Job created = jobCreator.create(request, launch);
         LOG.info("{} was started as {}", request.id(), created.getMetadata().getName());
         // The new Job counts as one of the runs to keep.
-        for (Job old : Jobs.finishedExceptNewest(cluster.jobs(), request.id().withoutCopy(), settings.runsKept() - 1)) {
-            cluster.delete(old);
+        for (Job oldJob : Jobs.finishedExceptNewest(cluster.jobs(), request.id().withoutCopy(), settings.runsKept() - 1)) {
+            cluster.delete(oldJob);
         }
         return created.getMetadata().getUid();
     }
@@ -211,10 +211,10 @@ final class RequestSender implements AutoCloseable {
      * in progress.
      */
     void syncSupportingObjects() {
-        if (!syncing.compareAndSet(false, true)) {
+        if (!isSyncing.compareAndSet(false, true)) {
             return;
         }
-        workers.execute(() -> {
+        executor.execute(() -> {
             try {
                 if (supportingObjects.needsUpdate()) {
                     supportingObjects.apply();
@@ -228,16 +228,16 @@ final class RequestSender implements AutoCloseable {
                 }
                 lastLoggedError = reason;
             } finally {
-                syncing.set(false);
+                isSyncing.set(false);
             }
         });
     }
 
     private void rollBack(Deployment deployment) {
-        String generation = deployment.getMetadata().getUid() + "/"
+        String uidAndGeneration = deployment.getMetadata().getUid() + "/"
                 + deployment.getMetadata().getGeneration();
         String name = deployment.getMetadata().getName();
-        if (generation.equals(withoutPreviousRevision.get(name))) {
+        if (uidAndGeneration.equals(deploymentsWithoutRollback.get(name))) {
             return;
         }
         String reason = RunObservation.describeFailure(deployment, cluster.pods(), secrets);
@@ -247,9 +247,9 @@ final class RequestSender implements AutoCloseable {
             cluster.apply(previous.get(), true);
             LOG.warn("{} is as it was before: of its changed definition no pod became ready in time, {}", name, reason);
         } else {
-            withoutPreviousRevision.put(name, generation);
+            deploymentsWithoutRollback.put(name, uidAndGeneration);
         }
-        withoutPreviousRevision
+        deploymentsWithoutRollback
                 .keySet()
                 .retainAll(cluster.deployments().stream()
                         .map(existing -> existing.getMetadata().getName())
@@ -262,7 +262,7 @@ final class RequestSender implements AutoCloseable {
         if (finishedJobs.isEmpty()) {
             return;
         }
-        workers.execute(() -> finishedJobs.forEach(job -> {
+        executor.execute(() -> finishedJobs.forEach(job -> {
             try {
                 cluster.delete(job);
             } catch (RuntimeException e) {
@@ -277,7 +277,7 @@ final class RequestSender implements AutoCloseable {
     }
 
     /** Returns whether no managed Deployment or Job is left. */
-    boolean allDeleted() {
+    boolean areAllDeleted() {
         return workloads().isEmpty();
     }
 
@@ -298,6 +298,6 @@ final class RequestSender implements AutoCloseable {
 
     @Override
     public void close() {
-        workers.shutdownNow();
+        executor.shutdownNow();
     }
 }

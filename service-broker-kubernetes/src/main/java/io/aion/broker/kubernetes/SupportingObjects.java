@@ -62,7 +62,7 @@ final class SupportingObjects {
     /** Compares the desired Services with the existing ones. */
     private KubernetesServicePlan planServices() {
         return KubernetesServicePlan.plan(
-                desiredLaunches.stream().flatMap(launch -> launch.front().stream()).toList(),
+                desiredLaunches.stream().flatMap(launch -> launch.kubernetesService().stream()).toList(),
                 cluster.services(),
                 runningInstances.get());
     }

@@ -106,11 +106,11 @@ final class ContainerCauses {
 
     /** Diagnoses a running container that has recently crashed or is not ready. */
     private Optional<Cause> diagnoseRunning() {
-        boolean justRestarted = lastTermination()
+        boolean hasJustRestarted = lastTermination()
                 .flatMap(termination -> Containers.parseTime(termination.getFinishedAt()))
                 .filter(finishedAt -> finishedAt.plus(PodCauses.RECENT_FAILURE_PERIOD).isAfter(facts.now()))
                 .isPresent();
-        if (justRestarted) {
+        if (hasJustRestarted) {
             return lastTermination().flatMap(this::diagnoseTerminated);
         }
         if (Boolean.FALSE.equals(status.getReady())) {

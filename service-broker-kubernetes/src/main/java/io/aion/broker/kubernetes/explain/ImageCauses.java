@@ -91,19 +91,19 @@ final class ImageCauses {
     }
 
     private static Cause diagnosePullError(String instanceName, String image, String error, List<Event> events) {
-        String lowerCase = error.toLowerCase(Locale.ROOT);
-        if (ACCESS_DENIED_FRAGMENTS.stream().anyMatch(lowerCase::contains)) {
+        String lowerCaseError = error.toLowerCase(Locale.ROOT);
+        if (ACCESS_DENIED_FRAGMENTS.stream().anyMatch(lowerCaseError::contains)) {
             return diagnoseAccessDenied(instanceName, image, error, events);
         }
-        if (lowerCase.contains("no match for platform") || lowerCase.contains("no matching manifest")) {
+        if (lowerCaseError.contains("no match for platform") || lowerCaseError.contains("no matching manifest")) {
             return imageMissingCause(instanceName, image, "it is not built for the node's architecture");
         }
-        if (lowerCase.contains("code = notfound")
-                || lowerCase.contains("manifest unknown")
-                || lowerCase.contains(image.toLowerCase(Locale.ROOT) + ": not found")) {
+        if (lowerCaseError.contains("code = notfound")
+                || lowerCaseError.contains("manifest unknown")
+                || lowerCaseError.contains(image.toLowerCase(Locale.ROOT) + ": not found")) {
             return imageMissingCause(instanceName, image, "the registry has no image with this name and tag");
         }
-        if (UNREACHABLE_FRAGMENTS.stream().anyMatch(lowerCase::contains)) {
+        if (UNREACHABLE_FRAGMENTS.stream().anyMatch(lowerCaseError::contains)) {
             return new Cause(
                     CauseCode.REGISTRY_UNREACHABLE,
                     instanceName + ": the registry of " + image + " can't be reached, and the node has no such image: "

@@ -17,8 +17,8 @@ final class KubernetesMessages {
 
     /** Returns a clause that quotes the last lines of a container's output. */
     static String lastLines(@Nullable String text) {
-        String last = text == null ? "" : Containers.lastLines(text);
-        return last.isEmpty() ? "; it printed nothing" : "; last lines: " + last;
+        String lines = text == null ? "" : Containers.lastLines(text);
+        return lines.isEmpty() ? "; it printed nothing" : "; last lines: " + lines;
     }
 
     /** Returns the first group of the first match, or an empty string if there is no match. */

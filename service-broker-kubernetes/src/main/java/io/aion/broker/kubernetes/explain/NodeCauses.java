@@ -50,14 +50,14 @@ final class NodeCauses {
     }
 
     /** Returns the cause for an instance whose node is offline. */
-    static Cause offlineCause(String instanceName, String node, Optional<Node> details) {
+    static Cause offlineCause(String instanceName, String nodeName, Optional<Node> details) {
         String since = details.flatMap(NodeCauses::readyCondition)
                 .map(condition -> " since " + condition.getLastTransitionTime() + ": "
                         + KubernetesMessages.oneLine(condition.getMessage()))
                 .orElse("");
         return new Cause(
                 CauseCode.NODE_OFFLINE,
-                instanceName + ": its node " + node + " does not answer" + since,
+                instanceName + ": its node " + nodeName + " does not answer" + since,
                 "Check its power, network and kubelet. Its pods may still be running. AION continues by itself when"
                         + " the node is back.");
     }

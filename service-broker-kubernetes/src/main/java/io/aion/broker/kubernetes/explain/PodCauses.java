@@ -48,19 +48,19 @@ public final class PodCauses {
         if (!facts.refusal().isEmpty()) {
             return Optional.of(RefusalCauses.diagnose(instanceName, facts.refusal()));
         }
-        Optional<Cause> paused = diagnosePaused();
-        if (paused.isPresent()) {
-            return paused;
+        Optional<Cause> pausedCause = diagnosePaused();
+        if (pausedCause.isPresent()) {
+            return pausedCause;
         }
         Optional<Pod> current =
                 facts.pods().stream().filter(pod -> !pod.isMarkedForDeletion()).max(BY_CREATION);
         Optional<Pod> predecessor =
                 facts.pods().stream().filter(Pod::isMarkedForDeletion).max(BY_CREATION);
         // Check the node of the terminating pod first. Its successor either waits for it or is on the same node.
-        Optional<Cause> offline = predecessor.flatMap(this::diagnoseOfflineNode);
+        Optional<Cause> offlineCause = predecessor.flatMap(this::diagnoseOfflineNode);
         return current.isPresent()
-                ? offline.or(() -> diagnosePod(current.get()))
-                : offline.or(this::diagnoseNotCreated)
+                ? offlineCause.or(() -> diagnosePod(current.get()))
+                : offlineCause.or(this::diagnoseNotCreated)
                         .or(() -> predecessor.map(pod -> new Cause(
                                 CauseCode.ENDING,
                                 instanceName + ": its pod " + pod.getMetadata().getName() + " is stopping",
@@ -138,10 +138,10 @@ public final class PodCauses {
         return !pod.getSpec().getReadinessGates().isEmpty();
     }
 
-    private Optional<Node> findNode(String node) {
+    private Optional<Node> findNode(String nodeName) {
         return facts.nodes().stream()
                 .flatMap(List::stream)
-                .filter(candidate -> candidate.getMetadata().getName().equals(node))
+                .filter(candidate -> candidate.getMetadata().getName().equals(nodeName))
                 .findFirst();
     }
 
@@ -161,8 +161,8 @@ public final class PodCauses {
      * evicted too.
      */
     private Optional<Cause> diagnoseRecentEviction(Pod pod) {
-        Optional<Instant> started = Containers.parseTime(pod.getStatus().getStartTime());
-        boolean isNew = started.isEmpty() || started.get().plus(RECENT_FAILURE_PERIOD).isAfter(facts.now());
+        Optional<Instant> startTime = Containers.parseTime(pod.getStatus().getStartTime());
+        boolean isNew = startTime.isEmpty() || startTime.get().plus(RECENT_FAILURE_PERIOD).isAfter(facts.now());
         return isNew
                 ? facts.pods().stream()
                         .filter(other -> !other.isMarkedForDeletion() && other != pod)

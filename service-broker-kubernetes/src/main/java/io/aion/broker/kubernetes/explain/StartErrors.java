@@ -28,19 +28,19 @@ final class StartErrors {
         if (execCause.isPresent()) {
             return execCause;
         }
-        Matcher exec = EXEC_FAILURE.matcher(message);
-        if (!exec.find()) {
+        Matcher execFailure = EXEC_FAILURE.matcher(message);
+        if (!execFailure.find()) {
             return Optional.empty();
         }
-        String reason = exec.group(2);
+        String reason = execFailure.group(2);
         if (reason.contains("no such file or directory") || reason.contains("executable file not found")) {
             return Optional.of(new Cause(
                     CauseCode.COMMAND_NOT_FOUND,
-                    instanceName + ": its image has no program " + exec.group(1),
+                    instanceName + ": its image has no program " + execFailure.group(1),
                     "Correct its command in services.yml, or remove it to run the image's own."));
         }
         return reason.contains("permission denied") || reason.contains("exec format error")
-                ? Optional.of(notExecutableCause(instanceName, exec.group(1), reason.replaceAll(": unknown$", "")))
+                ? Optional.of(notExecutableCause(instanceName, execFailure.group(1), reason.replaceAll(": unknown$", "")))
                 : Optional.empty();
     }
 
@@ -49,15 +49,15 @@ final class StartErrors {
      * and the error is the last line of its output.
      */
     static Optional<Cause> diagnoseExecError(String instanceName, String message) {
-        Matcher format = EXEC_FORMAT_ERROR.matcher(message);
-        if (format.find()) {
-            return Optional.of(notExecutableCause(instanceName, programName(format), "exec format error"));
+        Matcher formatError = EXEC_FORMAT_ERROR.matcher(message);
+        if (formatError.find()) {
+            return Optional.of(notExecutableCause(instanceName, programName(formatError), "exec format error"));
         }
-        Matcher interpreter = MISSING_INTERPRETER.matcher(message);
-        return interpreter.find()
+        Matcher missingInterpreter = MISSING_INTERPRETER.matcher(message);
+        return missingInterpreter.find()
                 ? Optional.of(new Cause(
                         CauseCode.COMMAND_NOT_FOUND,
-                        instanceName + ": the interpreter that " + programName(interpreter) + " needs is missing in its image",
+                        instanceName + ": the interpreter that " + programName(missingInterpreter) + " needs is missing in its image",
                         "If the script has Windows line ends, save it with those of Unix (LF). Otherwise add the"
                                 + " interpreter to the image."))
                 : Optional.empty();

@@ -122,8 +122,8 @@ public final class Containers {
     /** Joins the last lines of a text into one line of limited length. */
     public static String lastLines(String text) {
         List<String> lines = text.strip().lines().toList();
-        String last = String.join(" | ", lines.subList(Math.max(0, lines.size() - MAX_LINES), lines.size()));
-        return last.length() > MAX_CHARACTERS ? "..." + last.substring(last.length() - MAX_CHARACTERS) : last;
+        String joined = String.join(" | ", lines.subList(Math.max(0, lines.size() - MAX_LINES), lines.size()));
+        return joined.length() > MAX_CHARACTERS ? "..." + joined.substring(joined.length() - MAX_CHARACTERS) : joined;
     }
 
     /** Truncates a long text. */

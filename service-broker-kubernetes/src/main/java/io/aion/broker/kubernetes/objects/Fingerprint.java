@@ -23,7 +23,7 @@ final class Fingerprint {
 
     /** Returns the digest of a pod and its secrets. It is keyed, so that the secrets cannot be guessed from it. */
     static String of(byte[] key, boolean alwaysOn, PodTemplateSpec template, Map<String, String> secretData) {
-        PodTemplateSpec relevantTemplate = new PodTemplateSpecBuilder(template)
+        PodTemplateSpec hashedTemplate = new PodTemplateSpecBuilder(template)
                 .editSpec()
                 .withHostAliases()
                 .editFirstContainer()
@@ -34,7 +34,7 @@ final class Fingerprint {
         Mac mac = Hmac.sha256(key);
         // "kept" and "runs" are arbitrary markers for the flag. Changing them would replace every pod.
         addField(mac, alwaysOn ? "kept" : "runs");
-        addField(mac, Serialization.asJson(relevantTemplate));
+        addField(mac, Serialization.asJson(hashedTemplate));
         new TreeMap<>(secretData).forEach((name, value) -> {
             addField(mac, name);
             addField(mac, value);

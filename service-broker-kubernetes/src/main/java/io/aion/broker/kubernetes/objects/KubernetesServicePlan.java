@@ -22,19 +22,19 @@ public record KubernetesServicePlan(List<Service> toApply, List<Service> toDelet
 
     /** Compares the desired Services with the existing ones. */
     public static KubernetesServicePlan plan(
-            Collection<Service> desired, Collection<Service> existing, Set<InstanceNumber> running) {
-        Map<String, Service> byName = new HashMap<>();
-        existing.forEach(service -> byName.put(service.getMetadata().getName(), service));
+            Collection<Service> desired, Collection<Service> existing, Set<InstanceNumber> runningInstances) {
+        Map<String, Service> unmatchedByName = new HashMap<>();
+        existing.forEach(service -> unmatchedByName.put(service.getMetadata().getName(), service));
         List<Service> toApply = new ArrayList<>();
         for (Service service : desired) {
-            Service current = byName.remove(service.getMetadata().getName());
+            Service current = unmatchedByName.remove(service.getMetadata().getName());
             if (current == null || !fingerprint(current).equals(fingerprint(service))) {
                 toApply.add(service);
             }
         }
-        List<Service> toDelete = byName.values().stream()
+        List<Service> toDelete = unmatchedByName.values().stream()
                 .filter(service -> Labels.instanceNumberOf(service.getMetadata().getLabels())
-                        .filter(instance -> !running.contains(instance))
+                        .filter(instance -> !runningInstances.contains(instance))
                         .isPresent())
                 .toList();
         return new KubernetesServicePlan(toApply, toDelete);

@@ -41,7 +41,7 @@ public final class PageResources {
         return "aion-page-" + page.port();
     }
 
-    public static Service service(UserPage page) {
+    public static Service buildService(UserPage page) {
         return new ServiceBuilder()
                 .withNewMetadata()
                 .withName(serviceName(page))
@@ -59,7 +59,7 @@ public final class PageResources {
                 .build();
     }
 
-    public static NetworkPolicy policy(List<UserPage> pages) {
+    public static NetworkPolicy buildPolicy(List<UserPage> pages) {
         return new NetworkPolicyBuilder()
                 .withNewMetadata()
                 .withName(POLICY_NAME)

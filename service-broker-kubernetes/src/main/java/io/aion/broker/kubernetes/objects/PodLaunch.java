@@ -13,9 +13,9 @@ import java.util.Optional;
  *
  * @param service the name of the microservice
  * @param number the instance number, from 1
- * @param kept whether Kubernetes keeps the instance running
+ * @param alwaysOn whether Kubernetes keeps the instance running
  * @param template the pod template
- * @param front the instance's Service, or empty if it has no ports
+ * @param kubernetesService the instance's Service, or empty if it has no ports
  * @param secretData the entries of {@link ObjectNames#SECRET} that the pod refers to
  * @param secrets the values to mask, longest first
  * @param queue the queue that the instance reads, or empty if it uses no kanban
@@ -24,9 +24,9 @@ import java.util.Optional;
 public record PodLaunch(
         String service,
         int number,
-        boolean kept,
+        boolean alwaysOn,
         PodTemplateSpec template,
-        Optional<Service> front,
+        Optional<Service> kubernetesService,
         Map<String, String> secretData,
         List<String> secrets,
         String queue,
@@ -40,12 +40,12 @@ public record PodLaunch(
 
     /** Returns whether the instance runs as a Deployment. Additional copies always run as Jobs. */
     public boolean isDeployment(InstanceId id) {
-        return kept && id.copy() == 1;
+        return alwaysOn && id.copy() == 1;
     }
 
     /** Omits the secret values. */
     @Override
     public String toString() {
-        return "PodLaunch[" + ObjectNames.instance(service, number) + ", kept=" + kept + ", " + fingerprint + "]";
+        return "PodLaunch[" + ObjectNames.instance(service, number) + ", kept=" + alwaysOn + ", " + fingerprint + "]";
     }
 }

@@ -30,7 +30,7 @@ public final class PodWarnings {
     private static final List<String> PATH_SETTINGS = List.of("path", "folder", "read", "serial", "url");
 
     private final Microservice service;
-    private final List<Fault> faults = new ArrayList<>();
+    private final List<Fault> warnings = new ArrayList<>();
 
     private PodWarnings(Microservice service) {
         this.service = service;
@@ -38,17 +38,17 @@ public final class PodWarnings {
 
     /** Returns the warnings for a microservice. They never quote a setting's value, which may contain a password. */
     public static List<Fault> of(ServicesFile file, Microservice service, PodSettings settings) {
-        PodWarnings warnings = new PodWarnings(service);
+        PodWarnings collector = new PodWarnings(service);
         // A rule runs inside AION and has no pod.
         if (!service.isRule()) {
             Map<String, String> connectorSettings =
                     service.readyMade().map(ReadyMade::scalarValues).orElse(Map.of());
-            PodCompiler.findError(service).ifPresent(reason -> warnings.add("can't be a pod: " + reason, ""));
-            warnings.checkAddresses(file, connectorSettings);
-            warnings.checkFiles(settings, connectorSettings);
-            warnings.checkPriority();
+            PodCompiler.findError(service).ifPresent(reason -> collector.add("can't be a pod: " + reason, ""));
+            collector.checkAddresses(file, connectorSettings);
+            collector.checkFiles(settings, connectorSettings);
+            collector.checkPriority();
         }
-        return warnings.faults;
+        return collector.warnings;
     }
 
     /**
@@ -144,6 +144,6 @@ public final class PodWarnings {
     }
 
     private void add(String text, String hint) {
-        faults.add(warning(service, text, hint));
+        warnings.add(warning(service, text, hint));
     }
 }

@@ -58,8 +58,8 @@ public final class RunObservation {
      */
     public static String describeFailure(
             Deployment deployment, Collection<Pod> pods, Function<InstanceId, List<String>> secrets) {
-        Run unmasked = of(List.of(deployment), List.of(), pods).getFirst().run();
-        Run run = RunMasker.mask(unmasked, secrets.apply(unmasked.id()));
+        Run unmaskedRun = of(List.of(deployment), List.of(), pods).getFirst().run();
+        Run run = RunMasker.mask(unmaskedRun, secrets.apply(unmaskedRun.id()));
         return run.exit()
                 .map(exit -> "it " + exit.describe() + exit.lastLinesClause())
                 .or(run::startingReason)
@@ -116,8 +116,8 @@ public final class RunObservation {
     private ObservedRun fromDeployment(InstanceId id, Deployment deployment) {
         Pod pod = deploymentPods.get(id);
         Optional<ContainerStatus> container = Containers.statusOf(pod);
-        boolean stopping = deployment.isMarkedForDeletion();
-        Optional<Exit> exit = stopping || pod == null ? Optional.empty() : container.flatMap(Containers::lastCrash);
+        boolean isStopping = deployment.isMarkedForDeletion();
+        Optional<Exit> exit = isStopping || pod == null ? Optional.empty() : container.flatMap(Containers::lastCrash);
         // Include the restart count, so that each restart of the container is a new run.
         String runId = pod == null
                 ? deployment.getMetadata().getUid()
@@ -126,13 +126,13 @@ public final class RunObservation {
         Optional<String> pendingReason = pod == null
                 ? Optional.of(Containers.noPodReason(deployment))
                 : Containers.pendingReason(pod, container);
-        return toRun(id, deployment, runId, Run.Kind.KEPT_POD, pod, pendingReason, stopping, exit);
+        return toRun(id, deployment, runId, Run.Kind.KEPT_POD, pod, pendingReason, isStopping, exit);
     }
 
     private ObservedRun fromJob(InstanceId id, Job job) {
         @Nullable Pod pod = podsByJobUid.get(job.getMetadata().getUid());
         Optional<ContainerStatus> container = Containers.statusOf(pod);
-        boolean stopping = job.isMarkedForDeletion();
+        boolean isStopping = job.isMarkedForDeletion();
         Optional<Exit> exit = container.flatMap(Containers::exitOf).or(() -> exitOf(job));
         Optional<String> pendingReason = exit.isPresent()
                 ? Optional.empty()
@@ -145,8 +145,8 @@ public final class RunObservation {
                 // No pod is passed, so a Job's run starts at the Job's creation.
                 null,
                 pendingReason,
-                stopping,
-                stopping ? Optional.empty() : exit);
+                isStopping,
+                isStopping ? Optional.empty() : exit);
     }
 
     private static ObservedRun toRun(
@@ -156,7 +156,7 @@ public final class RunObservation {
             Run.Kind kind,
             @Nullable Pod pod,
             Optional<String> pendingReason,
-            boolean stopping,
+            boolean isStopping,
             Optional<Exit> exit) {
         Map<String, String> annotations = object.getMetadata().getAnnotations();
         return new ObservedRun(
@@ -173,7 +173,7 @@ public final class RunObservation {
                         OptionalLong.empty(),
                         pendingReason,
                         DeploymentRollback.note(annotations),
-                        stopping,
+                        isStopping,
                         exit),
                 object);
     }

@@ -32,13 +32,13 @@ public record SecretPlan(Map<String, String> data, Map<InstanceNumber, String> r
      * Plans the new content. Instances that are already in the Secret take precedence over new ones.
      *
      * @param current the current content
-     * @param running the instances that have a pod, desired or not; their entries stay, because Kubernetes may have to
+     * @param runningInstances the instances that have a pod, desired or not; their entries stay, because Kubernetes may have to
      *     restart the pod
      * @param desired the pods that services.yml defines
      */
     public static SecretPlan of(
-            Map<String, String> current, Set<InstanceNumber> running, Collection<PodLaunch> desired) {
-        Map<String, String> data = new HashMap<>(entriesInUse(current, running));
+            Map<String, String> current, Set<InstanceNumber> runningInstances, Collection<PodLaunch> desired) {
+        Map<String, String> data = new HashMap<>(entriesInUse(current, runningInstances));
         long totalBytes = data.values().stream().mapToLong(SecretPlan::utf8Length).sum();
         Map<InstanceNumber, String> rejected = new HashMap<>();
         for (PodLaunch launch : existingFirst(desired, current)) {
@@ -75,18 +75,18 @@ public record SecretPlan(Map<String, String> data, Map<InstanceNumber, String> r
      * Returns the entries that running instances may use. A key has the form {@code INSTANCE.NAME}. A key without a dot
      * is shared, and stays while any instance runs.
      */
-    private static Map<String, String> entriesInUse(Map<String, String> current, Set<InstanceNumber> running) {
-        Set<String> instanceNames = running.stream()
+    private static Map<String, String> entriesInUse(Map<String, String> current, Set<InstanceNumber> runningInstances) {
+        Set<String> instanceNames = runningInstances.stream()
                 .map(instance -> ObjectNames.instance(instance.service(), instance.number()))
                 .collect(Collectors.toSet());
-        Map<String, String> kept = new HashMap<>();
+        Map<String, String> entries = new HashMap<>();
         current.forEach((key, value) -> {
             int dot = key.indexOf('.');
             if (dot < 0 ? !instanceNames.isEmpty() : instanceNames.contains(key.substring(0, dot))) {
-                kept.put(key, value);
+                entries.put(key, value);
             }
         });
-        return kept;
+        return entries;
     }
 
     /** Sorts the launches deterministically, starting with those that are already in the Secret. */

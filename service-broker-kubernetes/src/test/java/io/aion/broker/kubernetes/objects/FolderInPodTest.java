@@ -84,16 +84,16 @@ class FolderInPodTest {
                 .file()
                 .orElseThrow());
         assertThat(pages)
-                .map(page -> PageResources.service(page).getSpec().getType())
+                .map(page -> PageResources.buildService(page).getSpec().getType())
                 .containsExactly("ClusterIP", "NodePort");
-        assertThat(PageResources.policy(pages).getSpec().getIngress())
+        assertThat(PageResources.buildPolicy(pages).getSpec().getIngress())
                 .map(rule -> rule.getFrom().size())
                 .containsExactly(1, 0);
         assertThat(new EndpointDescriber("prj", "fd00::7").describe(pages.getLast()))
                 .isEqualTo("page hall: http://[fd00::7]:30810");
         assertThat(Compiled.launch(
                                 "network: NodePort, readyMade: {webhook: {listen: 8101, address: 0.0.0.0, token: 0123456789abcdefgh}}")
-                        .front())
+                        .kubernetesService())
                 .map(front -> front.getSpec().getType())
                 .contains("ClusterIP");
     }

@@ -60,7 +60,7 @@ class ObjectsTest {
 
     @Test
     void portsAreBehindAService() throws IOException {
-        golden("service", Compiled.launch(ALL).front().orElseThrow());
+        golden("service", Compiled.launch(ALL).kubernetesService().orElseThrow());
     }
 
     @Test

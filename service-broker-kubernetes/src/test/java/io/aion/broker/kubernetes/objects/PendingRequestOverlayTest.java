@@ -147,8 +147,8 @@ class PendingRequestOverlayTest {
 
     @Test
     void servicesThatDifferAreAppliedAndThoseOfNobodyGo() {
-        Service wanted = Compiled.launch("ports: [{port: 80}]").front().orElseThrow();
-        Service other = Compiled.launch("ports: [{port: 81}]").front().orElseThrow();
+        Service wanted = Compiled.launch("ports: [{port: 80}]").kubernetesService().orElseThrow();
+        Service other = Compiled.launch("ports: [{port: 81}]").kubernetesService().orElseThrow();
         assertThat(KubernetesServicePlan.plan(List.of(wanted), List.of(), Set.of())
                         .toApply())
                 .containsExactly(wanted);

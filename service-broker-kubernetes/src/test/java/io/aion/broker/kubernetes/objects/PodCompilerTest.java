@@ -53,7 +53,7 @@ class PodCompilerTest {
         String keys = "readyMade: {folder: {path: inbox}}";
         assertThat(container(keys).getImage()).endsWith("/aion-ready-made:latest");
         assertThat(container(keys).getCommand()).containsExactly("/aion/microservices/run", "folder");
-        assertThat(launch(keys).kept()).isTrue();
+        assertThat(launch(keys).alwaysOn()).isTrue();
         assertThat(reference(launch(keys), "AION_READY_MADE")).isEqualTo("camera-001.AION_READY_MADE");
         assertThat(container(keys + ", command: [./camera/run]").getImage()).endsWith("/camera:latest");
     }
@@ -74,14 +74,14 @@ class PodCompilerTest {
 
     @Test
     void startupRunsOnce() {
-        assertThat(launch("startup: yes").kept()).isFalse();
-        assertThat(launch("startup: yes, always: yes").kept()).isTrue();
+        assertThat(launch("startup: yes").alwaysOn()).isFalse();
+        assertThat(launch("startup: yes, always: yes").alwaysOn()).isTrue();
     }
 
     @Test
     void alwaysIsKept() {
-        assertThat(launch("always: yes").kept()).isTrue();
-        assertThat(launch("scale: 1").kept()).isFalse();
+        assertThat(launch("always: yes").alwaysOn()).isTrue();
+        assertThat(launch("scale: 1").alwaysOn()).isFalse();
     }
 
     @Test
@@ -107,7 +107,7 @@ class PodCompilerTest {
 
     @Test
     void intervalRunsOnceEachTime() {
-        assertThat(launch("interval: 1000").kept()).isFalse();
+        assertThat(launch("interval: 1000").alwaysOn()).isFalse();
     }
 
     @Test
@@ -145,15 +145,15 @@ class PodCompilerTest {
 
     @Test
     void portsAreServed() {
-        assertThat(launch("always: yes").front()).isEmpty();
+        assertThat(launch("always: yes").kubernetesService()).isEmpty();
         PodLaunch launch = launch("ports: [{name: http, port: 8080}, {port: 53, protocol: UDP}]");
         assertThat(launch.template().getSpec().getContainers().getFirst().getPorts())
                 .extracting("name", "containerPort", "protocol")
                 .containsExactly(
                         org.assertj.core.groups.Tuple.tuple("http", 8080, "TCP"),
                         org.assertj.core.groups.Tuple.tuple(null, 53, "UDP"));
-        assertThat(launch.front().orElseThrow().getMetadata().getName()).isEqualTo("camera-001-srv");
-        assertThat(launch.front().orElseThrow().getSpec().getPorts())
+        assertThat(launch.kubernetesService().orElseThrow().getMetadata().getName()).isEqualTo("camera-001-srv");
+        assertThat(launch.kubernetesService().orElseThrow().getSpec().getPorts())
                 .extracting(ServicePort::getName)
                 .containsExactly("http", "udp-53");
     }
@@ -270,7 +270,7 @@ class PodCompilerTest {
     }
 
     private static ServiceSpec front(String keys) {
-        return launch(keys).front().orElseThrow().getSpec();
+        return launch(keys).kubernetesService().orElseThrow().getSpec();
     }
 
     private static List<EnvVar> variables(PodLaunch launch, String name) {
