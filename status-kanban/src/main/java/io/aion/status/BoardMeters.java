@@ -26,7 +26,7 @@ final class BoardMeters implements MeterSource {
     private final LiveBoard board;
     private final MeterRegistry registry;
     private final BoundedMeters<Instance> instanceMeters;
-    private volatile Map<Instance, Line> lines = Map.of();
+    private volatile Map<Instance, Line> linesByInstance = Map.of();
     private volatile Totals totals;
 
     BoardMeters(LiveBoard board, MeterRegistry registry, int maxInstances) {
@@ -50,7 +50,7 @@ final class BoardMeters implements MeterSource {
     public void refresh() {
         BoardState state = board.snapshot();
         totals = state.totals();
-        lines = state.services().stream()
+        linesByInstance = state.services().stream()
                 .collect(Collectors.toUnmodifiableMap(
                         line -> new Instance(line.service(), line.number()), Function.identity()));
         instanceMeters.update(state.services().stream()
@@ -75,7 +75,7 @@ final class BoardMeters implements MeterSource {
     }
 
     private double valueOrZero(Instance instance, ToDoubleFunction<Line> getter) {
-        Line line = lines.get(instance);
+        Line line = linesByInstance.get(instance);
         return line == null ? 0 : getter.applyAsDouble(line);
     }
 

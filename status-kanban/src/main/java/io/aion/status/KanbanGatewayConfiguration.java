@@ -64,7 +64,7 @@ class KanbanGatewayConfiguration {
 
     @Bean(destroyMethod = "")
     GatewayInstances instances(
-            GatewayConnections links,
+            GatewayConnections connections,
             GatewaySettings settings,
             LiveBoard board,
             ServicesView file,
@@ -73,18 +73,18 @@ class KanbanGatewayConfiguration {
             ServicesFile current = file.current();
             return current.deviceName().isEmpty() ? aion.deviceName() : current.deviceName();
         };
-        return new GatewayInstances(links, settings, deviceName, board::recordHandledWithoutOutput);
+        return new GatewayInstances(connections, settings, deviceName, board::recordHandledWithoutOutput);
     }
 
     /** Handles the senders that services.yml does not list. */
     @Bean(destroyMethod = "")
-    UnlistedSenders strangers(GatewayConnections links) {
-        return new UnlistedSenders(links);
+    UnlistedSenders strangers(GatewayConnections connections) {
+        return new UnlistedSenders(connections);
     }
 
     @Bean(destroyMethod = "")
-    DirectSender directSend(GatewayConnections links, AionProperties aion, BrokerAddress address, ServicesView file) {
-        return new DirectSender(links, new ManagementQueues(aion.rabbitmq().managementUrl(), address), file);
+    DirectSender directSend(GatewayConnections connections, AionProperties aion, BrokerAddress address, ServicesView file) {
+        return new DirectSender(connections, new ManagementQueues(aion.rabbitmq().managementUrl(), address), file);
     }
 
     @Bean(destroyMethod = "")
@@ -94,7 +94,7 @@ class KanbanGatewayConfiguration {
             GatewayInstances instances,
             UnlistedSenders strangers,
             ServicesView file,
-            StaticStore statics,
+            StaticStore staticStore,
             StaticTopics topics,
             MeterRegistry registry) {
         StatusKanbanProperties.Grpc grpc = properties.grpc();
@@ -106,7 +106,7 @@ class KanbanGatewayConfiguration {
                         grpc.permitPingsEvery(),
                         grpc.pingAfter(),
                         grpc.pingTimeout()),
-                new KanbanGrpcService(instances, new OutputDispatcher(instances, strangers, file, settings), statics, topics),
+                new KanbanGrpcService(instances, new OutputDispatcher(instances, strangers, file, settings), staticStore, topics),
                 List.of(new MetricCollectingServerInterceptor(registry)));
     }
 }

@@ -35,7 +35,7 @@ final class StatusKanbanLifecycle implements SmartLifecycle {
     private final GatewayConnections connections;
     private final GatewayInstances instances;
     private final UnlistedSenders unlistedSenders;
-    private final DirectSender directSend;
+    private final DirectSender directSender;
     private final GrpcServer server;
     private final RuleHost rules;
     private final ScheduledExecutorService filePoller = Executors.newSingleThreadScheduledExecutor(
@@ -53,7 +53,7 @@ final class StatusKanbanLifecycle implements SmartLifecycle {
             GatewayConnections connections,
             GatewayInstances instances,
             UnlistedSenders unlistedSenders,
-            DirectSender directSend,
+            DirectSender directSender,
             GrpcServer server,
             RuleHost rules) {
         pollInterval = properties.fileEvery();
@@ -66,7 +66,7 @@ final class StatusKanbanLifecycle implements SmartLifecycle {
         this.connections = connections;
         this.instances = instances;
         this.unlistedSenders = unlistedSenders;
-        this.directSend = directSend;
+        this.directSender = directSender;
         this.server = server;
         this.rules = rules;
     }
@@ -95,7 +95,7 @@ final class StatusKanbanLifecycle implements SmartLifecycle {
         instances.close();
         server.close();
         unlistedSenders.close();
-        directSend.close();
+        directSender.close();
         connections.close();
 
         depthWatch.close();

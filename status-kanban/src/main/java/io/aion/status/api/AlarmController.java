@@ -168,14 +168,14 @@ public final class AlarmController {
         Set<String> alarmNames = new LinkedHashSet<>();
         // Each target is an instance number (the key) and the alarm's 'by' map (the value).
         for (Map.Entry<Integer, Map<String, Object>> target : findTargets(rule, kind, request)) {
-            OperatorAction command = new OperatorAction(
+            OperatorAction operatorAction = new OperatorAction(
                     kind,
                     target.getValue(),
                     checkedText("since", request.since()),
                     user,
                     shelveMillis,
                     checkedText("reason", request.reason()));
-            String id = sender.send(rule.name(), target.getKey(), command.toKanban());
+            String id = sender.send(rule.name(), target.getKey(), operatorAction.toKanban());
             // The kanban starts a new flow, so its ID is also the flow's ID.
             board.recordManualSend(new Instance(rule.name(), target.getKey()), id, id);
             ids.add(id);

@@ -17,33 +17,33 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 public final class ApiFaults {
 
     @ExceptionHandler
-    public ErrorResponse problem(ErrorResponseException e) {
+    public ErrorResponse handleProblem(ErrorResponseException e) {
         return e;
     }
 
     @ExceptionHandler
-    public ErrorResponse bad(InvalidKanbanException e) {
+    public ErrorResponse handleInvalidKanban(InvalidKanbanException e) {
         return ProblemException.badRequest(e.reason());
     }
 
     @ExceptionHandler
-    public ErrorResponse refused(KanbanRefused e) {
+    public ErrorResponse handleRefusedKanban(KanbanRefused e) {
         return ProblemException.badRequest(String.valueOf(e.getMessage()));
     }
 
     @ExceptionHandler
-    public ErrorResponse full(StaticsFullException e) {
+    public ErrorResponse handleStaticsFull(StaticsFullException e) {
         return ProblemException.conflict(String.valueOf(e.getMessage()));
     }
 
     @ExceptionHandler
-    public ErrorResponse redis(DataAccessException e) {
+    public ErrorResponse handleRedisFailure(DataAccessException e) {
         return ProblemException.unavailable("this call needs Redis, which does not answer: "
                 + e.getMostSpecificCause().getMessage());
     }
 
     @ExceptionHandler({StaticsUnavailableException.class, KanbanRejectedException.class})
-    public ErrorResponse away(RuntimeException e) {
+    public ErrorResponse handleUnavailable(RuntimeException e) {
         return ProblemException.unavailable(String.valueOf(e.getMessage()));
     }
 }

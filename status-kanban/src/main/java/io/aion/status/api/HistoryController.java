@@ -30,7 +30,7 @@ public final class HistoryController {
 
     /** Returns the best on-time percentage that this device has reached for each cycle length. */
     @GetMapping("/api/board/cycles/kept")
-    public List<BestCycleStore.Kept> keptCycles() {
+    public List<BestCycleStore.BestCycle> keptCycles() {
         return history.bestCycles().all();
     }
 }

@@ -44,10 +44,10 @@ public final class RuleController {
 
     /** Erases the rule state that concerns a person, or a microservice within a time range. */
     @PostMapping(ErasureCriteria.RULE_STATES_PATH)
-    public ErasureResponse erase(@RequestBody ErasureCriteria wanted) {
-        ErasureResponse erased = rules.erase(wanted);
-        if (!wanted.dryRun()) {
-            snapshots.erase(wanted);
+    public ErasureResponse erase(@RequestBody ErasureCriteria request) {
+        ErasureResponse erased = rules.erase(request);
+        if (!request.dryRun()) {
+            snapshots.erase(request);
         }
         return erased;
     }

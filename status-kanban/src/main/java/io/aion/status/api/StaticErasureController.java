@@ -42,8 +42,8 @@ public final class StaticErasureController {
      * can delete them first.
      */
     @PostMapping(ErasureCriteria.STATIC_KANBAN_PATH)
-    public ErasureResponse erase(@RequestBody ErasureCriteria wanted) {
-        ErasureCriteria.ItemMatcher matcher = wanted.new ItemMatcher();
+    public ErasureResponse erase(@RequestBody ErasureCriteria request) {
+        ErasureCriteria.ItemMatcher matcher = request.new ItemMatcher();
         List<String> files = new ArrayList<>();
         long matchCount = 0;
         for (String topic : store.topics().stream().sorted().toList()) {
@@ -52,8 +52,8 @@ public final class StaticErasureController {
                 for (StaticEntry entry : entries) {
                     // A dry run counts all matches, but lists only the files of the kanban that one call would erase. A
                     // real run counts only the kanban that it has deleted.
-                    if ((wanted.dryRun() || matchCount < MAX_ERASED_PER_CALL) && matches(matcher, entry)) {
-                        matchCount += wanted.dryRun() || store.delete(topic, entry.id()) ? 1 : 0;
+                    if ((request.dryRun() || matchCount < MAX_ERASED_PER_CALL) && matches(matcher, entry)) {
+                        matchCount += request.dryRun() || store.delete(topic, entry.id()) ? 1 : 0;
                         if (matchCount <= MAX_ERASED_PER_CALL) {
                             files.addAll(filePaths(entry.kanban()));
                         }

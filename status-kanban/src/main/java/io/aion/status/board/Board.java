@@ -117,25 +117,25 @@ public final class Board {
         targetsByEdge.clear();
         routesChangedAt = now;
         depthsUpdatedAt = depthsUpdatedAt == 0 ? now : depthsUpdatedAt;
-        Set<Instance> publishing = new HashSet<>();
-        Set<Instance> withQueue = new HashSet<>();
+        Set<Instance> publishingInstances = new HashSet<>();
+        Set<Instance> instancesWithQueue = new HashSet<>();
         for (Microservice service : file.microservices().values()) {
             for (int number = 1; number <= service.scale(); number++) {
                 Instance instance = new Instance(service.name(), number);
                 if (InstanceRoutes.publishes(service)) {
-                    publishing.add(instance);
+                    publishingInstances.add(instance);
                 }
                 if (service.hasQueue()) {
-                    withQueue.add(instance);
+                    instancesWithQueue.add(instance);
                 }
             }
         }
-        listedInstances = Set.copyOf(publishing);
+        listedInstances = Set.copyOf(publishingInstances);
         forwarders = file.microservices().values().stream()
                 .filter(service -> service.isRule() || !service.nextService().isEmpty())
                 .map(Microservice::name)
                 .collect(Collectors.toSet());
-        queuedInstances = Set.copyOf(withQueue);
+        queuedInstances = Set.copyOf(instancesWithQueue);
         queuedInstances.forEach(instance -> queues.computeIfAbsent(instance, _ -> new QueueHealth()));
         lossDetector.retainInstances(listedInstances::contains);
         unloggedCounter.trackServices(file.microservices().values().stream()
@@ -299,7 +299,7 @@ public final class Board {
     }
 
     /** Returns when an instance's oldest unfinished flow began (epoch milliseconds), or {@link Long#MAX_VALUE}. */
-    public long oldestUnfinished(Instance instance) {
+    public long oldestUnfinishedFlowStart(Instance instance) {
         return queueOf(instance)
                 .flatMap(QueueHealth::oldestFlow)
                 .map(flow -> KanbanId.timestampMillis(flow).orElse(Long.MAX_VALUE))
@@ -357,7 +357,7 @@ public final class Board {
         if (line != null) {
             isNew = line.recordIn(parentId, parentSend == null || parentSend.flow() == null ? flow : parentSend.flow(), handlerStartedAt);
             if (isNew && parentSend != null && parentSend.sentAt() > 0 && handlerStartedAt >= parentSend.sentAt()) {
-                boolean includesStartup = line.startedAfter(parentSend.sentAt());
+                boolean includesStartup = line.hasStartedAfter(parentSend.sentAt());
                 line.recordHop(handlerStartedAt - parentSend.sentAt(), includesStartup);
                 hops.add(handlerStartedAt - parentSend.sentAt(), includesStartup);
             }

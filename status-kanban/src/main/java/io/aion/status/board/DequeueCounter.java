@@ -15,17 +15,17 @@ final class DequeueCounter {
     private final Map<Instance, Double> namedQueueRates = new HashMap<>();
     private @Nullable Map<Instance, ReportedDepths.ApiCounts> lastCounts;
 
-    void update(ReportedDepths newest) {
-        Map<Instance, ReportedDepths.ApiCounts> previousCounts = lastCounts == null ? newest.apiCounts() : lastCounts;
-        newest.apiCounts().forEach((instance, count) -> {
+    void update(ReportedDepths newDepths) {
+        Map<Instance, ReportedDepths.ApiCounts> previousCounts = lastCounts == null ? newDepths.apiCounts() : lastCounts;
+        newDepths.apiCounts().forEach((instance, count) -> {
             long previouslyDequeued = previousCounts.get(instance) instanceof ReportedDepths.ApiCounts previous ? previous.dequeued() : 0;
             // RabbitMQ counts from 0 again after a restart.
             dequeuedCounts.merge(instance, count.dequeued() < previouslyDequeued ? count.dequeued() : count.dequeued() - previouslyDequeued, Long::sum);
         });
-        dequeuedCounts.keySet().retainAll(newest.apiCounts().keySet());
-        lastCounts = newest.apiCounts();
+        dequeuedCounts.keySet().retainAll(newDepths.apiCounts().keySet());
+        lastCounts = newDepths.apiCounts();
         namedQueueRates.clear();
-        namedQueueRates.putAll(newest.namedQueueRates());
+        namedQueueRates.putAll(newDepths.namedQueueRates());
     }
 
     void resetRates() {

@@ -92,7 +92,7 @@ final class InstanceLine {
      * Returns whether a kanban was sent before the instance handled its first one, and thus probably waited for the
      * instance to start.
      */
-    boolean startedAfter(long sentAt) {
+    boolean hasStartedAfter(long sentAt) {
         return sentAt < firstInAt;
     }
 

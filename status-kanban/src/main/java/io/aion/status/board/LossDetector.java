@@ -124,7 +124,7 @@ final class LossDetector {
         reportingInstances.removeIf(isListed.negate());
     }
 
-    void updateDepths(ReportedDepths newest, long now) {
+    void updateDepths(ReportedDepths newDepths, long now) {
         if (depths == null) {
             firstCountAt = now;
         } else {
@@ -135,13 +135,13 @@ final class LossDetector {
                         deadLetteredCount,
                         expectedByInstance.values().stream().mapToLong(BoundedMap::size).sum());
             }
-            deadLetteredCount += Math.max(0, newest.dead() - depths.dead());
+            deadLetteredCount += Math.max(0, newDepths.dead() - depths.dead());
         }
         if (!areDepthsAvailable) {
             areDepthsAvailable = true;
             depthsAvailableSince = now;
         }
-        depths = newest;
+        depths = newDepths;
         updateLostCount(now);
     }
 
@@ -154,16 +154,16 @@ final class LossDetector {
         if (depths != null && hasLogCaughtUp(now)) {
             lastOverdueArrivalAt.values().removeIf(at -> Math.abs(now - at) > graceMicros);
             long totalOverdue = 0;
-            long missing = 0;
+            long missingCount = 0;
             for (Map.Entry<Instance, BoundedMap<String, Long>> entry : expectedByInstance.entrySet()) {
                 long instanceOverdue = countOverdue(entry.getValue(), now);
                 ReportedDepths.ApiCounts count = depths.apiCounts().get(entry.getKey());
                 totalOverdue += instanceOverdue;
-                missing += count == null || lastOverdueArrivalAt.containsKey(entry.getKey())
+                missingCount += count == null || lastOverdueArrivalAt.containsKey(entry.getKey())
                         ? 0
                         : Math.max(0, instanceOverdue - count.waiting());
             }
-            lostCount = Math.max(0, missing - deadLetteredCount);
+            lostCount = Math.max(0, missingCount - deadLetteredCount);
             // Waiting kanban can mask losses temporarily, so only a new maximum counts as an increase. Late arrivals
             // lower that maximum, so that it does not mask the next loss.
             peakLostCount = Math.clamp(totalOverdue - deadLetteredCount, 0, peakLostCount);

@@ -35,10 +35,10 @@ final class QueueGrowth {
         }
         depthByTime.headMap(windowStart).clear();
         peakDepth = Math.max(peakDepth, depth);
-        if (growingSince.isEmpty() && changedAtEachStep(1, now)) {
+        if (growingSince.isEmpty() && hasChangedAtEachStep(1, now)) {
             growingSince = OptionalLong.of(windowStart);
             peakDepth = depth;
-        } else if (depth < peakDepth * RECOVERY_FRACTION || changedAtEachStep(-1, now)) {
+        } else if (depth < peakDepth * RECOVERY_FRACTION || hasChangedAtEachStep(-1, now)) {
             // A constant depth is not a recovery, because a full queue also stops growing.
             growingSince = OptionalLong.empty();
         }
@@ -59,7 +59,7 @@ final class QueueGrowth {
     }
 
     /** Returns whether the depth rose (sign 1) or fell (sign -1) in each of the last steps. */
-    private boolean changedAtEachStep(int sign, long now) {
+    private boolean hasChangedAtEachStep(int sign, long now) {
         return LongStream.range(0, STEP_COUNT)
                 .map(step -> now - step * STEP_MICROS)
                 .allMatch(at -> Long.signum(depthAt(at) - depthAt(at - STEP_MICROS)) == sign);

@@ -67,23 +67,23 @@ final class QueueHealth {
         return unfinished.oldest(0).map(UnfinishedKanban.TrackedKanban::flow);
     }
 
-    void recordCount(ReportedDepths.ApiCounts newest, long now) {
+    void recordCount(ReportedDepths.ApiCounts newCounts, long now) {
         if (!isCountCurrent(now)) {
             growth = new QueueGrowth();
             activity.resetIdleTime();
         }
-        if (newest.dequeued() > lastCount.dequeued()) {
+        if (newCounts.dequeued() > lastCount.dequeued()) {
             unfinished.recordDequeued();
         }
         if (Math.abs(now - checkpointAt) >= COUNT_LAG_MICROS) {
             // There can't be more unfinished kanban than the queue holds. The others were dead-lettered or moved.
-            unfinished.forgetBefore(sentCountAtCheckpoint - newest.waiting());
+            unfinished.forgetBefore(sentCountAtCheckpoint - newCounts.waiting());
             sentCountAtCheckpoint = unfinished.sentCount();
             checkpointAt = now;
         }
-        growth.record(newest.waiting(), now);
-        activity.recordCount(newest.waiting(), newest.dequeued(), now);
-        lastCount = newest;
+        growth.record(newCounts.waiting(), now);
+        activity.recordCount(newCounts.waiting(), newCounts.dequeued(), now);
+        lastCount = newCounts;
         countedAt = now;
     }
 

@@ -52,10 +52,10 @@ final class CycleWindow {
     }
 
     /** Adds the tally of one second to the current step. */
-    void add(CycleTally second, long endedAt) {
-        steps.getLast().add(second);
-        elapsedAtFirstCycle = elapsedAtFirstCycle < 0 && second.cycleCount > 0 ? elapsedMicros : elapsedAtFirstCycle;
-        lastLateAt = second.lateCount > 0 ? endedAt : lastLateAt;
+    void add(CycleTally tally, long endedAt) {
+        steps.getLast().add(tally);
+        elapsedAtFirstCycle = elapsedAtFirstCycle < 0 && tally.cycleCount > 0 ? elapsedMicros : elapsedAtFirstCycle;
+        lastLateAt = tally.lateCount > 0 ? endedAt : lastLateAt;
     }
 
     /** Returns whether a delay is the longest of the current step. */
@@ -99,7 +99,7 @@ final class CycleWindow {
                 total.cycleCount,
                 total.lateCount,
                 total.lateCountByCause.entrySet().stream()
-                        .map(cause -> new CauseCount(cause.getKey().apiName(), cause.getValue()))
+                        .map(entry -> new CauseCount(entry.getKey().apiName(), entry.getValue()))
                         .sorted(Comparator.comparingLong(CauseCount::late).reversed())
                         .toList(),
                 total.competingProgram,

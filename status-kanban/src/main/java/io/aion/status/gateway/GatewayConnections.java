@@ -131,13 +131,13 @@ public final class GatewayConnections implements AutoCloseable {
             KanbanSender sender, PublishTarget target, OutboundKanban outbound, Trail trail, long deadlineNanos)
             throws InterruptedException {
         Duration remaining = Duration.ofNanos(Math.max(0, deadlineNanos - System.nanoTime()));
-        Optional<CompletableFuture<Void>> accepted =
+        Optional<CompletableFuture<Void>> maybeConfirm =
                 sender.trySend(target, outbound.kanban(), outbound.unknownFields(), trail, remaining);
-        if (accepted.isEmpty()) {
+        if (maybeConfirm.isEmpty()) {
             throw new KanbanRejectedException("RabbitMQ takes nothing more for " + target.exchange() + " now ("
                     + connectionErrorOr("a full queue or too many unconfirmed kanban before this one") + "); not sent, try again");
         }
-        CompletableFuture<Void> confirm = accepted.get();
+        CompletableFuture<Void> confirm = maybeConfirm.get();
         // Scheduling this timeout is cheap. It does not wake the scheduler's thread, because the periodic tick of
         // GatewayInstances is due earlier on the same scheduler.
         Future<?> timeout = scheduler.schedule(
@@ -156,7 +156,7 @@ public final class GatewayConnections implements AutoCloseable {
             case CompletionException wrapper -> toException(wrapper.getCause());
             case KanbanRefused refused -> refused;
             case KanbanRejectedException rejected -> rejected;
-            case NotConfirmed stopping -> new KanbanRejectedException(String.valueOf(stopping.getMessage()));
+            case NotConfirmed notConfirmed -> new KanbanRejectedException(String.valueOf(notConfirmed.getMessage()));
             case null, default -> new IllegalStateException("sending failed", cause);
         };
     }

@@ -102,7 +102,7 @@ public final class GatewayInstances implements AutoCloseable {
     void endAfterFailure(Instance instance) {
         findSession(instance)
                 .ifPresent(session -> receivers
-                        .of(instance)
+                        .receiversOf(instance)
                         .forEach(receiver -> receiver.whenOpen(stream -> {
                             stream.markClientAwaitingEnd();
                             session.endStream(stream, null);

@@ -38,9 +38,9 @@ final class GrpcStatuses {
             case InvalidKanbanException badKanban -> invalidArgument(badKanban.reason());
             case KanbanRefused refused -> invalidArgument(String.valueOf(refused.getMessage()));
             case KanbanRejectedException rejected -> unavailable(String.valueOf(rejected.getMessage()));
-            case StaticsFullException full -> resourceExhausted(String.valueOf(full.getMessage()));
+            case StaticsFullException storeFull -> resourceExhausted(String.valueOf(storeFull.getMessage()));
             case StaticsUnavailableException redisFailure -> unavailable(String.valueOf(redisFailure.getMessage()));
-            case InterruptedException interrupted -> unavailable("status-kanban is stopping; try again");
+            case InterruptedException interruption -> unavailable("status-kanban is stopping; try again");
             default -> {
                 LOG.error("a call failed in a way that was not foreseen", failure);
                 yield Status.INTERNAL

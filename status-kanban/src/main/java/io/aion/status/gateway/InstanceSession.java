@@ -59,7 +59,7 @@ final class InstanceSession {
     /** Opened on the first send, because many instances only receive. */
     private @Nullable KanbanSender sender;
 
-    private volatile boolean hasReceived;
+    private volatile boolean hasReceivedKanban;
     private final RoundingWarning roundingWarning;
     private volatile long lastUsedNanos = System.nanoTime();
 
@@ -135,8 +135,8 @@ final class InstanceSession {
 
     /** Handles the microservice's terminate request by ending its streams normally. */
     void terminate() {
-        runAndAck(handled -> {
-            streams.values().forEach(this::markFlushed);
+        runLockedThenAck(handled -> {
+            streams.values().forEach(this::recordIfFlushed);
             handled.addAll(ledger.recordTerminate());
         });
         endAllStreams(Status.OK);
@@ -176,8 +176,8 @@ final class InstanceSession {
 
     /** Acknowledges the kanban whose timeout has expired and delivers waiting ones. Called periodically. */
     void tick() {
-        runAndAck(handled -> {
-            streams.values().forEach(this::markFlushed);
+        runLockedThenAck(handled -> {
+            streams.values().forEach(this::recordIfFlushed);
             handled.addAll(ledger.expire(nowMicros()));
             streams.values().forEach(stream -> deliverWaiting(stream, handled));
         });
@@ -192,8 +192,8 @@ final class InstanceSession {
      * Returns whether a kanban from the instance's queue has arrived. If so, the service broker knows the instance,
      * even if {@code services.yml} no longer lists it.
      */
-    boolean hasReceived() {
-        return hasReceived;
+    boolean hasReceivedKanban() {
+        return hasReceivedKanban;
     }
 
     /** Returns whether the instance has no stream and has been unused for longer than the given time. */
@@ -229,9 +229,9 @@ final class InstanceSession {
         if (queued.isEmpty()) {
             return;
         }
-        hasReceived = true;
+        hasReceivedKanban = true;
         roundingWarning.warnIfRounded(delivery);
-        runAndAck(handled -> {
+        runLockedThenAck(handled -> {
             if (!stream.hasEnded()) {
                 stream.waitingDeliveries.add(queued.get());
                 deliverWaiting(stream, handled);
@@ -240,8 +240,8 @@ final class InstanceSession {
     }
 
     private void onReady(ReceiveStream stream) {
-        runAndAck(handled -> {
-            markFlushed(stream);
+        runLockedThenAck(handled -> {
+            recordIfFlushed(stream);
             deliverWaiting(stream, handled);
         });
     }
@@ -263,7 +263,7 @@ final class InstanceSession {
         }
         outcomes.acknowledge(instance, answeredInputs, isLoggedForOther);
         if (isConfirmed) {
-            runAndAck(handled -> streams.values().forEach(stream -> deliverWaiting(stream, handled)));
+            runLockedThenAck(handled -> streams.values().forEach(stream -> deliverWaiting(stream, handled)));
         }
     }
 
@@ -271,7 +271,7 @@ final class InstanceSession {
      * Runs a task under the lock. The task adds to the given list the kanban that count as handled without an output,
      * and this method acknowledges them after releasing the lock.
      */
-    private void runAndAck(Consumer<List<OutstandingKanban<Optional<Delivery>>>> task) {
+    private void runLockedThenAck(Consumer<List<OutstandingKanban<Optional<Delivery>>>> task) {
         List<OutstandingKanban<Optional<Delivery>>> handled = new ArrayList<>();
         synchronized (this) {
             task.accept(handled);
@@ -280,7 +280,7 @@ final class InstanceSession {
         outcomes.acknowledge(instance, handled, true);
     }
 
-    private void markFlushed(ReceiveStream stream) {
+    private void recordIfFlushed(ReceiveStream stream) {
         if (!stream.hasEnded() && stream.isFlushed()) {
             ledger.recordFlush(stream.id);
         }

@@ -91,7 +91,7 @@ public final class KanbanGrpcService extends KanbanGrpc.KanbanImplBase implement
     @Override
     public void receiveStaticKanban(Topic request, StreamObserver<StaticKanban> observer) {
         try {
-            String topic = validTopicName(request);
+            String topic = requireValidName(request);
             new StaticStream(staticTopics.subscribe(topic, StaticStore.START_ID), (ServerCallStreamObserver<StaticKanban>)
                             observer)
                     .start(topic);
@@ -106,7 +106,7 @@ public final class KanbanGrpcService extends KanbanGrpc.KanbanImplBase implement
             if (!request.hasMessage()) {
                 throw GrpcStatuses.invalidArgument("the request has no message: nothing to keep");
             }
-            String topic = validTopicName(request.getTopic());
+            String topic = requireValidName(request.getTopic());
             staticStore.add(topic, KanbanCodec.fromProto(request.getMessage(), KanbanLimits.GRPC));
             staticTopics.notifyAdded(topic);
         });
@@ -114,10 +114,10 @@ public final class KanbanGrpcService extends KanbanGrpc.KanbanImplBase implement
 
     @Override
     public void deleteStaticKanban(DeleteStaticRequest request, StreamObserver<Response> observer) {
-        runUnary(observer, () -> staticStore.delete(validTopicName(request.getTopic()), request.getId()));
+        runUnary(observer, () -> staticStore.delete(requireValidName(request.getTopic()), request.getId()));
     }
 
-    private static String validTopicName(Topic topic) {
+    private static String requireValidName(Topic topic) {
         String name = topic.getName();
         if (name.isEmpty() || name.getBytes(StandardCharsets.UTF_8).length > MAX_TOPIC_BYTES) {
             throw GrpcStatuses.invalidArgument("a topic's name has 1 to " + MAX_TOPIC_BYTES + " bytes");

@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 final class KanbanOutcomes {
 
-    private final CrashCounts crashes;
+    private final CrashCounts crashCounts;
     private final int maxAttempts;
     private final int maxMessageBytes;
     private final MonotonicMicros clock;
@@ -26,7 +26,7 @@ final class KanbanOutcomes {
 
     KanbanOutcomes(GatewaySettings settings, MonotonicMicros clock, HandledListener listener) {
         maxAttempts = Math.max(CrashCounts.MIN_ATTEMPTS, settings.maxAttempts());
-        crashes = new CrashCounts(maxAttempts);
+        crashCounts = new CrashCounts(maxAttempts);
         maxMessageBytes = settings.maxMessageBytes();
         this.clock = clock;
         this.listener = listener;
@@ -34,7 +34,7 @@ final class KanbanOutcomes {
 
     /** Converts a delivery to its gRPC message. Returns empty if the kanban was dead-lettered instead. */
     Optional<QueuedDelivery> prepareOrDeadLetter(Instance instance, Delivery delivery) {
-        if (crashes.shouldDeadLetter(instance, delivery)) {
+        if (crashCounts.shouldDeadLetter(instance, delivery)) {
             delivery.deadLetter("its microservice went away " + maxAttempts + " times before it had handled this kanban");
             return Optional.empty();
         }
@@ -52,7 +52,7 @@ final class KanbanOutcomes {
             return Optional.empty();
         }
         return Optional.of(new QueuedDelivery(
-                delivery, new WeakReference<>(message), bytes, crashes.isSuspect(instance, delivery)));
+                delivery, new WeakReference<>(message), bytes, crashCounts.isSuspect(instance, delivery)));
     }
 
     /**
@@ -64,12 +64,12 @@ final class KanbanOutcomes {
     void acknowledge(Instance instance, List<OutstandingKanban<Optional<Delivery>>> handled, boolean isMissingFromLog) {
         for (OutstandingKanban<Optional<Delivery>> kanban : handled) {
             // A kanban that the gateway created itself has no delivery to acknowledge.
-            if (kanban.item.orElse(null) instanceof Delivery delivery) {
-                crashes.recordHandled(instance, delivery);
+            if (kanban.attachment.orElse(null) instanceof Delivery delivery) {
+                crashCounts.recordHandled(instance, delivery);
                 delivery.acknowledge();
                 if (isMissingFromLog) {
                     listener.onHandledWithoutOutput(
-                            instance, kanban.trail.id(), kanban.trail.flow(), clock.toWallTime(kanban.written));
+                            instance, kanban.trail.id(), kanban.trail.flow(), clock.toWallTime(kanban.writtenAt));
                 }
             }
         }
@@ -80,8 +80,8 @@ final class KanbanOutcomes {
      * sent, because the client may have read it and crashed before that report.
      */
     void recordDisconnect(Instance instance, List<OutstandingKanban<Optional<Delivery>>> requeued) {
-        crashes.recordDisconnect(
+        crashCounts.recordDisconnect(
                 instance,
-                requeued.stream().flatMap(kanban -> kanban.item.stream()).toList());
+                requeued.stream().flatMap(kanban -> kanban.attachment.stream()).toList());
     }
 }

@@ -56,7 +56,7 @@ public final class OutputDispatcher {
             instances.endAfterFailure(TerminateKanban.instanceToTerminate(kanban, sender));
             return COMPLETED;
         }
-        PublishTarget target = target(sender, kanban);
+        PublishTarget target = routingTarget(sender, kanban);
         OutboundKanban outbound = new OutboundKanban(kanban, UnknownFields.of(message));
         if (isKnownSender(sender)) {
             return instances
@@ -86,7 +86,7 @@ public final class OutputDispatcher {
      * Returns the routing target. As in aion-core (this project's predecessor), a kanban goes to the device that it
      * names if {@code services.yml} lists that device, and is routed locally otherwise.
      */
-    private PublishTarget target(Instance sender, Kanban kanban) {
+    private PublishTarget routingTarget(Instance sender, Kanban kanban) {
         String key = kanban.routingConnectionKey();
         String device = kanban.nextDeviceName();
         boolean isLocal = device.isEmpty()
@@ -106,7 +106,7 @@ public final class OutputDispatcher {
      */
     private boolean isKnownSender(Instance sender) {
         // An instance that gets kanban from its queue is known, even if services.yml no longer lists it.
-        if (instances.findSession(sender).filter(InstanceSession::hasReceived).isPresent()) {
+        if (instances.findSession(sender).filter(InstanceSession::hasReceivedKanban).isPresent()) {
             return true;
         }
         Optional<Microservice> service = services.current().microservice(sender.service());

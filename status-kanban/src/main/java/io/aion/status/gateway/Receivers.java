@@ -48,8 +48,8 @@ final class Receivers {
         });
     }
 
-    List<Receiver> of(Instance instance) {
-        return of(instance.service())
+    List<Receiver> receiversOf(Instance instance) {
+        return receiversOf(instance.service())
                 .filter(receiver -> receiver.instance().equals(instance))
                 .toList();
     }
@@ -70,16 +70,16 @@ final class Receivers {
                 || byService.getOrDefault(claimed.service(), List.of()).size() < 2) {
             return claimed;
         }
-        List<Instance> atAddress = of(claimed.service())
+        List<Instance> instancesAtAddress = receiversOf(claimed.service())
                 .filter(receiver -> receiver.clientAddress().equals(clientAddress))
                 .map(Receiver::instance)
                 .distinct()
                 .toList();
-        boolean isClaimedElsewhere = !atAddress.contains(claimed) && !of(claimed).isEmpty();
-        return isClaimedElsewhere && atAddress.size() == 1 ? atAddress.getFirst() : claimed;
+        boolean claimedReceivesElsewhere = !instancesAtAddress.contains(claimed) && !receiversOf(claimed).isEmpty();
+        return claimedReceivesElsewhere && instancesAtAddress.size() == 1 ? instancesAtAddress.getFirst() : claimed;
     }
 
-    private Stream<Receiver> of(String service) {
+    private Stream<Receiver> receiversOf(String service) {
         return byService.getOrDefault(service, List.of()).stream();
     }
 }

@@ -29,7 +29,7 @@ public final class BestCycleStore {
      * @param source whether the result is that of a source instead of a receiver
      * @param onTime the percentage of cycles that were on time
      */
-    public record Kept(boolean source, double cycleMs, double onTime) {}
+    public record BestCycle(boolean source, double cycleMs, double onTime) {}
 
     private final HashOperations<String, String, String> redis;
     private final String key;
@@ -49,10 +49,10 @@ public final class BestCycleStore {
      *
      * @throws org.springframework.dao.DataAccessException if Redis is unreachable
      */
-    public List<Kept> all() {
+    public List<BestCycle> all() {
         return redis.values(key).stream()
                 .map(BestCycleStore::parse)
-                .sorted(Comparator.comparingDouble(Kept::cycleMs))
+                .sorted(Comparator.comparingDouble(BestCycle::cycleMs))
                 .toList();
     }
 
@@ -67,13 +67,13 @@ public final class BestCycleStore {
             String stored = redis.get(key, field);
             // Store a new cycle length if there is space, and a known one if its result has improved.
             if (stored == null ? redis.size(key) < MAX_RESULTS : parse(stored).onTime() < state.onTime()) {
-                Kept best = new Kept(state.source(), state.cycleMs(), state.onTime());
+                BestCycle best = new BestCycle(state.source(), state.cycleMs(), state.onTime());
                 redis.put(key, field, JsonMapper.shared().writeValueAsString(best));
             }
         }
     }
 
-    private static Kept parse(String json) {
-        return JsonMapper.shared().readValue(json, Kept.class);
+    private static BestCycle parse(String json) {
+        return JsonMapper.shared().readValue(json, BestCycle.class);
     }
 }

@@ -100,23 +100,23 @@ public final class BoardHistory implements AutoCloseable {
         }
     }
 
-    private synchronized void add(HistoryPeriod part) {
-        if (unwrittenPeriod != null && unwrittenPeriod.index() != part.index()) {
+    private synchronized void add(HistoryPeriod partialPeriod) {
+        if (unwrittenPeriod != null && unwrittenPeriod.index() != partialPeriod.index()) {
             flush();
         }
-        unwrittenPeriod = unwrittenPeriod == null ? part : unwrittenPeriod.followedBy(part);
+        unwrittenPeriod = unwrittenPeriod == null ? partialPeriod : unwrittenPeriod.followedBy(partialPeriod);
     }
 
     private synchronized void flush() {
-        HistoryPeriod part = unwrittenPeriod;
-        if (part == null) {
+        HistoryPeriod partialPeriod = unwrittenPeriod;
+        if (partialPeriod == null) {
             return;
         }
         unwrittenPeriod = null;
-        String field = Integer.toString(Math.floorMod(part.index(), HistoryPeriod.PERIODS_PER_DAY));
+        String field = Integer.toString(Math.floorMod(partialPeriod.index(), HistoryPeriod.PERIODS_PER_DAY));
         String stored = redis.get(key, field);
         // The stored value may be from an earlier day, in which case followedBy() discards it.
-        HistoryPeriod merged = stored == null ? part : parse(stored).followedBy(part);
+        HistoryPeriod merged = stored == null ? partialPeriod : parse(stored).followedBy(partialPeriod);
         redis.put(key, field, JsonMapper.shared().writeValueAsString(merged));
     }
 

@@ -36,7 +36,7 @@ public record LastDay(String from, int periodSeconds, List<Boolean> watched, Lis
      */
     static LastDay of(Collection<HistoryPeriod> periods, Instant now, Predicate<String> serviceFilter) {
         long firstIndex = HistoryPeriod.indexOf(now) - HistoryPeriod.PERIODS_PER_DAY + 1;
-        List<Boolean> watched = filledDay(false);
+        List<Boolean> watched = dayFilledWith(false);
         Map<String, ServiceDay> services = new TreeMap<>();
         for (HistoryPeriod period : periods) {
             if (period.index() < firstIndex || period.index() >= firstIndex + HistoryPeriod.PERIODS_PER_DAY) {
@@ -47,7 +47,7 @@ public record LastDay(String from, int periodSeconds, List<Boolean> watched, Lis
             for (Map.Entry<String, Activity> entry : period.services().entrySet()) {
                 if (serviceFilter.test(entry.getKey())) {
                     ServiceDay day = services.computeIfAbsent(
-                            entry.getKey(), name -> new ServiceDay(name, filledDay(0.0), filledDay(0.0), filledDay(0L)));
+                            entry.getKey(), name -> new ServiceDay(name, dayFilledWith(0.0), dayFilledWith(0.0), dayFilledWith(0L)));
                     day.handled().set(slot, ratePerSecond(entry.getValue().handled(), period));
                     day.finished().set(slot, ratePerSecond(entry.getValue().finished(), period));
                     day.waiting().set(slot, entry.getValue().waiting());
@@ -61,7 +61,7 @@ public record LastDay(String from, int periodSeconds, List<Boolean> watched, Lis
                 List.copyOf(services.values()));
     }
 
-    private static <T> List<T> filledDay(T value) {
+    private static <T> List<T> dayFilledWith(T value) {
         return new ArrayList<>(Collections.nCopies(HistoryPeriod.PERIODS_PER_DAY, value));
     }
 

@@ -47,15 +47,15 @@ public final class CoverageWatch {
      * @param version the rule's senders and the modification times of their tag lists. The lists are reloaded when it
      *     changes
      */
-    private record CachedRanges(List<Object> version, TagRanges tags) {}
+    private record CachedRanges(List<Object> version, TagRanges ranges) {}
 
     private final Map<String, CachedRanges> rangesByRule = new HashMap<>();
     private final RuleHost ruleHost;
     private final ServicesView services;
     private final Clock clock;
-    private final Map<String, Long> uncheckedSince = new HashMap<>();
+    private final Map<String, Long> uncheckedSinceMillis = new HashMap<>();
     private Map<String, Coverage> coverageByRule = Map.of();
-    private long computedAt;
+    private long computedAtMillis;
 
     public CoverageWatch(RuleHost ruleHost, ServicesView services, Clock clock) {
         this.ruleHost = ruleHost;
@@ -68,13 +68,13 @@ public final class CoverageWatch {
      * nothing.
      */
     public synchronized Map<String, Coverage> current() {
-        if (Math.abs(clock.millis() - computedAt) >= CACHE_TTL_MILLIS) {
-            computedAt = clock.millis();
+        if (Math.abs(clock.millis() - computedAtMillis) >= CACHE_TTL_MILLIS) {
+            computedAtMillis = clock.millis();
             coverageByRule = new TreeMap<>(services.current().microservices().values().stream()
                     .filter(service -> LimitsFile.configuredPath(service).isPresent())
                     .collect(Collectors.toMap(Microservice::name, this::computeCoverage)));
             rangesByRule.keySet().retainAll(coverageByRule.keySet());
-            uncheckedSince.keySet().retainAll(coverageByRule.keySet());
+            uncheckedSinceMillis.keySet().retainAll(coverageByRule.keySet());
         }
         return coverageByRule;
     }
@@ -98,9 +98,9 @@ public final class CoverageWatch {
                     .limit(3)
                     .map(Coverage.BlindSpot::text)
                     .collect(Collectors.joining(". "));
-            long uncheckedMillis = nowMillis - uncheckedSince.computeIfAbsent(rule, _ -> nowMillis);
+            long uncheckedMillis = nowMillis - uncheckedSinceMillis.computeIfAbsent(rule, _ -> nowMillis);
             if (summary.isEmpty()) {
-                uncheckedSince.remove(rule);
+                uncheckedSinceMillis.remove(rule);
             } else if (uncheckedMillis >= REPORT_AFTER_MILLIS && !stuckServices.contains(rule)) {
                 // The service broker polls only the list of stuck queues. So report the problem there, as an outage of
                 // instance 1 with no queue figures.
@@ -138,7 +138,7 @@ public final class CoverageWatch {
                 .toList();
         List<String> expectedMachines = new SourceGraph(services.current())
                 .expectedMachines(rule, reader -> LimitsReader.readMachineNames(ruleHost.servicesDir(), reader));
-        return Coverage.of(ruleHost.limits(rule.name()), readings, expectedMachines, tagRanges(rule)::unreachableSides, computedAt);
+        return Coverage.of(ruleHost.limits(rule.name()), readings, expectedMachines, tagRanges(rule)::unreachableSides, computedAtMillis);
     }
 
     private TagRanges tagRanges(Microservice rule) {
@@ -152,6 +152,6 @@ public final class CoverageWatch {
                         (_, cached) -> cached != null && cached.version().equals(version)
                                 ? cached
                                 : new CachedRanges(version, TagRanges.of(ruleHost.servicesDir(), services.current(), rule)))
-                .tags();
+                .ranges();
     }
 }

@@ -62,15 +62,15 @@ final class LeftoverWatch {
     private final Set<Instance> drainedInstances = new HashSet<>();
 
     /** The {@link System#nanoTime()} deadline of each detour that has not appeared yet. */
-    private final Map<String, Long> expectedDetours = new HashMap<>();
+    private final Map<String, Long> detourDeadlines = new HashMap<>();
 
     /** The {@link System#nanoTime()} since which each detour has been non-empty. */
-    private final Map<String, Long> nonEmptySince = new ConcurrentHashMap<>();
+    private final Map<String, Long> nonEmptySinceNanos = new ConcurrentHashMap<>();
 
     // Both map the name of a queue to the microservice that will receive its kanban.
     private volatile Map<String, String> detours = Map.of();
     private volatile Map<String, String> spillQueues = Map.of();
-    private boolean started;
+    private boolean hasAppliedFile;
 
     /**
      * Creates the watcher.
@@ -93,17 +93,17 @@ final class LeftoverWatch {
         drainedInstances.retainAll(leftovers.removedRules().keySet());
         // After a change, the new detours may not exist yet, so wait for them to appear. For the hold queue,
         // expectHold() does that. At startup, check instead which removed rules still have a queue.
-        if (started) {
+        if (hasAppliedFile) {
             leftovers.detours().keySet().stream()
                     .filter(queue -> !detours.containsKey(queue) && !queue.equals(Names.HOLD_QUEUE))
-                    .forEach(queue -> expectedDetours.put(queue, System.nanoTime() + DETOUR_CREATE_TIMEOUT.toNanos()));
+                    .forEach(queue -> detourDeadlines.put(queue, System.nanoTime() + DETOUR_CREATE_TIMEOUT.toNanos()));
         } else if (!leftovers.removedRules().isEmpty()) {
             queueProber.get().awaitChannel(CONNECT_TIMEOUT);
             // No rule is running yet, so none counts as idle.
             poll(_ -> false);
         }
         detours = leftovers.detours();
-        started = true;
+        hasAppliedFile = true;
     }
 
     /**
@@ -112,7 +112,7 @@ final class LeftoverWatch {
      */
     void expectHold() {
         leftovers.expectHold();
-        expectedDetours.put(Names.HOLD_QUEUE, System.nanoTime() + DETOUR_CREATE_TIMEOUT.toNanos());
+        detourDeadlines.put(Names.HOLD_QUEUE, System.nanoTime() + DETOUR_CREATE_TIMEOUT.toNanos());
     }
 
     /** Returns the current {@code services.yml}, including the renames of earlier revisions. */
@@ -146,7 +146,7 @@ final class LeftoverWatch {
         return detours.entrySet().stream()
                 .filter(detour -> rule.has(Trait.RAISES_ALARMS) && rule.isReachableFrom(detour.getValue()))
                 .map(Map.Entry::getKey)
-                .filter(queue -> now - nonEmptySince.getOrDefault(queue, now) > MOVE_TIMEOUT.toNanos())
+                .filter(queue -> now - nonEmptySinceNanos.getOrDefault(queue, now) > MOVE_TIMEOUT.toNanos())
                 .findAny()
                 .map(queue -> RuleTrouble.of(
                         rule.instance(),
@@ -200,21 +200,21 @@ final class LeftoverWatch {
 
     /** Forgets the detours that are gone or never appeared, and tracks since when the others have been non-empty. */
     private void pollDetours() {
-        expectedDetours.values().removeIf(deadline -> deadline - System.nanoTime() < 0);
+        detourDeadlines.values().removeIf(deadline -> deadline - System.nanoTime() < 0);
         for (String queue : leftovers.detours().keySet()) {
             QueueProber.QueueState state = queueProber.get().probe(queue);
-            if (state == QueueProber.QueueState.MISSING && !expectedDetours.containsKey(queue)) {
+            if (state == QueueProber.QueueState.MISSING && !detourDeadlines.containsKey(queue)) {
                 leftovers.forget(queue);
             } else if (state != QueueProber.QueueState.MISSING && state != QueueProber.QueueState.UNKNOWN) {
-                expectedDetours.remove(queue);
+                detourDeadlines.remove(queue);
             }
             if (state == QueueProber.QueueState.WAITING) {
-                nonEmptySince.putIfAbsent(queue, System.nanoTime());
+                nonEmptySinceNanos.putIfAbsent(queue, System.nanoTime());
             } else if (state != QueueProber.QueueState.UNKNOWN) {
-                nonEmptySince.remove(queue);
+                nonEmptySinceNanos.remove(queue);
             }
         }
         detours = leftovers.detours();
-        nonEmptySince.keySet().retainAll(detours.keySet());
+        nonEmptySinceNanos.keySet().retainAll(detours.keySet());
     }
 }

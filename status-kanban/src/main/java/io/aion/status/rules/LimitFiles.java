@@ -88,20 +88,20 @@ final class LimitFiles {
         return rule.readyMade().settings().getOrDefault("limits", "").toString();
     }
 
-    private LoadedLimits load(String fileName, LimitTable previous, int completeLines) {
+    private LoadedLimits load(String fileName, LimitTable previous, int previousCompleteLines) {
         String fingerprint = fingerprint(fileName);
         LimitsFile file = LimitsReader.read(servicesDir, fileName);
-        file.checkTruncation(completeLines);
+        file.checkTruncation(previousCompleteLines);
         if (file.errors().isEmpty()) {
             LOG.info("{} is in effect", fileName);
             return new LoadedLimits(fingerprint, file.limits(), file.completeLineCount(), "");
         }
         // Use the valid rows of a faulty file only if there is no earlier version without errors.
-        boolean keepsPrevious = previous.isComplete() || file.limits().byMachine().isEmpty();
+        boolean shouldKeepPrevious = previous.isComplete() || file.limits().byMachine().isEmpty();
         String error = file.errors().getFirst() + "; "
                 + (previous.isComplete() ? "the limits from before stay in effect" : "only rows that are right count");
         LOG.error("{}", error);
-        return new LoadedLimits(fingerprint, keepsPrevious ? previous : file.limits(), completeLines, error);
+        return new LoadedLimits(fingerprint, shouldKeepPrevious ? previous : file.limits(), previousCompleteLines, error);
     }
 
     /** Returns a string that changes whenever the file does, or an empty string if the file can't be accessed. */

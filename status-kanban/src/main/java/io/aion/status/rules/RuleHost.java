@@ -140,12 +140,12 @@ public final class RuleHost implements AutoCloseable {
         initialized = !services.isLoaded();
         services.onChange(_ -> {
             if (running && services.isLoaded()) {
-                executor.execute(loggingErrors(this::applyFile));
+                executor.execute(withErrorLogging(this::applyFile));
             }
         });
-        executor.scheduleWithFixedDelay(loggingErrors(this::pollLeftovers), 1, 1, TimeUnit.SECONDS);
-        executor.scheduleWithFixedDelay(loggingErrors(this::reloadLimits), 1, 1, TimeUnit.SECONDS);
-        executor.scheduleWithFixedDelay(loggingErrors(() -> ageUnusedStates(runningInstances(), 1)), 1, 1, TimeUnit.HOURS);
+        executor.scheduleWithFixedDelay(withErrorLogging(this::pollLeftovers), 1, 1, TimeUnit.SECONDS);
+        executor.scheduleWithFixedDelay(withErrorLogging(this::reloadLimits), 1, 1, TimeUnit.SECONDS);
+        executor.scheduleWithFixedDelay(withErrorLogging(() -> ageUnusedStates(runningInstances(), 1)), 1, 1, TimeUnit.HOURS);
     }
 
     /**
@@ -362,7 +362,7 @@ public final class RuleHost implements AutoCloseable {
     }
 
     /** Wraps a task to log its exceptions. The executor would swallow them and never run the task again. */
-    private static Runnable loggingErrors(Runnable task) {
+    private static Runnable withErrorLogging(Runnable task) {
         return () -> {
             try {
                 task.run();

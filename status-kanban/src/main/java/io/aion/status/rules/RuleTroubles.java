@@ -30,11 +30,11 @@ public record RuleTroubles(
      */
     public List<RuleTrouble> all() {
         Set<Instance> blockedInstances = new HashSet<>();
-        ownTroubles.forEach(item -> blockedInstances.add(item.instance()));
-        stuckQueues.forEach(item -> blockedInstances.add(new Instance(item.service(), item.number())));
+        ownTroubles.forEach(trouble -> blockedInstances.add(trouble.instance()));
+        stuckQueues.forEach(queue -> blockedInstances.add(new Instance(queue.service(), queue.number())));
         return rules.stream()
                 .flatMap(rule -> ownTroubles.stream()
-                        .filter(item -> item.instance().equals(rule.instance()))
+                        .filter(trouble -> trouble.instance().equals(rule.instance()))
                         .findAny()
                         .or(() -> findUpstreamTrouble(rule, blockedInstances))
                         .stream())
@@ -48,21 +48,21 @@ public record RuleTroubles(
      */
     public List<StuckQueue> asStuckQueues() {
         Map<Instance, StuckQueue> all = new LinkedHashMap<>();
-        stuckQueues.forEach(item -> all.put(new Instance(item.service(), item.number()), item));
+        stuckQueues.forEach(queue -> all.put(new Instance(queue.service(), queue.number()), queue));
         ownTroubles.stream()
-                .filter(item -> item.cause() != RuleTrouble.Cause.NO_QUEUE)
-                .forEach(item -> all.put(
-                        item.instance(),
+                .filter(trouble -> trouble.cause() != RuleTrouble.Cause.NO_QUEUE)
+                .forEach(trouble -> all.put(
+                        trouble.instance(),
                         new StuckQueue(
-                                item.service(),
-                                item.number(),
-                                durationMillis(item),
+                                trouble.service(),
+                                trouble.number(),
+                                durationMillis(trouble),
                                 0,
                                 0,
                                 0,
                                 "",
                                 "",
-                                StuckQueue.CANNOT_JUDGE_PREFIX + item.text())));
+                                StuckQueue.CANNOT_JUDGE_PREFIX + trouble.text())));
         return List.copyOf(all.values());
     }
 

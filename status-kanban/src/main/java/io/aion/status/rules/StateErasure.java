@@ -33,7 +33,7 @@ public final class StateErasure {
         if (span == null) {
             // The request names a person.
             ErasureCriteria.ItemMatcher matcher = request.new ItemMatcher();
-            return (metadata, time) -> matcher.matchesKanban(metadata, ruleName, Instant.ofEpochMilli(time));
+            return (metadata, timeMillis) -> matcher.matchesKanban(metadata, ruleName, Instant.ofEpochMilli(timeMillis));
         }
         // The state does not record which microservice sent a value. So erase a value only if it has one of the fields
         // that the span's microservice lists under personalData. Other values in the time range, such as a recipe,
@@ -43,12 +43,12 @@ public final class StateErasure {
                 .map(PersonalData::metadata)
                 .orElse(List.of());
         // If the span names this rule itself and no fields are listed, erase everything in the time range.
-        boolean erasesAll = personalFields.isEmpty() && ruleName.equals(span.service());
+        boolean shouldEraseAll = personalFields.isEmpty() && ruleName.equals(span.service());
         // The senders of a removed rule are no longer known, so assume that it is affected.
         boolean isAffected = file.microservice(ruleName).isEmpty()
                 || RuleGroupPlanner.upstreamOf(file, ruleName).contains(span.service());
-        return (metadata, time) -> isAffected
-                && span.contains(Instant.ofEpochMilli(time))
-                && (erasesAll || Person.anyFieldMatches(metadata, personalFields, _ -> true));
+        return (metadata, timeMillis) -> isAffected
+                && span.contains(Instant.ofEpochMilli(timeMillis))
+                && (shouldEraseAll || Person.anyFieldMatches(metadata, personalFields, _ -> true));
     }
 }

@@ -115,7 +115,7 @@ public final class StaticStore {
     public String add(String topic, Kanban kanban) {
         KanbanCodec.checkGrpcNesting(kanban);
         String body = toJson(kanban);
-        String result = execute(() -> redis.execute(
+        String reply = execute(() -> redis.execute(
                 ADD_SCRIPT,
                 scriptKeys(topic),
                 topic,
@@ -123,7 +123,7 @@ public final class StaticStore {
                 Integer.toString(limits.maxTopics()),
                 Integer.toString(limits.maxEntries()),
                 Long.toString(limits.maxBytes())));
-        return switch (result) {
+        return switch (reply) {
             case "topics" ->
                 throw new StaticsFullException("there are " + limits.maxTopics()
                         + " topics with static kanban, as many as aion.status-kanban.static-kanban.max-topics allows;"
@@ -135,7 +135,7 @@ public final class StaticStore {
             case "bytes" ->
                 throw new StaticsFullException("static kanban may have " + limits.maxBytes() + " bytes together"
                         + " (aion.status-kanban.static-kanban.max-bytes); delete what nobody needs");
-            default -> result;
+            default -> reply;
         };
     }
 
@@ -184,7 +184,7 @@ public final class StaticStore {
     Set<String> awaitNewEntries(Map<String, String> lastIdByTopic, Duration timeout) {
         @SuppressWarnings("unchecked") // Java has no arrays of generic types.
         StreamOffset<String>[] streams = lastIdByTopic.entrySet().stream()
-                .map(lastId -> StreamOffset.create(streamKey(lastId.getKey()), ReadOffset.from(lastId.getValue())))
+                .map(topicEntry -> StreamOffset.create(streamKey(topicEntry.getKey()), ReadOffset.from(topicEntry.getValue())))
                 .toArray(StreamOffset[]::new);
         StreamReadOptions options =
                 StreamReadOptions.empty().count(1).block(Duration.ofMillis(Math.max(1, timeout.toMillis())));

@@ -40,7 +40,7 @@ public final class StaticTopics implements AutoCloseable {
         this.store = store;
         this.maxSubscribers = maxSubscribers;
         this.recheckInterval = recheckInterval;
-        watcher = Thread.ofVirtual().name("static-kanban").unstarted(this::watch);
+        watcher = Thread.ofVirtual().name("static-kanban").unstarted(this::watchTopics);
     }
 
     /** Starts watching for new entries. */
@@ -83,7 +83,7 @@ public final class StaticTopics implements AutoCloseable {
         watcher.interrupt();
     }
 
-    private void watch() {
+    private void watchTopics() {
         Map<String, String> lastIds = new HashMap<>();
         try {
             while (true) {
@@ -144,7 +144,7 @@ public final class StaticTopics implements AutoCloseable {
         private final TopicState state;
         private String afterId;
         private boolean hasReadOnce;
-        private boolean ended;
+        private boolean isUnsubscribed;
 
         private Subscription(String topic, TopicState state, String afterId) {
             this.topic = topic;
@@ -175,17 +175,17 @@ public final class StaticTopics implements AutoCloseable {
         /** Returns whether the subscription is closed or the service is stopping. */
         public boolean isClosed() {
             synchronized (StaticTopics.this) {
-                return closed || ended;
+                return closed || isUnsubscribed;
             }
         }
 
         @Override
         public void close() {
             synchronized (StaticTopics.this) {
-                if (ended) {
+                if (isUnsubscribed) {
                     return;
                 }
-                ended = true;
+                isUnsubscribed = true;
                 subscriberCount--;
                 if (--state.subscriberCount == 0) {
                     topics.remove(topic);

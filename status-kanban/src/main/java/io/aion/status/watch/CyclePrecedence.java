@@ -59,7 +59,7 @@ public final class CyclePrecedence {
         Set<String> currentThreads = new HashSet<>();
         cyclePids.forEach(pid -> setSlices(pid, CYCLE_SLICE_NANOS, _ -> true, currentThreads));
         setSlices(OWN_PID, BACKGROUND_SLICE_NANOS, thread -> !carriesKanban(ProcFs.threadName(thread)), currentThreads);
-        pidIn(databasePidFile).ifPresent(pid -> setSlices(pid, BACKGROUND_SLICE_NANOS, _ -> true, currentThreads));
+        readLivePid(databasePidFile).ifPresent(pid -> setSlices(pid, BACKGROUND_SLICE_NANOS, _ -> true, currentThreads));
         restoreAllExcept(currentThreads);
         prioritizeRabbitmq(cyclePids.stream().anyMatch(pid -> ProcFs.realTimePriority(pid) > 0));
     }
@@ -75,14 +75,14 @@ public final class CyclePrecedence {
      * names.
      */
     private void prioritizeRabbitmq(boolean isRealTime) {
-        pidIn(rabbitmqPidFile).map(ProcFs::children).orElse(List.of()).stream()
+        readLivePid(rabbitmqPidFile).map(ProcFs::children).orElse(List.of()).stream()
                 // Select only the processes whose priority must change. Priority 0 means normal scheduling.
                 .filter(pid -> ProcFs.realTimePriority(pid) == (isRealTime ? 0 : RABBITMQ_PRIORITY))
                 .flatMap(pid -> ProcFs.threadIds(pid).stream())
                 .forEach(thread -> TimeSlices.setPriority(thread, isRealTime ? RABBITMQ_PRIORITY : 0));
     }
 
-    private static Optional<String> pidIn(String file) {
+    private static Optional<String> readLivePid(String file) {
         return file.isEmpty() ? Optional.empty() : ProcFs.livePidIn(Path.of(file));
     }
 

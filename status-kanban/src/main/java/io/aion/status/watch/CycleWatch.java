@@ -52,10 +52,10 @@ public final class CycleWatch implements AutoCloseable {
     private @Nullable ClockReading lastReading;
 
     /**
-     * A reading of the wall clock and the monotonic clock, in microseconds. {@code uncertainty} is the maximum time between
+     * A reading of the wall clock and the monotonic clock, in microseconds. {@code uncertaintyMicros} is the maximum time between
      * the two reads.
      */
-    private record ClockReading(long wall, long monotonic, long uncertainty) {}
+    private record ClockReading(long wallMicros, long monotonicMicros, long uncertaintyMicros) {}
 
     /**
      * Creates the watcher.
@@ -104,14 +104,14 @@ public final class CycleWatch implements AutoCloseable {
             ClockReading now = readClocks();
             ClockReading previous = lastReading == null ? now : lastReading;
             lastReading = now;
-            long elapsed = now.monotonic() - previous.monotonic();
-            long jump = now.wall() - previous.wall() - elapsed;
-            if (Math.abs(jump) > MAX_DRIFT_MICROS + now.uncertainty() + previous.uncertainty()) {
-                LOG.warn("the clock jumped by {} ms; the cycles of the last seconds are not counted", jump / 1_000);
+            long elapsedMicros = now.monotonicMicros() - previous.monotonicMicros();
+            long jumpMicros = now.wallMicros() - previous.wallMicros() - elapsedMicros;
+            if (Math.abs(jumpMicros) > MAX_DRIFT_MICROS + now.uncertaintyMicros() + previous.uncertaintyMicros()) {
+                LOG.warn("the clock jumped by {} ms; the cycles of the last seconds are not counted", jumpMicros / 1_000);
                 board.recordClockJump();
             }
-            boolean findCompetitor = states.stream().anyMatch(this::isShortOfCpu);
-            board.tick(now.wall(), elapsed, isReadingLog.getAsBoolean(), processes.sample(instances, findCompetitor));
+            boolean shouldFindCompetitor = states.stream().anyMatch(this::isShortOfCpu);
+            board.tick(now.wallMicros(), elapsedMicros, isReadingLog.getAsBoolean(), processes.sample(instances, shouldFindCompetitor));
             if (!shortCycleServices.isEmpty()) {
                 precedence.apply(processes.pidsOf(shortCycleServices));
             }
@@ -130,8 +130,8 @@ public final class CycleWatch implements AutoCloseable {
 
     private ClockReading readClocks() {
         long startNanos = System.nanoTime();
-        long wall = Micros.now(clock);
-        return new ClockReading(wall, startNanos / 1_000, (System.nanoTime() - startNanos) / 1_000);
+        long wallMicros = Micros.now(clock);
+        return new ClockReading(wallMicros, startNanos / 1_000, (System.nanoTime() - startNanos) / 1_000);
     }
 
     @Override

@@ -112,7 +112,7 @@ public final class DepthWatch implements AutoCloseable {
             if (!hasStats) {
                 board.updateDepths(Optional.empty());
             } else if (isPollDue || board.isViewed()) {
-                board.updateDepths(Optional.of(depths(board.isViewed() ? queryReadyCounts() : Map.of())));
+                board.updateDepths(Optional.of(collectDepths(board.isViewed() ? queryReadyCounts() : Map.of())));
             }
         } catch (RuntimeException e) {
             LOG.error("looking at the queues failed; the next look tries again", e);
@@ -157,7 +157,7 @@ public final class DepthWatch implements AutoCloseable {
      * Returns the depths of all instance queues, including those of instances that are no longer in
      * {@code services.yml}.
      */
-    private ReportedDepths depths(Map<Instance, Long> readyCounts) {
+    private ReportedDepths collectDepths(Map<Instance, Long> readyCounts) {
         // waitingCounts prefers the exact ready counts. polledCounts uses only the last poll of the management API.
         Map<Instance, Long> waitingCounts = new HashMap<>();
         Map<Instance, ReportedDepths.ApiCounts> polledCounts = new HashMap<>();

@@ -33,7 +33,7 @@ public final class InstanceProcesses {
 
     private record BusyProcess(String pid, String name, long cpuMicros) {}
 
-    private final String home;
+    private final String aionHome;
     private Map<String, Instance> instanceByPid = Map.of();
     private Map<String, WaitCounters> countersByPid = Map.of();
     private Map<String, Long> cpuMicrosByPid = Map.of();
@@ -46,23 +46,23 @@ public final class InstanceProcesses {
     /**
      * Creates the sampler.
      *
-     * @param home {@code AION_HOME}, which distinguishes this installation's instances from those of another
+     * @param aionHome {@code AION_HOME}, which distinguishes this installation's instances from those of another
      */
-    public InstanceProcesses(Path home) {
-        this.home = home.toString();
+    public InstanceProcesses(Path aionHome) {
+        this.aionHome = aionHome.toString();
     }
 
     /**
      * Returns the instances' wait times since the last call. An instance is omitted unless its process was found both
      * times.
      *
-     * @param findCompetitor whether to look for the busiest other program
+     * @param shouldFindCompetitor whether to look for the busiest other program
      */
-    Map<Instance, ProcessWaits> sample(Set<Instance> instances, boolean findCompetitor) {
+    Map<Instance, ProcessWaits> sample(Set<Instance> instances, boolean shouldFindCompetitor) {
         if (sampleCount % (isProcessMissing ? SAMPLES_PER_FAST_SCAN : SAMPLES_PER_SCAN) == 0) {
             instanceByPid = scanProcesses();
         }
-        if (!findCompetitor) {
+        if (!shouldFindCompetitor) {
             cpuMicrosByPid = Map.of();
             busyProcesses = List.of();
         } else if (sampleCount % SAMPLES_PER_FAST_SCAN == 0) {
@@ -96,7 +96,7 @@ public final class InstanceProcesses {
     /** Returns the IDs of these microservices' processes that {@link #sample} has found so far. */
     List<String> pidsOf(Set<String> services) {
         return instanceByPid.entrySet().stream()
-                .filter(owner -> services.contains(owner.getValue().service()))
+                .filter(entry -> services.contains(entry.getValue().service()))
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -127,7 +127,7 @@ public final class InstanceProcesses {
         Map<String, String> variables = ProcFs.environment(pid);
         String service = variables.get("SERVICE_NAME");
         String number = variables.getOrDefault("MS_NUMBER", "");
-        return service != null && number.matches("[0-9]{1,3}") && home.equals(variables.get("AION_HOME"))
+        return service != null && number.matches("[0-9]{1,3}") && aionHome.equals(variables.get("AION_HOME"))
                 ? Optional.of(new Instance(service, Integer.parseInt(number)))
                 : Optional.empty();
     }

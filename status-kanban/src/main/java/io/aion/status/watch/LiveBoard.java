@@ -35,8 +35,8 @@ public final class LiveBoard {
 
     private final Board board;
     private final Clock clock;
-    private BiFunction<Instance, Long, Long> countUnprocessed = (_, unacked) -> unacked;
-    private long lastViewed = System.nanoTime() - VIEW_TIMEOUT_NANOS;
+    private BiFunction<Instance, Long, Long> unprocessedCounter = (_, unacked) -> unacked;
+    private long lastViewedNanos = System.nanoTime() - VIEW_TIMEOUT_NANOS;
 
     public LiveBoard(Board.MemoryLimits limits, Clock clock) {
         this.board = new Board(limits);
@@ -45,7 +45,7 @@ public final class LiveBoard {
 
     /** Returns a snapshot and marks the board as being viewed. */
     public synchronized BoardState snapshotForViewer() {
-        lastViewed = System.nanoTime();
+        lastViewedNanos = System.nanoTime();
         return board.snapshot(nowMicros());
     }
 
@@ -64,18 +64,18 @@ public final class LiveBoard {
      * {@link Long#MAX_VALUE} if there is no such kanban.
      */
     public synchronized long oldestUnfinishedFlowStart(Instance instance) {
-        return board.oldestUnfinished(instance);
+        return board.oldestUnfinishedFlowStart(instance);
     }
 
     /**
      * Sets the function that corrects the queue depths of rules (built-in microservices). A rule acknowledges kanban
      * only seconds after processing them, so its queue looks fuller than it is.
      *
-     * @param countUnprocessed given an instance and its number of unacknowledged kanban, returns how many are still
+     * @param unprocessedCounter given an instance and its number of unacknowledged kanban, returns how many are still
      *     unprocessed
      */
-    public synchronized void setUnprocessedCounter(BiFunction<Instance, Long, Long> countUnprocessed) {
-        this.countUnprocessed = countUnprocessed;
+    public synchronized void setUnprocessedCounter(BiFunction<Instance, Long, Long> unprocessedCounter) {
+        this.unprocessedCounter = unprocessedCounter;
     }
 
     /** Returns the statistics of the instances that declare a {@code cycle}. */
@@ -134,7 +134,7 @@ public final class LiveBoard {
 
     synchronized void updateDepths(Optional<ReportedDepths> depths) {
         depths.ifPresentOrElse(
-                current -> board.updateDepths(current.withoutProcessed(countUnprocessed), nowMicros()), board::markDepthsUnknown);
+                current -> board.updateDepths(current.withoutProcessed(unprocessedCounter), nowMicros()), board::markDepthsUnknown);
     }
 
     /**
@@ -148,8 +148,8 @@ public final class LiveBoard {
      * Updates the cycle statistics. Must be called once a second. Times are in microseconds. {@code isReadingLog} says
      * whether the kanban log is being read; if not, absent kanban don't count as missed cycles.
      */
-    synchronized void tick(long now, long elapsedMicros, boolean isReadingLog, Map<Instance, ProcessWaits> waits) {
-        board.cycles().tick(now, elapsedMicros, isReadingLog, waits);
+    synchronized void tick(long nowMicros, long elapsedMicros, boolean isReadingLog, Map<Instance, ProcessWaits> waits) {
+        board.cycles().tick(nowMicros, elapsedMicros, isReadingLog, waits);
     }
 
     synchronized void recordClockJump() {
@@ -161,7 +161,7 @@ public final class LiveBoard {
     }
 
     synchronized boolean isViewed() {
-        return System.nanoTime() - lastViewed < VIEW_TIMEOUT_NANOS;
+        return System.nanoTime() - lastViewedNanos < VIEW_TIMEOUT_NANOS;
     }
 
     private long nowMicros() {

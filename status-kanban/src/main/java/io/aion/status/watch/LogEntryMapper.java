@@ -38,26 +38,26 @@ final class LogEntryMapper {
     static List<FinishedKanban> toFinishedKanban(LogEntry entry) {
         String exchange = entry.exchange();
         String routingKey = entry.routingKey();
-        if (TracedRoute.parse(exchange, routingKey).orElse(null) instanceof TracedRoute traced) {
+        if (TracedRoute.parse(exchange, routingKey).orElse(null) instanceof TracedRoute tracedRoute) {
             // A traced kanban went to a queue that its microservice chose, so no instance is expected to receive it.
-            return fromOutput(entry, traced.service(), traced.number(), traced.target(), "", true);
+            return fromOutput(entry, tracedRoute.service(), tracedRoute.number(), tracedRoute.target(), "", true);
         }
-        Optional<OutputRoutingKey> finishedKey = OutputRoutingKey.parse(routingKey);
-        if (!exchange.startsWith(Names.AFTER_PREFIX) || finishedKey.isEmpty() || Names.isProgressKey(routingKey)) {
+        Optional<OutputRoutingKey> outputKey = OutputRoutingKey.parse(routingKey);
+        if (!exchange.startsWith(Names.AFTER_PREFIX) || outputKey.isEmpty() || Names.isProgressKey(routingKey)) {
             return List.of();
         }
         String service = Names.unescape(exchange.substring(Names.AFTER_PREFIX.length()));
-        int instanceNumber = finishedKey.get().number();
+        int instanceNumber = outputKey.get().number();
         if (Names.isReceiptKey(routingKey)) {
             return fromReceipt(entry, service, instanceNumber);
         }
-        String connectionKey = finishedKey.get().connectionKey();
+        String connectionKey = outputKey.get().connectionKey();
         return fromOutput(
                 entry,
                 service,
                 instanceNumber,
                 connectionKey.isEmpty() ? Kanban.DEFAULT_KEY : connectionKey,
-                finishedKey.get().device(),
+                outputKey.get().device(),
                 false);
     }
 
@@ -112,7 +112,7 @@ final class LogEntryMapper {
         try {
             Kanban body = KanbanCodec.fromJson(entry.body());
             return Optional.of(ManualAction.read(body.connectionKey(), body.metadata()))
-                    .filter(event -> event.action().equals(action))
+                    .filter(manualAction -> manualAction.action().equals(action))
                     .map(ManualAction::instance);
         } catch (InvalidKanbanException e) {
             return Optional.empty();

@@ -54,23 +54,23 @@ record NamedQueueDepths(Map<QueueReader, QueueStats> queues, Optional<Instant> l
      * depths.
      */
     ReportedDepths addTo(Map<Instance, Long> waitingCounts, Map<Instance, ApiCounts> polledCounts, long deadLetterCount, long unroutedCount) {
-        Map<Instance, Double> rates = new HashMap<>();
+        Map<Instance, Double> consumeRates = new HashMap<>();
         queues.forEach((reader, queue) -> {
-            ApiCounts namedCount = new ApiCounts(queue.ready() + queue.unacknowledged(), queue.unacknowledged(), queue.consumed());
-            waitingCounts.merge(reader.instance(), namedCount.waiting(), Long::sum);
-            rates.put(reader.instance(), queue.consumeRate());
+            ApiCounts namedCounts = new ApiCounts(queue.ready() + queue.unacknowledged(), queue.unacknowledged(), queue.consumed());
+            waitingCounts.merge(reader.instance(), namedCounts.waiting(), Long::sum);
+            consumeRates.put(reader.instance(), queue.consumeRate());
             // If the instance does not read its input queue, AION forwards those kanban to the named queue. Then only
             // the named queue shows how many are unacknowledged or dequeued.
             polledCounts.merge(
                     reader.instance(),
-                    namedCount,
-                    (inputCount, _) -> reader.readsKanban()
+                    namedCounts,
+                    (inputCounts, _) -> reader.readsKanban()
                             ? new ApiCounts(
-                                    inputCount.waiting() + namedCount.waiting(),
-                                    inputCount.unacknowledged() + namedCount.unacknowledged(),
-                                    inputCount.dequeued() + namedCount.dequeued())
-                            : new ApiCounts(inputCount.waiting() + namedCount.waiting(), namedCount.unacknowledged(), namedCount.dequeued()));
+                                    inputCounts.waiting() + namedCounts.waiting(),
+                                    inputCounts.unacknowledged() + namedCounts.unacknowledged(),
+                                    inputCounts.dequeued() + namedCounts.dequeued())
+                            : new ApiCounts(inputCounts.waiting() + namedCounts.waiting(), namedCounts.unacknowledged(), namedCounts.dequeued()));
         });
-        return new ReportedDepths(waitingCounts, polledCounts, deadLetterCount, unroutedCount, rates, lossUnknownSince);
+        return new ReportedDepths(waitingCounts, polledCounts, deadLetterCount, unroutedCount, consumeRates, lossUnknownSince);
     }
 }

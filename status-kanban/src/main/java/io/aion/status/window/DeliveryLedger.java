@@ -39,7 +39,7 @@ public final class DeliveryLedger<T> {
     /** Whether the microservice is known to handle some kanban without sending an output. */
     private boolean omitsOutputs;
     /** Whether the microservice has sent an output since it last connected. */
-    private boolean hasOutput;
+    private boolean hasSentOutput;
 
     private long lastOutputAt;
     private @Nullable OutstandingKanban<T> lastHandled;
@@ -53,7 +53,7 @@ public final class DeliveryLedger<T> {
 
     /** Records a new connection and resets the state of the previous one. */
     public void recordConnect() {
-        hasOutput = false;
+        hasSentOutput = false;
         lastHandled = null;
     }
 
@@ -115,7 +115,7 @@ public final class DeliveryLedger<T> {
      * has omitted them before, or if the output timeout has passed since the last delivery and the last output.
      */
     public List<OutstandingKanban<T>> makeRoom(long streamId, int bytes, long now) {
-        Optional<OutstandingKanban<T>> oldest = oldest(streamId);
+        Optional<OutstandingKanban<T>> oldest = findOldest(streamId);
         if (hasRoom(streamId, bytes) || oldest.isEmpty() || !oldest.get().isFlushed) {
             return List.of();
         }
@@ -130,7 +130,7 @@ public final class DeliveryLedger<T> {
     public List<OutstandingKanban<T>> expire(long now) {
         List<OutstandingKanban<T>> expired = new ArrayList<>();
         for (OutstandingKanban<T> kanban : outstanding) {
-            if (kanban.isFlushed && !kanban.hasPendingOutput() && now - kanban.written >= toMicros(timeout(kanban))) {
+            if (kanban.isFlushed && !kanban.hasPendingOutput() && now - kanban.writtenAt >= toMicros(timeout(kanban))) {
                 expired.add(kanban);
             }
         }
@@ -172,7 +172,7 @@ public final class DeliveryLedger<T> {
     public List<OutstandingKanban<T>> recordConfirm(PendingOutput<T> output, long now) {
         unconfirmedByHash.remove(output.contentHash());
         lastOutputAt = now;
-        hasOutput = true;
+        hasSentOutput = true;
         throttle.recordOutput();
         OutstandingKanban<T> parent = output.parent();
         if (parent == null) {
@@ -210,7 +210,7 @@ public final class DeliveryLedger<T> {
      * requeued when their streams end.
      */
     public List<OutstandingKanban<T>> recordTerminate() {
-        if (hasOutput || outstanding.isEmpty() || !outstanding.getFirst().isFlushed) {
+        if (hasSentOutput || outstanding.isEmpty() || !outstanding.getFirst().isFlushed) {
             return List.of();
         }
         return markHandled(outstanding.getFirst());
@@ -266,7 +266,7 @@ public final class DeliveryLedger<T> {
         }
         String id = KanbanId.derive(origin.trail.id(), service, instanceNumber, origin.outputCount++);
         // The handler's start is estimated as the delivery or the previous output, whichever is later.
-        long entered = Math.min(now, Math.max(origin.written, lastOutputAt));
+        long handlerStart = Math.min(now, Math.max(origin.writtenAt, lastOutputAt));
         Trail trail = new Trail(
                 id,
                 origin.trail.flow(),
@@ -274,7 +274,7 @@ public final class DeliveryLedger<T> {
                 service,
                 instanceNumber,
                 0,
-                entered,
+                handlerStart,
                 now,
                 origin.trail.traceparent());
         return new PendingOutput<>(trail, parent, contentHash, now);
@@ -289,7 +289,7 @@ public final class DeliveryLedger<T> {
         return outstanding.isEmpty() ? null : outstanding.getLast();
     }
 
-    private Optional<OutstandingKanban<T>> oldest(long streamId) {
+    private Optional<OutstandingKanban<T>> findOldest(long streamId) {
         return outstanding.stream().filter(kanban -> kanban.streamId == streamId).findFirst();
     }
 
@@ -297,7 +297,7 @@ public final class DeliveryLedger<T> {
         long last = 0;
         for (OutstandingKanban<T> kanban : outstanding) {
             if (kanban.streamId == streamId) {
-                last = kanban.written;
+                last = kanban.writtenAt;
             }
         }
         return last;

@@ -11,11 +11,11 @@ import io.aion.kanban.Trail;
 public final class OutstandingKanban<T> {
 
     /** The object that the caller has attached to this kanban. */
-    public final T item;
+    public final T attachment;
     /** The kanban's ID, flow and origin. */
     public final Trail trail;
     /** When the kanban was written, in microseconds on the caller's clock. */
-    public final long written;
+    public final long writtenAt;
 
     /** The ID of the stream that the kanban was written to. */
     final long streamId;
@@ -39,14 +39,14 @@ public final class OutstandingKanban<T> {
     /** The number of outputs attributed to this kanban so far. Each output's ID is derived from this count. */
     int outputCount;
 
-    OutstandingKanban(long streamId, T item, int sizeBytes, Trail trail, boolean isSuspect, boolean isStartKanban, long writtenAt) {
+    OutstandingKanban(long streamId, T attachment, int sizeBytes, Trail trail, boolean isSuspect, boolean isStartKanban, long writtenAt) {
         this.streamId = streamId;
-        this.item = item;
+        this.attachment = attachment;
         this.sizeBytes = sizeBytes;
         this.trail = trail;
         this.isSuspect = isSuspect;
         this.isStartKanban = isStartKanban;
-        this.written = writtenAt;
+        this.writtenAt = writtenAt;
     }
 
     /** Returns whether an output for this kanban is awaiting RabbitMQ's confirm. */

@@ -67,12 +67,12 @@ final class RedeliveryThrottle {
      * @param now the current time in microseconds
      */
     boolean mayDeliver(List<? extends OutstandingKanban<?>> outstanding, long streamId, boolean isSuspect, long now) {
-        int inFlight = 0;
+        int outstandingCount = 0;
         for (OutstandingKanban<?> kanban : outstanding) {
             // A start kanban, which a microservice can request at startup, does not count. It does not come from the
             // queue.
             if (kanban.streamId == streamId && !kanban.isStartKanban) {
-                if (now - kanban.written >= survivalMicros) {
+                if (now - kanban.writtenAt >= survivalMicros) {
                     deliversOneAtATime = false;
                 }
                 // Deliver one at a time until the microservice has survived a kanban, and never mix suspects with other
@@ -80,9 +80,9 @@ final class RedeliveryThrottle {
                 if (deliversOneAtATime || isSuspect != kanban.isSuspect) {
                     return false;
                 }
-                inFlight++;
+                outstandingCount++;
             }
         }
-        return !isSuspect || inFlight < maxSuspects;
+        return !isSuspect || outstandingCount < maxSuspects;
     }
 }

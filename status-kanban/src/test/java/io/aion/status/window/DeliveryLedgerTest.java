@@ -275,6 +275,6 @@ class DeliveryLedgerTest {
     }
 
     private static List<String> items(List<OutstandingKanban<String>> handed) {
-        return handed.stream().map(one -> one.item).toList();
+        return handed.stream().map(one -> one.attachment).toList();
     }
 }

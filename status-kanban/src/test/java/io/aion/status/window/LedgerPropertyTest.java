@@ -68,13 +68,13 @@ class LedgerPropertyTest {
                 default -> {
                     if (random.nextInt(5) == 0) {
                         List<OutstandingKanban<Integer>> back = ledger.recordStreamEnd(stream);
-                        assertThat(back).isSortedAccordingTo((a, b) -> a.item - b.item);
+                        assertThat(back).isSortedAccordingTo((a, b) -> a.attachment - b.attachment);
                         settle(back, done);
                     }
                 }
             }
             assertThat(done.size() + ledger.outstandingCount()).isEqualTo(next);
-            open.removeIf(handed -> done.contains(handed.item));
+            open.removeIf(handed -> done.contains(handed.attachment));
             assertWithinWindow(open);
         }
     }
@@ -96,8 +96,8 @@ class LedgerPropertyTest {
 
     private static void settle(List<OutstandingKanban<Integer>> handed, Set<Integer> done) {
         for (OutstandingKanban<Integer> one : handed) {
-            assertThat(done.add(one.item))
-                    .as("kanban %s settled once", one.item)
+            assertThat(done.add(one.attachment))
+                    .as("kanban %s settled once", one.attachment)
                     .isTrue();
         }
     }

@@ -49,7 +49,7 @@ final class GroupLog implements AutoCloseable {
     private final Deque<CompletableFuture<Void>> confirms = new ArrayDeque<>();
     private int pendingEntries;
     private int pendingBytes;
-    private long lastSentAt;
+    private long lastSentAtMillis;
 
     GroupLog(GroupContext context) {
         sender = context.openFailFastSender();
@@ -60,23 +60,23 @@ final class GroupLog implements AutoCloseable {
     /**
      * Logs a copy of a kanban.
      *
-     * @param sendsUnbatched whether to publish it as a normal message instead of in a batch, so that users can bind their
+     * @param isUnbatched whether to publish it as a normal message instead of in a batch, so that users can bind their
      *     own queues to it. Allowed only if none of AION's queues would receive the message
      */
-    void addCopy(Instance instance, LogBatch.KanbanCopy copy, boolean sendsUnbatched) {
-        if (sendsUnbatched) {
+    void addCopy(Instance instance, LogBatch.KanbanCopy copy, boolean isUnbatched) {
+        if (isUnbatched) {
             PublishTarget target = new PublishTarget(Names.afterExchange(instance.service()), copy.routingKey());
-            send(instance, copy.body().length, via -> via.send(target, copy.body(), copy.trail()));
+            send(instance, copy.body().length, kanbanSender -> kanbanSender.send(target, copy.body(), copy.trail()));
             return;
         }
         copies.computeIfAbsent(instance, _ -> new ArrayList<>()).add(copy);
         pendingBytes += copy.body().length;
-        countAndSendIfFull();
+        countEntryAndSendIfFull();
     }
 
     void addReceipt(Instance instance, Trail trail) {
         receipts.computeIfAbsent(instance, _ -> new ArrayList<>()).add(trail);
-        countAndSendIfFull();
+        countEntryAndSendIfFull();
     }
 
     /**
@@ -86,13 +86,13 @@ final class GroupLog implements AutoCloseable {
     long sendDue() {
         long now = clock.millis();
         // The divisions tell whether the clock has entered a new interval since the last send.
-        if (pendingEntries > 0 && now / COPY_INTERVAL_MILLIS != lastSentAt / COPY_INTERVAL_MILLIS) {
-            if (now / RECEIPT_INTERVAL_MILLIS == lastSentAt / RECEIPT_INTERVAL_MILLIS) {
+        if (pendingEntries > 0 && now / COPY_INTERVAL_MILLIS != lastSentAtMillis / COPY_INTERVAL_MILLIS) {
+            if (now / RECEIPT_INTERVAL_MILLIS == lastSentAtMillis / RECEIPT_INTERVAL_MILLIS) {
                 sendCopies();
             } else {
                 sendAll();
             }
-            lastSentAt = now;
+            lastSentAtMillis = now;
         }
         return pendingEntries == 0 ? Long.MAX_VALUE : COPY_INTERVAL_MILLIS - Math.floorMod(now, COPY_INTERVAL_MILLIS);
     }
@@ -120,7 +120,7 @@ final class GroupLog implements AutoCloseable {
     }
 
     /** Counts a new entry, and sends all entries if there are too many or they are too large. */
-    private void countAndSendIfFull() {
+    private void countEntryAndSendIfFull() {
         if (++pendingEntries >= MAX_BATCH_ENTRIES || pendingBytes >= MAX_BATCH_BYTES) {
             sendAll();
         }
@@ -146,7 +146,7 @@ final class GroupLog implements AutoCloseable {
         PublishTarget target = new PublishTarget(Names.afterExchange(from.service()), routingKey);
         String sentType = shouldCompress ? contentType + GzippedBody.CONTENT_TYPE_SUFFIX : contentType;
         byte[] sentBody = shouldCompress ? GzippedBody.compress(body) : body;
-        send(from, sentBody.length, via -> via.sendNotice(target, from.service(), from.number(), sentType, sentBody));
+        send(from, sentBody.length, kanbanSender -> kanbanSender.sendNotice(target, from.service(), from.number(), sentType, sentBody));
     }
 
     /**
@@ -154,7 +154,7 @@ final class GroupLog implements AutoCloseable {
      * retried.
      */
     private void send(Instance from, int sizeBytes, Publication publication) {
-        Runnable retry = () -> retries.add(from, sizeBytes, via -> publication.publish(via.sender()));
+        Runnable retry = () -> retries.add(from, sizeBytes, outputSender -> publication.publish(outputSender.sender()));
         if (retries.hasPending(from)) {
             retry.run();
             return;

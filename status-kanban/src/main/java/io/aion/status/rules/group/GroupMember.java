@@ -177,7 +177,7 @@ final class GroupMember implements LinkedRule.RuleRuntime, AutoCloseable {
     }
 
     /** Takes the first kanban from the inbox. */
-    QueueDelivery take() {
+    QueueDelivery takeFromInbox() {
         if (divertedCount > 0 && isFirstKanbanDiverted()) {
             divertedCount--;
         }
@@ -241,13 +241,13 @@ final class GroupMember implements LinkedRule.RuleRuntime, AutoCloseable {
     }
 
     /** Returns the end times of the windows that the rule may still emit. */
-    Set<Long> openWindows() {
+    Set<Long> openWindowEnds() {
         return isDraining() ? Set.of() : journal.read((_, state) -> state.possibleWindowEnds(journal.now()));
     }
 
     /** Called at the end of a turn, one pass of the group's loop, when all the rule's outputs are in the outbox. */
     void onTurnEnded(long now) {
-        Set<Long> windowEnds = openWindows();
+        Set<Long> windowEnds = openWindowEnds();
         windows.update(windowEnds, now);
         health.onTurnEnded();
         if (busySince != Long.MAX_VALUE || !windowEnds.isEmpty()) {
@@ -295,7 +295,7 @@ final class GroupMember implements LinkedRule.RuleRuntime, AutoCloseable {
                 ? entry
                 : new StateEntry(entry.value(), entry.due() + clockOffset, entry.evictable()));
         Map<String, Long> lastSentAt = new HashMap<>();
-        lastSentAtBySender.forEach((sender, sent) -> lastSentAt.put(sender.service() + "." + sender.number(), sent));
+        lastSentAtBySender.forEach((sender, sentAt) -> lastSentAt.put(sender.service() + "." + sender.number(), sentAt));
         return new RuleSnapshot(definition.instance(), definition.kind(), entries, lastSentAt);
     }
 

@@ -41,7 +41,7 @@ final class GroupRun implements AutoCloseable {
      * The commit interval while no output leaves the group. Each commit costs a disk sync in both Redis and RabbitMQ.
      */
     private static final long COMMIT_INTERVAL_MILLIS = 5_000;
-    /** The commit interval if a rule has the setting {@code inMemory}, with which the user minimizes disk writes. */
+    /** The commit interval if a rule has the setting {@code hasInMemoryRule}, with which the user minimizes disk writes. */
     private static final long IN_MEMORY_COMMIT_INTERVAL_MILLIS = 15_000;
     /** The commit delay after an output was sent. A crash before that commit repeats the output. */
     private static final long SHORT_COMMIT_DELAY_MILLIS = 20;
@@ -63,7 +63,7 @@ final class GroupRun implements AutoCloseable {
      * Tasks that free payloads (data stored outside a kanban) at the next commit. They don't wait for Redis to sync
      * that commit, because a camera sends its next frame only when an earlier one is freed.
      */
-    private final List<Runnable> freeAtCommit = new ArrayList<>();
+    private final List<Runnable> pendingFreeTasks = new ArrayList<>();
     /**
      * Whether the group commits to Redis while it runs. A stateless group doesn't need to. It acknowledges an input
      * only after the outputs are confirmed, and a redelivered input yields the same outputs.
@@ -73,7 +73,7 @@ final class GroupRun implements AutoCloseable {
     /** Whether the group's kanban reach a stateful rule, whose result a duplicate would distort. */
     private final boolean feedsStatefulRule;
 
-    private final boolean inMemory;
+    private final boolean hasInMemoryRule;
     /** Whether the group has a rule that was removed from services.yml but is still finishing its work. */
     private final boolean hasRemovedRule;
 
@@ -111,7 +111,7 @@ final class GroupRun implements AutoCloseable {
         usesStore = journals.stream().anyMatch(RuleJournal::needsStore);
         feedsStatefulRule = members.keySet().stream().anyMatch(context.feedsStatefulRule());
         hasRemovedRule = rules.stream().anyMatch(RuleDefinition::isLeaving);
-        inMemory = rules.stream().anyMatch(RuleDefinition::receivesInMemory);
+        hasInMemoryRule = rules.stream().anyMatch(RuleDefinition::receivesInMemory);
     }
 
     void start() throws InterruptedException {
@@ -141,13 +141,13 @@ final class GroupRun implements AutoCloseable {
                 && waitingOutputCount() < RuleInbox.PREFETCH
                 && members.values().stream().noneMatch(member -> member.journal.hasLargeOutputs())
                 && Uptime.millis() - start < MAX_TURN_MILLIS) {
-            handleWithPoisonCheck(nextMember, nextMember.take());
+            handleWithPoisonCheck(nextMember, nextMember.takeFromInbox());
             nextMember = nextMemberToRun();
         }
         long now = Uptime.millis();
         long sleepMillis = timers.fireDueTimers(now);
         if (unacked.hasUncommitted() || (usesStore && journals.values().stream().anyMatch(RuleJournal::hasChanges))) {
-            commitWithin(inMemory ? IN_MEMORY_COMMIT_INTERVAL_MILLIS : COMMIT_INTERVAL_MILLIS);
+            commitWithin(hasInMemoryRule ? IN_MEMORY_COMMIT_INTERVAL_MILLIS : COMMIT_INTERVAL_MILLIS);
         }
         if (now >= nextCommitAt || unacked.needsCommit() || waitingOutputCount() > 0) {
             commit();
@@ -170,8 +170,8 @@ final class GroupRun implements AutoCloseable {
         }
         nextCommitAt = Long.MAX_VALUE;
         unacked.markCommitted(Uptime.millis());
-        freeAtCommit.forEach(Runnable::run);
-        freeAtCommit.clear();
+        pendingFreeTasks.forEach(Runnable::run);
+        pendingFreeTasks.clear();
         for (GroupMember member : members.values()) {
             for (UnsentOutput output : member.journal.takeOutputs()) {
                 long sequence = output.sequence();
@@ -237,7 +237,7 @@ final class GroupRun implements AutoCloseable {
      */
     private boolean isAwaitingBacklog() {
         return hasRemovedRule
-                && members.values().stream().anyMatch(eachMember -> eachMember.isReady() && !eachMember.isBehind() && eachMember.inbox.isAwaitingDelivery());
+                && members.values().stream().anyMatch(member -> member.isReady() && !member.isBehind() && member.inbox.isAwaitingDelivery());
     }
 
     /**
@@ -273,18 +273,18 @@ final class GroupRun implements AutoCloseable {
             handle(member, delivery);
             return;
         }
-        Instance rule = member.definition.instance();
+        Instance instance = member.definition.instance();
         commit();
-        if (poisonDetector.beginAttempt(rule, delivery)) {
+        if (poisonDetector.beginAttempt(instance, delivery)) {
             try {
                 handle(member, delivery);
                 commit();
-            } catch (InterruptedException | CancellationException stop) {
+            } catch (InterruptedException | CancellationException e) {
                 // The group was stopped while RabbitMQ blocked publishing, which is not this kanban's fault.
-                poisonDetector.endAttempt(rule, delivery);
-                throw stop;
+                poisonDetector.endAttempt(instance, delivery);
+                throw e;
             }
-            poisonDetector.endAttempt(rule, delivery);
+            poisonDetector.endAttempt(instance, delivery);
         } else {
             confirms.deadLetter(member, delivery, PoisonKanbanDetector.DEAD_LETTER_REASON);
         }
@@ -307,12 +307,12 @@ final class GroupRun implements AutoCloseable {
             return;
         }
         List<Runnable> freeTasks = new ArrayList<>(0);
-        members.values().forEach(eachMember -> eachMember.addFreeTask(freeTasks));
+        members.values().forEach(groupMember -> groupMember.addFreeTask(freeTasks));
         if (!freeTasks.isEmpty()) {
             commitWithin(SHORT_COMMIT_DELAY_MILLIS);
         }
         if (usesStore) {
-            freeAtCommit.addAll(freeTasks);
+            pendingFreeTasks.addAll(freeTasks);
         } else {
             delivery.setAfterAck(() -> freeTasks.forEach(Runnable::run));
         }
@@ -332,29 +332,29 @@ final class GroupRun implements AutoCloseable {
     /** Sends a stateless group's outputs without a commit. The input is acknowledged only after they are confirmed. */
     private void sendWithoutCommit(GroupMember member, QueueDelivery delivery) {
         List<CompletableFuture<Void>> outputConfirms = new ArrayList<>();
-        for (GroupMember eachMember : members.values()) {
-            for (UnsentOutput output : eachMember.journal.takeOutputs()) {
+        for (GroupMember groupMember : members.values()) {
+            for (UnsentOutput output : groupMember.journal.takeOutputs()) {
                 long sequence = output.sequence();
-                outputConfirms.add(eachMember.outbox.send(output, eachMember.journal));
+                outputConfirms.add(groupMember.outbox.send(output, groupMember.journal));
                 // A refused output is not resent, so mark it as confirmed too. Its input is dead-lettered below.
                 confirms.track(
-                        outputConfirms.getLast(), () -> eachMember.journal.markConfirmed(sequence), _ -> eachMember.journal.markConfirmed(sequence));
+                        outputConfirms.getLast(), () -> groupMember.journal.markConfirmed(sequence), _ -> groupMember.journal.markConfirmed(sequence));
             }
         }
         CompletableFuture<Void> allConfirmed = CompletableFuture.allOf(outputConfirms.toArray(CompletableFuture<?>[]::new));
-        Consumer<String> deadLetter = reason -> {
+        Consumer<String> onRefusal = reason -> {
             member.journal.unmarkHandled(delivery.trail().id());
             delivery.deadLetter("its output was refused: " + reason);
         };
-        unacked.add(() -> confirms.track(allConfirmed, delivery::acknowledge, deadLetter), delivery.size());
+        unacked.add(() -> confirms.track(allConfirmed, delivery::acknowledge, onRefusal), delivery.size());
         commitWithin(SHORT_COMMIT_DELAY_MILLIS);
     }
 
     private void onOutputConfirmed(GroupMember member, long sequence) {
         member.journal.markConfirmed(sequence);
-        // Commit soon, so that a crash does not repeat the output. With the setting inMemory, only alarms get this
+        // Commit soon, so that a crash does not repeat the output. With the setting hasInMemoryRule, only alarms get this
         // extra write.
-        if (!inMemory || member.definition.has(Trait.RAISES_ALARMS)) {
+        if (!hasInMemoryRule || member.definition.has(Trait.RAISES_ALARMS)) {
             commitWithin(SHORT_COMMIT_DELAY_MILLIS);
         }
     }

@@ -78,7 +78,7 @@ final class GroupTimers {
                     member.rule.start();
                 }
             } else if (member.inbox.isReading() && !member.isDraining()) {
-                member.journal.advance(elapsed);
+                member.journal.advanceClock(elapsed);
             }
         }
     }
@@ -91,18 +91,18 @@ final class GroupTimers {
         long sleepMillis = TICK_MILLIS;
         for (GroupMember member : members.values()) {
             // Timers fire slightly late, so that kanban in transit arrive first. A schedule has no input to wait for.
-            long fireUntil = member.journal.now() - (isSchedule(member) ? 0 : LinkedRule.TIMER_SLACK_MILLIS);
-            long nextTimer = member.isDraining() ? StateEntry.NEVER : member.journal.nextTimerAt();
+            long cutoffTime = member.journal.now() - (isSchedule(member) ? 0 : LinkedRule.TIMER_SLACK_MILLIS);
+            long nextTimerAt = member.isDraining() ? StateEntry.NEVER : member.journal.nextTimerAt();
             if (member.isBehind() || !member.isReady()) {
                 // The rule must first work off its queue, or can't pass on outputs now.
                 member.updateBehindState(now);
                 nextCheckAt = now + RETRY_MILLIS;
-            } else if (nextTimer > fireUntil) {
+            } else if (nextTimerAt > cutoffTime) {
                 // No timer is due yet, so sleep at most until the next one.
                 backlogSince.remove(member.definition.instance());
-                sleepMillis = Math.min(fireUntil + sleepMillis, nextTimer) - fireUntil;
-            } else if (member.inbox.isReading() && (isSchedule(member) || hasNoOlderKanban(member, fireUntil - nextTimer))) {
-                for (int i = 0; member.rule.fireNextTimer(fireUntil); i++) {
+                sleepMillis = Math.min(cutoffTime + sleepMillis, nextTimerAt) - cutoffTime;
+            } else if (member.inbox.isReading() && (isSchedule(member) || hasNoOlderKanban(member, cutoffTime - nextTimerAt))) {
+                for (int i = 0; member.rule.fireNextTimer(cutoffTime); i++) {
                     if (i == MAX_TIMERS_PER_CALL || members.values().stream().anyMatch(other -> other.journal.hasLargeOutputs())) {
                         // Continue in the next turn. The downstream rules must receive the remaining outputs before
                         // their own timers fire.
@@ -116,9 +116,9 @@ final class GroupTimers {
             }
             // A rule that passes on each kanban, such as compute, uses timers only to expire its state.
             boolean timersSendOutputs = !member.definition.has(Trait.HANDS_ON_EACH);
-            member.health.setOverdue(timersSendOutputs && member.journal.nextTimerAt() < fireUntil - MAX_ALARM_HOLD_MILLIS, now);
+            member.health.setOverdue(timersSendOutputs && member.journal.nextTimerAt() < cutoffTime - MAX_ALARM_HOLD_MILLIS, now);
             // The downstream rules must know about the windows that were opened in this turn.
-            member.windows.add(member.openWindows());
+            member.windows.add(member.openWindowEnds());
         }
         return nextCheckAt > now ? RETRY_MILLIS : sleepMillis;
     }
@@ -137,7 +137,7 @@ final class GroupTimers {
         if (overdueMillis > (rule.has(Trait.RAISES_ALARMS) ? MAX_ALARM_HOLD_MILLIS : MAX_WINDOW_HOLD_MILLIS)) {
             return upstream.isQueueDrained(rule.instance());
         }
-        return isClearAfterGracePeriod(rule.instance(), upstream.isClear(rule, members.keySet(), dueAt))
+        return isClearAfterGracePeriod(rule.instance(), upstream.isUpstreamClear(rule, members.keySet(), dueAt))
                 && upstream.isQueueDrained(rule.instance())
                 && !context.connections().queueProber.hasJustRecovered();
     }

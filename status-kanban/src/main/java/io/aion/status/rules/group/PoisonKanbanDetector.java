@@ -42,13 +42,13 @@ final class PoisonKanbanDetector {
      * group requeues kanban. If the queue keeps no count (0), every redelivery is suspicious.
      */
     boolean isSuspect(QueueDelivery delivery) {
-        return enabled && delivery.isRedelivered() && earlierDeliveries(delivery) != 1;
+        return enabled && delivery.isRedelivered() && earlierDeliveryCount(delivery) != 1;
     }
 
     /** Records the start of an attempt on a suspect. Returns {@code false} if the suspect has no attempts left. */
     boolean beginAttempt(Instance rule, QueueDelivery delivery) {
         // The deliveries before the kanban became a suspect: two, or one if the queue keeps no delivery count.
-        long uncountedAttempts = earlierDeliveries(delivery) > 1 ? 2 : 1;
+        long uncountedAttempts = earlierDeliveryCount(delivery) > 1 ? 2 : 1;
         try {
             boolean isAllowed = uncountedAttempts + store.incrementAttempts(rule, idOf(delivery)) <= MAX_ATTEMPTS;
             hasFoundPoison |= !isAllowed;
@@ -84,7 +84,7 @@ final class PoisonKanbanDetector {
      * Returns the number of earlier deliveries. It is always 0 for a rule with the setting {@code fast}, which uses a
      * classic queue. Such a queue does not count deliveries.
      */
-    private static long earlierDeliveries(QueueDelivery delivery) {
+    private static long earlierDeliveryCount(QueueDelivery delivery) {
         Map<String, Object> headers =
                 Objects.requireNonNullElse(delivery.properties().getHeaders(), Map.of());
         // Since RabbitMQ 4.3, only x-acquired-count includes every requeue.

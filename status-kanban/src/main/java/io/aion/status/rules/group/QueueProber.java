@@ -55,16 +55,16 @@ public final class QueueProber implements ChannelRecovery.ChannelUser, AutoClose
 
     /** Returns whether a queue has no ready kanban, or {@code false} if RabbitMQ does not respond. */
     synchronized boolean isEmpty(String queue) {
-        Channel current = channel;
+        Channel currentChannel = channel;
         long start = Uptime.millis();
         try {
-            return current != null
-                    && depths.read(current, queue)
+            return currentChannel != null
+                    && depths.read(currentChannel, queue)
                             .filter(depth -> depth.ready() == 0)
                             .isPresent();
         } catch (IOException | ShutdownSignalException e) {
             LOG.debug("the depth of {} is unknown: {}", queue, BrokerConnection.describe(e));
-            BrokerConnection.abortChannel(current);
+            BrokerConnection.abortChannel(currentChannel);
             return false;
         } finally {
             recordLatency(start);
@@ -95,10 +95,10 @@ public final class QueueProber implements ChannelRecovery.ChannelUser, AutoClose
         long start = Uptime.millis();
         Channel probeChannel = null;
         try {
-            if (!(channel instanceof Channel shared)) {
+            if (!(channel instanceof Channel sharedChannel)) {
                 return QueueState.UNKNOWN;
             }
-            probeChannel = shared.getConnection().createChannel();
+            probeChannel = sharedChannel.getConnection().createChannel();
             return depths.read(probeChannel, queue)
                     .map(depth ->
                             depth.ready() > 0 ? QueueState.WAITING : depth.consumers() > 0 ? QueueState.CONSUMED : QueueState.EMPTY)
@@ -128,7 +128,7 @@ public final class QueueProber implements ChannelRecovery.ChannelUser, AutoClose
     public boolean useChannel(Channel newChannel, long epoch) throws InterruptedException {
         CountDownLatch channelClosed = new CountDownLatch(1);
         newChannel.addShutdownListener(_ -> channelClosed.countDown());
-        if (channel instanceof Channel old && !old.getConnection().isOpen()) {
+        if (channel instanceof Channel oldChannel && !oldChannel.getConnection().isOpen()) {
             sendersCaughtUpAt = Uptime.millis() + RECONNECT_WAIT_MILLIS;
         }
         channel = newChannel;

@@ -100,7 +100,7 @@ public final class RuleGroup implements AutoCloseable {
      * not been loaded.
      */
     public <T> Optional<T> readState(Instance instance, BiFunction<Rule, RuleState, T> reader) {
-        return member(instance).map(member -> member.journal.read(reader));
+        return findMember(instance).map(member -> member.journal.read(reader));
     }
 
     /**
@@ -111,14 +111,14 @@ public final class RuleGroup implements AutoCloseable {
      *     and only wait for the commit
      */
     public Optional<Long> waitingCount(Instance instance, long unackedCount) {
-        return member(instance)
+        return findMember(instance)
                 .filter(_ -> failure == null)
                 .map(member -> Math.min(unackedCount, member.inbox.unhandledCount()) + member.outbox.unconfirmedCount());
     }
 
     /** Returns whether the instance is in this group and has been idle for a few seconds. */
     public boolean isIdle(Instance instance) {
-        return failure == null && member(instance).filter(GroupMember::isIdle).isPresent();
+        return failure == null && findMember(instance).filter(GroupMember::isIdle).isPresent();
     }
 
     /** Returns the problem of each instance that currently can't evaluate its input. */
@@ -140,15 +140,15 @@ public final class RuleGroup implements AutoCloseable {
     /**
      * Erases data from the rules' state and commits the result.
      *
-     * @param erasures returns what to erase, given a rule's name
+     * @param filterForRule returns what to erase, given a rule's name
      * @return the number of changed entries, or empty if the group does not respond within 5 s or can't commit
      */
-    public Optional<Integer> erase(Function<String, ErasureFilter> erasures, boolean dryRun) {
+    public Optional<Integer> erase(Function<String, ErasureFilter> filterForRule, boolean dryRun) {
         return callOnGroupThread(groupRun -> {
             int changedCount = 0;
             for (GroupMember member : groupRun.members.values()) {
-                ErasureFilter erasure = erasures.apply(member.definition.instance().service());
-                Step step = member.journal.read((rule, state) -> rule.erase(state, erasure));
+                ErasureFilter filter = filterForRule.apply(member.definition.instance().service());
+                Step step = member.journal.read((rule, state) -> rule.erase(state, filter));
                 changedCount += step.written().size() + step.removed().size();
                 if (!dryRun) {
                     member.journal.apply(step);
@@ -247,10 +247,10 @@ public final class RuleGroup implements AutoCloseable {
     }
 
     private void runTurns(GroupRun groupRun, BlockingQueue<Runnable> tasks) throws InterruptedException, ExecutionException {
-        long stableAt = Uptime.millis() + LONG_RETRY_DELAY.toMillis();
+        long errorResetAt = Uptime.millis() + LONG_RETRY_DELAY.toMillis();
         while (!closed) {
             lastTurnAt = Uptime.millis();
-            errorCount = lastTurnAt > stableAt || groupRun.poisonDetector.hasFoundPoison() ? 0 : errorCount;
+            errorCount = lastTurnAt > errorResetAt || groupRun.poisonDetector.hasFoundPoison() ? 0 : errorCount;
             AckBatch.run(() -> {
                 while (tasks.poll() instanceof Runnable task) {
                     task.run();
@@ -271,13 +271,13 @@ public final class RuleGroup implements AutoCloseable {
 
     private void recordFailure(Throwable cause) {
         errorCount += cause instanceof Error ? 1 : 0;
-        Failure latest = Failure.of(cause);
+        Failure newFailure = Failure.of(cause);
         if (failure == null && !closed) {
             LOG.atWarn()
                     .setCause(cause instanceof DataAccessException ? null : cause)
-                    .log("{} will begin again from its last commit: {}", thread.getName(), latest.text());
+                    .log("{} will begin again from its last commit: {}", thread.getName(), newFailure.text());
         }
-        failure = latest;
+        failure = newFailure;
     }
 
     private Optional<RuleTrouble> findTrouble(Instance instance) {
@@ -285,7 +285,7 @@ public final class RuleGroup implements AutoCloseable {
             return Optional.of(RuleTrouble.of(instance, cause, text));
         }
         long now = Uptime.millis();
-        return member(instance)
+        return findMember(instance)
                 .flatMap(member -> member.health.findTrouble(member.inbox, member.outbox, member.isUnrouted(), now))
                 .or(() -> now - lastTurnAt > 2 * RuleHealth.REPORT_AFTER_MILLIS
                         ? Optional.of(RuleTrouble.of(
@@ -295,7 +295,7 @@ public final class RuleGroup implements AutoCloseable {
                         : Optional.empty());
     }
 
-    private Optional<GroupMember> member(Instance instance) {
+    private Optional<GroupMember> findMember(Instance instance) {
         return Optional.ofNullable(latestRun).map(groupRun -> groupRun.members.get(instance));
     }
 
@@ -321,11 +321,11 @@ public final class RuleGroup implements AutoCloseable {
     private record Failure(RuleTrouble.Cause cause, String text) {
 
         static Failure of(Throwable thrown) {
-            return thrown instanceof DataAccessException redis
+            return thrown instanceof DataAccessException redisFailure
                     ? new Failure(
                             RuleTrouble.Cause.NO_STATE,
                             "Redis keeps its state and fails ("
-                                    + redis.getMostSpecificCause().getMessage()
+                                    + redisFailure.getMostSpecificCause().getMessage()
                                     + "); check that Redis runs, and has memory and disk left")
                     : new Failure(RuleTrouble.Cause.FAILED, "it has failed with " + thrown + "; AION's log says more");
         }

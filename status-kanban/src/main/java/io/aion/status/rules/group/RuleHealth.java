@@ -29,8 +29,8 @@ final class RuleHealth {
     /** When the rule began its current kanban, or {@link Long#MAX_VALUE} if it is not handling one. */
     private long startedAt = Long.MAX_VALUE;
 
-    private long lastDuration;
-    private long timeUsedInTurn;
+    private long lastDurationMillis;
+    private long millisUsedInTurn;
     private long pausedUntil;
     /** Since when the rule's timers have been held up, or {@link Long#MAX_VALUE} if they are not. */
     private long overdueSince = Long.MAX_VALUE;
@@ -54,13 +54,13 @@ final class RuleHealth {
      * @param rejection why the rule rejected the kanban, or empty if it was handled
      */
     synchronized void recordEnd(String rejection, long now) {
-        lastDuration = now - startedAt;
+        lastDurationMillis = now - startedAt;
         // Cap the time per kanban, because a single long duration may be a pause of the whole process.
-        timeUsedInTurn += Math.min(lastDuration, SLOW_MILLIS);
+        millisUsedInTurn += Math.min(lastDurationMillis, SLOW_MILLIS);
         startedAt = Long.MAX_VALUE;
-        slowStreak = lastDuration > SLOW_MILLIS ? slowStreak + 1 : 0;
+        slowStreak = lastDurationMillis > SLOW_MILLIS ? slowStreak + 1 : 0;
         // A repeatedly slow rule pauses for as long as its last kanban took.
-        pausedUntil = slowStreak >= STREAK_THRESHOLD ? now + lastDuration : 0;
+        pausedUntil = slowStreak >= STREAK_THRESHOLD ? now + lastDurationMillis : 0;
         rejectedStreak = rejection.isEmpty() ? 0 : rejectedStreak + 1;
         hasSucceeded |= rejection.isEmpty();
         lastRejection = rejection;
@@ -76,11 +76,11 @@ final class RuleHealth {
      * rule's RabbitMQ queue, so that the group can do its other work.
      */
     synchronized boolean hasUsedUpTurn() {
-        return timeUsedInTurn > MAX_TURN_MILLIS;
+        return millisUsedInTurn > MAX_TURN_MILLIS;
     }
 
     synchronized void onTurnEnded() {
-        timeUsedInTurn = 0;
+        millisUsedInTurn = 0;
     }
 
     /**
@@ -124,7 +124,7 @@ final class RuleHealth {
         if (now - startedAt > REPORT_AFTER_MILLIS || (slowStreak >= STREAK_THRESHOLD && inbox.unhandledCount() >= STREAK_THRESHOLD)) {
             return troubleOf(
                     RuleTrouble.Cause.SLOW,
-                    "it takes " + Math.max(lastDuration, now - startedAt)
+                    "it takes " + Math.max(lastDurationMillis, now - startedAt)
                             + " ms for one kanban; simplify its expressions and patterns");
         }
         if (now - overdueSince > REPORT_AFTER_MILLIS) {

@@ -49,7 +49,7 @@ final class RuleInbox implements AutoCloseable {
     private final Semaphore freeBytes = new Semaphore(MAX_BUFFER_BYTES);
     private final Runnable wakeUp;
     private final KanbanReader reader;
-    private volatile long lastBacklogSignAt = Uptime.millis();
+    private volatile long lastBacklogSeenAt = Uptime.millis();
     private volatile boolean closed;
     private boolean wasReading;
     private final long openedAt = Uptime.millis();
@@ -107,7 +107,7 @@ final class RuleInbox implements AutoCloseable {
     synchronized boolean isReading() {
         if (wasReading != reader.isReading()) {
             wasReading = !wasReading;
-            lastBacklogSignAt = Uptime.millis();
+            lastBacklogSeenAt = Uptime.millis();
         }
         return wasReading;
     }
@@ -117,7 +117,7 @@ final class RuleInbox implements AutoCloseable {
         return isReading()
                 && !reader.isUnpacking()
                 && buffer.isEmpty()
-                && Uptime.millis() - lastBacklogSignAt > TRANSIT_MILLIS;
+                && Uptime.millis() - lastBacklogSeenAt > TRANSIT_MILLIS;
     }
 
     /**
@@ -139,7 +139,7 @@ final class RuleInbox implements AutoCloseable {
 
     /** Records that RabbitMQ may be delivering kanban right now. */
     void expectMore() {
-        lastBacklogSignAt = Uptime.millis();
+        lastBacklogSeenAt = Uptime.millis();
     }
 
     /** Stops consuming and requeues the unacknowledged kanban. */

@@ -97,12 +97,12 @@ final class RuleOutbox implements AutoCloseable {
             case NEXT ->
                 toNext.add(
                         body.length,
-                        via -> via.send(PublishTarget.onAfterExchange(instance.service(), key, instance.number()), body, trail)
+                        outputSender -> outputSender.send(PublishTarget.onAfterExchange(instance.service(), key, instance.number()), body, trail)
                                 .logged());
             case OWN_QUEUE ->
                 toOwnQueue.add(
                         body.length,
-                        via -> via.sender().send(PublishTarget.forInstance(instance.service(), instance.number()), body, trail));
+                        outputSender -> outputSender.sender().send(PublishTarget.forInstance(instance.service(), instance.number()), body, trail));
             case DEAD -> deadLetter(TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), body, output.reason());
         };
     }
@@ -116,10 +116,10 @@ final class RuleOutbox implements AutoCloseable {
                         properties.getCorrelationId(),
                         queue,
                         reason);
-        DeadHeaders.FailureInfo details =
+        DeadHeaders.FailureInfo failureInfo =
                 new DeadHeaders.FailureInfo(reason, queue, instance.service(), instance.number(), clock.instant());
         return toDeadLetters.add(
-                body.length, via -> via.sender().forward(PublishTarget.forDeadLetters(queue), DeadHeaders.toDeadLetterProperties(properties, details), body));
+                body.length, outputSender -> outputSender.sender().forward(PublishTarget.forDeadLetters(queue), DeadHeaders.toDeadLetterProperties(properties, failureInfo), body));
     }
 
     int unconfirmedCount() {

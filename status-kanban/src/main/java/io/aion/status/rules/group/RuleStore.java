@@ -260,9 +260,9 @@ public final class RuleStore {
     /**
      * Erases data from the states that are not in use, and returns the number of changed entries.
      *
-     * @param erasures returns what to erase, given a rule's name
+     * @param filterForRule returns what to erase, given a rule's name
      */
-    public int eraseUnused(Collection<Instance> usedInstances, Function<String, ErasureFilter> erasures, boolean dryRun) {
+    public int eraseUnused(Collection<Instance> usedInstances, Function<String, ErasureFilter> filterForRule, boolean dryRun) {
         int changedCount = 0;
         for (String key : unusedKeys(usedInstances)) {
             Map<String, String> stored = redis.<String, String>opsForHash().entries(key);
@@ -270,7 +270,7 @@ public final class RuleStore {
             // before the instance number.
             String service = stored.getOrDefault(
                     "service", key.substring(prefix.length()).replaceFirst("-[0-9]+$", ""));
-            JournalCommit commit = RuleJournal.erasureCommit(stored, erasures.apply(service));
+            JournalCommit commit = RuleJournal.erasureCommit(stored, filterForRule.apply(service));
             changedCount += commit.writtenFields().size() + commit.removedFields().size();
             if (!dryRun) {
                 write(Map.of(key, commit));

@@ -52,7 +52,7 @@ final class SendBuffer implements AutoCloseable {
     /** When each unconfirmed message was added. */
     private final Queue<Long> addTimes = new LinkedBlockingQueue<>();
 
-    private final AtomicLong bytes = new AtomicLong();
+    private final AtomicLong bufferedBytes = new AtomicLong();
     private final AtomicLong sharedBytes;
     private @Nullable OutputSender sender;
 
@@ -91,7 +91,7 @@ final class SendBuffer implements AutoCloseable {
 
     boolean isFull() {
         return addTimes.size() >= MAX_MESSAGES
-                || bytes.get() >= MAX_BYTES
+                || bufferedBytes.get() >= MAX_BYTES
                 || (!addTimes.isEmpty() && sharedBytes.get() >= MAX_TOTAL_BYTES);
     }
 
@@ -111,7 +111,7 @@ final class SendBuffer implements AutoCloseable {
     @Override
     public synchronized void close() {
         executor.shutdownNow();
-        addBytes(-bytes.get());
+        addBytes(-bufferedBytes.get());
         if (sender != null) {
             // OutputSender does not close the KanbanSender that it wraps.
             sender.close();
@@ -124,7 +124,7 @@ final class SendBuffer implements AutoCloseable {
      * subtracts all messages at once, including those that complete afterwards.
      */
     private void addBytes(long delta) {
-        long before = bytes.getAndUpdate(count -> Math.max(0, count + delta));
+        long before = bufferedBytes.getAndUpdate(count -> Math.max(0, count + delta));
         sharedBytes.addAndGet(Math.max(-before, delta));
     }
 

@@ -77,12 +77,12 @@ final class UnackedKanban {
     void acknowledge(long syncedUntil, boolean isDiskStalled) {
         AckBatch.run(() -> {
             // The number of messages to acknowledge before their sync; see MAX_BATCHES.
-            int earlyAcks = !isDiskStalled
+            int earlyAckCount = !isDiskStalled
                             && (uncommitted.size() + committed.size() > MAX_BATCHES * BATCH_MESSAGES
                                     || totalBytes > MAX_BATCHES * BATCH_BYTES)
                     ? BATCH_MESSAGES
                     : 0;
-            while (!committed.isEmpty() && (earlyAcks-- > 0 || committed.getFirst().committedAt() < syncedUntil)) {
+            while (!committed.isEmpty() && (earlyAckCount-- > 0 || committed.getFirst().committedAt() < syncedUntil)) {
                 UnackedMessage message = committed.remove().message();
                 totalBytes -= message.bytes();
                 message.ackActions().forEach(Runnable::run);

@@ -26,7 +26,7 @@ public final class UpstreamTracker {
      * The time windows whose results each rule has yet to deliver. {@link #remove} keeps a rule's entry, because the
      * windows stay open while the rule's group restarts.
      */
-    private final Map<Instance, OutstandingWindows> windows = new ConcurrentHashMap<>();
+    private final Map<Instance, OutstandingWindows> windowsByRule = new ConcurrentHashMap<>();
 
     private final QueueProber queueProber;
     private final ToLongFunction<Instance> oldestUnfinishedFlowStart;
@@ -48,7 +48,7 @@ public final class UpstreamTracker {
     }
 
     void add(GroupMember member) {
-        windows.put(member.definition.instance(), member.windows);
+        windowsByRule.put(member.definition.instance(), member.windows);
         runningMembers.put(member.definition.instance(), member);
     }
 
@@ -63,7 +63,7 @@ public final class UpstreamTracker {
      * @param group the members of the rule's own group
      * @param dueAt when the rule's timer was due, in epoch milliseconds
      */
-    boolean isClear(RuleDefinition rule, Set<Instance> group, long dueAt) {
+    boolean isUpstreamClear(RuleDefinition rule, Set<Instance> group, long dueAt) {
         return rule.awaitedPrograms().stream().allMatch(other -> oldestUnfinishedFlowStart.applyAsLong(other) > dueAt)
                 && rule.upstreamRules().stream()
                         .filter(other -> !group.contains(other))
@@ -76,9 +76,9 @@ public final class UpstreamTracker {
      * Returns whether the service broker has finished moving kanban to the microservices that match the filter. May
      * query RabbitMQ.
      */
-    boolean isMoveComplete(Predicate<String> receivers) {
+    boolean isMoveComplete(Predicate<String> receiverFilter) {
         return detours.get().entrySet().stream()
-                .filter(detour -> receivers.test(detour.getValue()))
+                .filter(detour -> receiverFilter.test(detour.getValue()))
                 .map(detour -> queueProber.probe(detour.getKey()))
                 .allMatch(state -> state == QueueProber.QueueState.EMPTY || state == QueueProber.QueueState.MISSING);
     }
@@ -101,7 +101,7 @@ public final class UpstreamTracker {
      */
     boolean hasPendingWindow(RuleDefinition rule, long from, long until) {
         return rule.upstreamRules().stream()
-                .anyMatch(other -> windows.get(other) instanceof OutstandingWindows outstanding
+                .anyMatch(other -> windowsByRule.get(other) instanceof OutstandingWindows outstanding
                         && outstanding.hasWindowBetween(from, until, Uptime.millis()));
     }
 }

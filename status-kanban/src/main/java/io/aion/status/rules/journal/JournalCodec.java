@@ -72,7 +72,7 @@ public final class JournalCodec {
     static UnsentOutput decodeOutput(long sequence, String stored, Instance instance) {
         Kanban kanban = fromJson(stored);
         Map<String, @Nullable Object> fields = kanban.metadata();
-        long entered = (Long) requiredField(fields, "entered");
+        long handlerStart = (Long) requiredField(fields, "entered");
         // The field "way" is the destination. Earlier releases did not store it, because all their outputs went to the
         // next services.
         UnsentOutput.OutputDestination destination =
@@ -90,8 +90,8 @@ public final class JournalCodec {
                 sender.number(),
                 // The send time is not stored. The handler's start also stands in for its end.
                 0,
-                entered,
-                entered,
+                handlerStart,
+                handlerStart,
                 (String) requiredField(fields, "traceparent"));
         return new UnsentOutput(
                 sequence,

@@ -210,15 +210,15 @@ public final class LinkedRule {
             fireNextTimer(flowStart - TIMER_SLACK_MILLIS);
         }
         runtime.onHandlerStart(trail);
-        long handlerStart = runtime.nowMicros();
+        long handlerStartMicros = runtime.nowMicros();
         long now = Math.max(journal.now(), flowStart);
-        List<EncodedOutput> encoded = new ArrayList<>(1);
+        List<EncodedOutput> encodedOutputs = new ArrayList<>(1);
         Step step;
         try {
             // Strip the payloads, unless the rule forwards each input at once. The payloads are freed when the input is
             // acknowledged, and an alarm may forward the kanban long after that.
-            Kanban stripped = forwardsEachInput ? kanban : Payloads.without(runtime.annotatePayloads(kanban));
-            RuleInput input = new RuleInput(stripped, trail.service(), flowStart, handlerStart / 1_000, isRerouted);
+            Kanban inputKanban = forwardsEachInput ? kanban : Payloads.without(runtime.annotatePayloads(kanban));
+            RuleInput input = new RuleInput(inputKanban, trail.service(), flowStart, handlerStartMicros / 1_000, isRerouted);
             step = (isInOrder ? journal.rule : outOfOrderRule).receive(journal.state, input, now);
             if (forwardsEachInput && step.outputs().size() > 1) {
                 checkBudgetByDryRun(step, input, now);
@@ -229,12 +229,12 @@ public final class LinkedRule {
             int ordinal = forwardsEachInput ? 0 : 1;
             for (RuleOutput output : step.outputs()) {
                 // An output with another event time, such as a closed window, starts a flow of its own.
-                Trail outputTrail = output.time() == flowStart ? childTrail(trail, ordinal++, handlerStart) : newFlowTrail(output);
+                Trail outputTrail = output.time() == flowStart ? childTrail(trail, ordinal++, handlerStartMicros) : newFlowTrail(output);
                 if (forwardsEachInput) {
-                    encoded.add(encode(output, outputTrail));
+                    encodedOutputs.add(encode(output, outputTrail));
                 } else {
                     // Don't reject a kanban just because the window that it closes can't be sent.
-                    encodeOrDeadLetter(output, outputTrail).ifPresent(encoded::add);
+                    encodeOrDeadLetter(output, outputTrail).ifPresent(encodedOutputs::add);
                 }
             }
         } catch (RuleRefusalException e) {
@@ -249,10 +249,10 @@ public final class LinkedRule {
         journal.setNow(now);
         journal.apply(step);
         runtime.onHandled(kanban, step.outputs());
-        if (!forwardsEachInput || encoded.isEmpty()) {
-            runtime.logReceipt(childTrail(trail, 0, handlerStart));
+        if (!forwardsEachInput || encodedOutputs.isEmpty()) {
+            runtime.logReceipt(childTrail(trail, 0, handlerStartMicros));
         }
-        encoded.forEach(this::forward);
+        encodedOutputs.forEach(this::forward);
         return Optional.empty();
     }
 
@@ -301,7 +301,7 @@ public final class LinkedRule {
         try {
             return Optional.of(encode(output, trail));
         } catch (InvalidKanbanException | KanbanRefused e) {
-            journal.add(
+            journal.addOutput(
                     SmallFields.of(output.metadata()),
                     trail,
                     UnsentOutput.OutputDestination.DEAD,
@@ -312,7 +312,7 @@ public final class LinkedRule {
     }
 
     private void addToJournal(EncodedOutput output, Trail trail, UnsentOutput.OutputDestination destination, String reason) {
-        journal.add(output.kanban(), trail, destination, reason, output.copy().body().length);
+        journal.addOutput(output.kanban(), trail, destination, reason, output.copy().body().length);
     }
 
     /**
@@ -341,7 +341,7 @@ public final class LinkedRule {
         targets.get().forEach(target -> ruleLookup.apply(target).receiveDirect(output));
     }
 
-    private Trail childTrail(Trail parent, int ordinal, long handlerStart) {
+    private Trail childTrail(Trail parent, int ordinal, long handlerStartMicros) {
         return new Trail(
                 KanbanId.derive(parent.id(), journal.nameForIds, instance.number(), ordinal),
                 parent.flow(),
@@ -350,7 +350,7 @@ public final class LinkedRule {
                 instance.number(),
                 // The send time is filled in later.
                 0,
-                handlerStart,
+                handlerStartMicros,
                 runtime.nowMicros(),
                 parent.traceparent());
     }

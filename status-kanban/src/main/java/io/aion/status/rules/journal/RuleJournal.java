@@ -86,22 +86,22 @@ public final class RuleJournal {
     /**
      * Restores a journal from its stored fields. State that belongs to another kind of rule is discarded.
      *
-     * @param wallClock the initial time of the rule's clock, if none is stored
+     * @param wallClockMillis the initial time of the rule's clock, if none is stored
      * @param newSeed a unique seed for flow IDs, if none is stored
      */
-    public RuleJournal(RuleDefinition definition, Map<String, String> stored, long wallClock, String newSeed) {
+    public RuleJournal(RuleDefinition definition, Map<String, String> stored, long wallClockMillis, String newSeed) {
         rule = definition.createRule();
         boolean canReuseState = definition.kind().equals(stored.get(KIND_FIELD)) && rule.keepsState();
         seed = stored.getOrDefault(SEED_FIELD, newSeed);
         nameForIds = definition.instance().service();
         // Keep the stored name only if it is a former name of this rule. Otherwise another microservice may now have
         // that name, and both would derive the same IDs.
-        storedName = stored.get(NAME_FIELD) instanceof String old
-                        && definition.formerNames().contains(old)
-                ? old
+        storedName = stored.get(NAME_FIELD) instanceof String formerName
+                        && definition.formerNames().contains(formerName)
+                ? formerName
                 : nameForIds;
         version = longField(stored, VERSION_FIELD);
-        now = canReuseState ? longField(stored, NOW_FIELD) : wallClock;
+        now = canReuseState ? longField(stored, NOW_FIELD) : wallClockMillis;
         handledIds.filledSlotCount = longField(stored, HANDLED_COUNT_FIELD);
         lastOutputSequence = longField(stored, OUTPUT_COUNT_FIELD);
         stored.forEach((field, value) -> {
@@ -186,7 +186,7 @@ public final class RuleJournal {
     }
 
     /** Advances the rule's clock. */
-    public void advance(long millis) {
+    public void advanceClock(long millis) {
         now += millis;
         if (now - committedNow >= CLOCK_COMMIT_INTERVAL_MILLIS && state.nextDueTime() != StateEntry.NEVER) {
             pendingWrites.put(NOW_FIELD, () -> Long.toString(now));
@@ -235,7 +235,7 @@ public final class RuleJournal {
     }
 
     /** Adds an output, which the next commit stores and {@link #takeOutputs} returns. */
-    void add(Kanban kanban, Trail trail, UnsentOutput.OutputDestination destination, String reason, int bytes) {
+    void addOutput(Kanban kanban, Trail trail, UnsentOutput.OutputDestination destination, String reason, int bytes) {
         outputBytes += bytes;
         UnsentOutput unsent = new UnsentOutput(++lastOutputSequence, kanban, trail, destination, reason);
         waitingOutputs.add(unsent);
@@ -266,10 +266,10 @@ public final class RuleJournal {
      * before sending them.
      */
     public List<UnsentOutput> takeOutputs() {
-        List<UnsentOutput> taken = List.copyOf(waitingOutputs);
+        List<UnsentOutput> outputs = List.copyOf(waitingOutputs);
         waitingOutputs.clear();
         outputBytes = 0;
-        return taken;
+        return outputs;
     }
 
     /**

@@ -36,26 +36,26 @@ public final class Leftovers {
         file = newFile.withRenamesOf(previousFile);
         MovedEdges.of(previousFile, file).ifPresent(_ -> expectHold());
         Map<String, Microservice> renamedServices = file.servicesByFormerName();
-        for (Microservice old : previousFile.microservices().values()) {
+        for (Microservice previous : previousFile.microservices().values()) {
             // A change of 'fast' or 'multiple' needs another type of queue. While the queue is recreated, kanban wait
             // in a second queue.
-            boolean hasQueueChanged = file.microservice(old.name())
-                    .filter(current -> current.fast() != old.fast() || current.multiple() != old.multiple())
+            boolean hasQueueChanged = file.microservice(previous.name())
+                    .filter(current -> current.fast() != previous.fast() || current.multiple() != previous.multiple())
                     .isPresent();
-            for (int number = 1; number <= old.scale(); number++) {
-                if (renamedServices.containsKey(old.name())) {
-                    detours.put(Names.beforeQueue(old.name(), number), old.name());
+            for (int number = 1; number <= previous.scale(); number++) {
+                if (renamedServices.containsKey(previous.name())) {
+                    detours.put(Names.beforeQueue(previous.name(), number), previous.name());
                 } else if (hasQueueChanged) {
-                    detours.put(Names.secondQueue(old.name(), number), old.name());
+                    detours.put(Names.secondQueue(previous.name(), number), previous.name());
                 }
                 // Mark every rule as removed at first. Those that remain or were renamed are taken out below.
-                if (old.isRule() && !old.has(Trait.SOURCE)) {
-                    removedRules.put(new Instance(old.name(), number), previousFile);
+                if (previous.isRule() && !previous.has(Trait.SOURCE)) {
+                    removedRules.put(new Instance(previous.name(), number), previousFile);
                 }
             }
         }
         removedRules.keySet().removeIf(instance -> renamedServices.containsKey(instance.service()));
-        detours.replaceAll((_, name) -> renamedServices.get(name) instanceof Microservice current ? current.name() : name);
+        detours.replaceAll((_, name) -> renamedServices.get(name) instanceof Microservice renamed ? renamed.name() : name);
         for (Microservice current : file.microservices().values()) {
             for (int number = 1; number <= current.scale(); number++) {
                 removedRules.remove(new Instance(current.name(), number));

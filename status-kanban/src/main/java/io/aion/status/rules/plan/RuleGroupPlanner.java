@@ -43,7 +43,7 @@ public final class RuleGroupPlanner {
     private final Function<Microservice, LimitTable> limitsLookup;
     private final Map<ServicesFile, InstanceRoutes> routesByFile = new IdentityHashMap<>();
     private final Map<Instance, Microservice> serviceByInstance = new LinkedHashMap<>();
-    private final Map<Instance, Set<Instance>> sendersOf = new HashMap<>();
+    private final Map<Instance, Set<Instance>> sendersByReceiver = new HashMap<>();
 
     private RuleGroupPlanner(ServicesFile file, Map<Instance, ServicesFile> leavingRules, Function<Microservice, LimitTable> limitsLookup) {
         this.file = file;
@@ -58,9 +58,9 @@ public final class RuleGroupPlanner {
         leavingRules.forEach((instance, lastFile) ->
                 serviceByInstance.put(instance, lastFile.microservice(instance.service()).orElseThrow()));
         serviceByInstance.forEach((sender, service) -> service.nextService().keySet().stream()
-                .flatMap(key -> localTargets(routes(sender).destinationsOfEntry(service, key, sender.number())).stream())
+                .flatMap(key -> localTargets(routesOf(sender).destinationsOfEntry(service, key, sender.number())).stream())
                 .forEach(target ->
-                        sendersOf.computeIfAbsent(target, _ -> new HashSet<>()).add(sender)));
+                        sendersByReceiver.computeIfAbsent(target, _ -> new HashSet<>()).add(sender)));
     }
 
     /**
@@ -80,7 +80,7 @@ public final class RuleGroupPlanner {
     /** Returns the given microservice and all local microservices whose kanban can reach it, directly or indirectly. */
     public static Set<String> upstreamOf(ServicesFile file, String service) {
         RuleGroupPlanner graph = new RuleGroupPlanner(file, Map.of(), _ -> LimitTable.NONE);
-        return reachable(new Instance(service, 1), graph.sendersOf, _ -> true).stream()
+        return findReachable(new Instance(service, 1), graph.sendersByReceiver, _ -> true).stream()
                 .map(Instance::service)
                 .collect(Collectors.toSet());
     }
@@ -90,7 +90,7 @@ public final class RuleGroupPlanner {
         List<RuleDefinition> rules = serviceByInstance.keySet().stream()
                 .filter(this::isRule)
                 .sorted(Comparator.comparingInt(
-                        rule -> reachable(rule, sendersOf, this::isRule).size()))
+                        rule -> findReachable(rule, sendersByReceiver, this::isRule).size()))
                 .map(rule -> define(rule, deviceName))
                 .toList();
         // A group is a connected component of the routes that need no queue.
@@ -104,52 +104,52 @@ public final class RuleGroupPlanner {
             }
         }
         return Set.copyOf(rules.stream()
-                .collect(Collectors.groupingBy(rule -> reachable(rule.instance(), neighbours, _ -> true)))
+                .collect(Collectors.groupingBy(rule -> findReachable(rule.instance(), neighbours, _ -> true)))
                 .values());
     }
 
     /** Derives a rule's definition from its position in the pipeline. {@link RuleDefinition} explains each set. */
     private RuleDefinition define(Instance rule, String deviceName) {
-        Set<Instance> upstream = reachable(rule, sendersOf, this::forwardsQueuedKanban);
+        Set<Instance> upstream = findReachable(rule, sendersByReceiver, this::forwardsQueuedKanban);
         upstream.remove(rule);
         // The rule's timers wait for the kanban that upstream programs are handling. An alarm waits only for built-in
         // programs, because with a user's program, AION may learn only seconds later that a kanban is finished.
         Set<Instance> awaitedPrograms = upstream.stream()
                 .filter(other -> !isRule(other)
-                        && (service(other).readyMade().isPresent()
-                                || !service(rule).has(Trait.RAISES_ALARMS)))
+                        && (serviceOf(other).readyMade().isPresent()
+                                || !serviceOf(rule).has(Trait.RAISES_ALARMS)))
                 .collect(Collectors.toSet());
-        Microservice service = service(rule);
+        Microservice service = serviceOf(rule);
         // Exclude the rules that are in a loop with this one.
         Set<Instance> upstreamRules = upstream.stream()
                 .filter(other ->
-                        isRule(other) && !reachable(other, sendersOf, this::forwardsQueuedKanban).contains(rule))
+                        isRule(other) && !findReachable(other, sendersByReceiver, this::forwardsQueuedKanban).contains(rule))
                 .collect(Collectors.toSet());
         // Where routes join, at this rule or upstream, kanban can arrive out of order.
         boolean hasMergingRoutes = Stream.concat(Stream.of(rule), upstream.stream())
-                .map(other -> sendersOf.getOrDefault(other, Set.of()))
-                .anyMatch(from -> from.size() > 1 && !Collections.disjoint(from, upstream));
+                .map(other -> sendersByReceiver.getOrDefault(other, Set.of()))
+                .anyMatch(senders -> senders.size() > 1 && !Collections.disjoint(senders, upstream));
         return new RuleDefinition(
                 rule,
                 service.readyMade().orElseThrow(),
                 leavingRules.getOrDefault(rule, file).ruleContext(service, limitsLookup.apply(service)),
-                role(rule),
+                roleOf(rule),
                 file.formerNames(rule.service()),
                 deviceName,
                 service.order() == Microservice.Order.STRICT,
                 service.inMemory(),
-                routes(rule).inMemoryKeys(service),
-                routes(rule).receiverCounts(service, rule.number()),
+                routesOf(rule).inMemoryKeys(service),
+                routesOf(rule).receiverCounts(service, rule.number()),
                 // The sources, such as cameras, whose outage leaves the rule without input.
-                reachable(rule, sendersOf, other -> forwardsQueuedKanban(other) || service(other).has(Trait.SENDS_PAYLOADS)).stream()
-                        .filter(other -> service(other).has(Trait.SOURCE) && !isRule(other))
+                findReachable(rule, sendersByReceiver, other -> forwardsQueuedKanban(other) || serviceOf(other).has(Trait.SENDS_PAYLOADS)).stream()
+                        .filter(other -> serviceOf(other).has(Trait.SOURCE) && !isRule(other))
                         .collect(Collectors.toSet()),
                 pictureFolders(rule),
                 internalRoutes(rule),
                 upstream,
                 awaitedPrograms,
                 upstreamRules,
-                sendersOf.getOrDefault(rule, Set.of()).stream()
+                sendersByReceiver.getOrDefault(rule, Set.of()).stream()
                         .filter(this::isRule)
                         .collect(Collectors.toSet()),
                 // Whether the rule is a window whose input can arrive out of order, so that only its timer may close
@@ -157,7 +157,7 @@ public final class RuleGroupPlanner {
                 service.isWindow()
                         && (hasMergingRoutes
                                 || upstreamRules.stream()
-                                        .anyMatch(other -> service(other).isWindow())));
+                                        .anyMatch(other -> serviceOf(other).isWindow())));
     }
 
     /**
@@ -166,12 +166,12 @@ public final class RuleGroupPlanner {
      * pictures are then expired and erased together with the data of those microservices.
      */
     private List<String> pictureFolders(Instance rule) {
-        boolean usesUpstreamFolders = service(rule).has(Trait.RAISES_ALARMS)
-                && service(rule).personalData().isEmpty();
-        List<Instance> withPersonalData = reachable(rule, sendersOf, _ -> usesUpstreamFolders).stream()
-                .filter(other -> service(other).personalData().isPresent())
+        boolean usesUpstreamFolders = serviceOf(rule).has(Trait.RAISES_ALARMS)
+                && serviceOf(rule).personalData().isEmpty();
+        List<Instance> personalDataOwners = findReachable(rule, sendersByReceiver, _ -> usesUpstreamFolders).stream()
+                .filter(other -> serviceOf(other).personalData().isPresent())
                 .toList();
-        return (withPersonalData.isEmpty() ? List.of(rule) : withPersonalData)
+        return (personalDataOwners.isEmpty() ? List.of(rule) : personalDataOwners)
                 .stream()
                         .map(other -> other.service() + "_" + other.number())
                         .sorted()
@@ -182,11 +182,11 @@ public final class RuleGroupPlanner {
      * Returns why an instance runs. A removed instance only drains its queue. If it is a window that was removed by
      * lowering {@code scale}, it is {@code CLOSING} and also emits its open windows.
      */
-    private RuleDefinition.Role role(Instance rule) {
+    private RuleDefinition.Role roleOf(Instance rule) {
         if (!leavingRules.containsKey(rule)) {
             return RuleDefinition.Role.WANTED;
         }
-        return service(rule).isWindow()
+        return serviceOf(rule).isWindow()
                         && file.microservice(rule.service())
                                 .filter(Microservice::isWindow)
                                 .isPresent()
@@ -199,10 +199,10 @@ public final class RuleGroupPlanner {
      * a machine, and those must not delay the alarm that the machine is unreachable.
      */
     private boolean forwardsQueuedKanban(Instance instance) {
-        return service(instance).hasQueue() && !service(instance).has(Trait.SOURCE);
+        return serviceOf(instance).hasQueue() && !serviceOf(instance).has(Trait.SOURCE);
     }
 
-    private InstanceRoutes routes(Instance instance) {
+    private InstanceRoutes routesOf(Instance instance) {
         return routesByFile.computeIfAbsent(leavingRules.getOrDefault(instance, file), InstanceRoutes::of);
     }
 
@@ -211,43 +211,43 @@ public final class RuleGroupPlanner {
      * would route the kanban to all its targets.
      */
     private Map<String, List<Instance>> internalRoutes(Instance rule) {
-        Microservice service = service(rule);
-        InstanceRoutes routes = routes(rule);
+        Microservice service = serviceOf(rule);
+        InstanceRoutes routes = routesOf(rule);
         // A target must be reached through its queue in two cases. One is a rule in a loop with this one. The other is
         // a target that another entry already reaches through RabbitMQ, because kanban passed in memory would overtake
         // the queued ones.
-        Set<Instance> queuedTargets = reachable(rule, sendersOf, this::isRule);
-        Map<String, List<Instance>> internal = new TreeMap<>();
+        Set<Instance> queuedTargets = findReachable(rule, sendersByReceiver, this::isRule);
+        Map<String, List<Instance>> targetsByKey = new TreeMap<>();
         // An entry that needs queues adds to the queued targets, which may affect other entries. Repeat until nothing
         // changes.
         int previousCount;
         do {
             previousCount = queuedTargets.size();
-            internal.clear();
+            targetsByKey.clear();
             for (String key : service.nextService().keySet()) {
-                List<Destination> entry = routes.destinationsOfEntry(service, key, rule.number());
-                List<Instance> targets = localTargets(entry);
+                List<Destination> destinations = routes.destinationsOfEntry(service, key, rule.number());
+                List<Instance> targets = localTargets(destinations);
                 // An entry is internal if all its targets are local rules that need no queue. An entry without targets
                 // is internal only if it ends the flow and the rule passes on each input.
-                boolean isInternal = entry.isEmpty()
-                        ? service(rule).has(Trait.HANDS_ON_EACH) && routes.endsFlow(rule.service(), key)
-                        : targets.size() == entry.size()
+                boolean isInternal = destinations.isEmpty()
+                        ? serviceOf(rule).has(Trait.HANDS_ON_EACH) && routes.endsFlow(rule.service(), key)
+                        : targets.size() == destinations.size()
                                 && targets.stream().allMatch(other -> isRule(other) && !queuedTargets.contains(other));
                 if (isInternal) {
-                    internal.put(key, targets);
+                    targetsByKey.put(key, targets);
                 } else {
                     queuedTargets.addAll(targets);
                 }
             }
         } while (queuedTargets.size() > previousCount);
-        if (service.nextService().isEmpty() && service(rule).has(Trait.HANDS_ON_EACH)) {
-            internal.put(Kanban.DEFAULT_KEY, List.of());
+        if (service.nextService().isEmpty() && serviceOf(rule).has(Trait.HANDS_ON_EACH)) {
+            targetsByKey.put(Kanban.DEFAULT_KEY, List.of());
         }
-        return internal;
+        return targetsByKey;
     }
 
     /** Returns the start and all instances that are reachable from it through instances that pass the test. */
-    private static Set<Instance> reachable(
+    private static Set<Instance> findReachable(
             Instance start, Map<Instance, Set<Instance>> edges, Predicate<Instance> filter) {
         Set<Instance> visited = new HashSet<>(Set.of(start));
         Deque<Instance> toVisit = new ArrayDeque<>(visited);
@@ -280,7 +280,7 @@ public final class RuleGroupPlanner {
         return serviceByInstance.get(instance) instanceof Microservice service && service.isRule();
     }
 
-    private Microservice service(Instance instance) {
+    private Microservice serviceOf(Instance instance) {
         return Objects.requireNonNull(serviceByInstance.get(instance));
     }
 }

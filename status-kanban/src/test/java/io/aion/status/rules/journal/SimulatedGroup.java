@@ -67,7 +67,7 @@ final class SimulatedGroup implements LinkedRule.RuleRuntime {
     /** @param down whether the clocks of the rules stand still meanwhile */
     void pass(long millis, boolean down) {
         now += millis;
-        journals.values().forEach(journal -> journal.advance(down ? 0 : millis));
+        journals.values().forEach(journal -> journal.advanceClock(down ? 0 : millis));
     }
 
     /** Handles at most so many kanban. If no more wait, it does what is due. */
