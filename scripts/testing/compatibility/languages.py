@@ -206,6 +206,7 @@ def java(project: Path) -> Iterator[str]:
         for file in (folder / package).glob("[A-Z]*.class")
         if not re.search(r"\$\d", file.name)
     } | {"io.aion.messaging.GiveUp", "io.aion.messaging.KanbanRefused", "io.aion.messaging.NotConfirmed", "io.aion.kanban.TraceContext"}
+    offered.add("io.aion.kanban.BadKanban")  # in no signature, but the API's Javadoc tells callers to expect it
     seen: set[str] = set()
     while new := offered - seen:
         seen |= new

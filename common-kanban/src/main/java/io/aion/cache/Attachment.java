@@ -1,6 +1,6 @@
 package io.aion.cache;
 
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanId;
 import java.time.Clock;
@@ -31,7 +31,7 @@ public final class Attachment {
      *
      * @param owner the instance that writes the payloads, {@code <service>_<number>}
      * @param cacheLimitBytes the size in bytes up to which a payload goes to the cache by default
-     * @throws InvalidKanbanException if a payload's name, size or reader count is invalid, or there are too many payloads
+     * @throws BadKanban if a payload's name, size or reader count is invalid, or there are too many payloads
      */
     public static Attachment of(
             Kanban kanban, Map<String, ? extends Payload> payloads, String owner, int cacheLimitBytes, Clock clock) {
@@ -99,15 +99,15 @@ public final class Attachment {
             String name, NewPayload payload, String owner, int cacheLimitBytes, Clock clock) {
         int size = payload.bytes().length;
         if (size > Payload.MAX_BYTES) {
-            throw new InvalidKanbanException("the payload '" + name + "' has " + size + " bytes, the limit is " + Payload.MAX_BYTES
+            throw new BadKanban("the payload '" + name + "' has " + size + " bytes, the limit is " + Payload.MAX_BYTES
                     + "; put it into a file of dataPath and name that in fileList");
         }
         if (payload.place() == Place.CACHE && size > CacheSettings.MAX_VALUE) {
-            throw new InvalidKanbanException("the payload '" + name + "' has " + size + " bytes, the cache takes "
+            throw new BadKanban("the payload '" + name + "' has " + size + " bytes, the cache takes "
                     + CacheSettings.MAX_VALUE + " at most; leave its place open, or name the file");
         }
         if (payload.readers() < 1 || payload.readers() > Payload.MAX_READERS) {
-            throw new InvalidKanbanException("the payload '" + name + "' has " + payload.readers() + " readers; it may have 1 to "
+            throw new BadKanban("the payload '" + name + "' has " + payload.readers() + " readers; it may have 1 to "
                     + Payload.MAX_READERS + ", as many as there are microservices that will handle it");
         }
         return new PayloadReference(

@@ -1,6 +1,6 @@
 package io.aion.cache;
 
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,7 +75,7 @@ final class PayloadMetadata {
     /**
      * Returns a copy of the kanban with additional references, which replace any with the same name.
      *
-     * @throws InvalidKanbanException if there are too many payloads or a name is invalid
+     * @throws BadKanban if there are too many payloads or a name is invalid
      */
     static Kanban withReferences(Kanban kanban, Map<String, PayloadReference> added) {
         Map<String, Object> merged = new LinkedHashMap<>();
@@ -83,12 +83,12 @@ final class PayloadMetadata {
         asMap(rawReferences(kanban)).forEach((name, value) -> merged.putIfAbsent(String.valueOf(name), value));
         for (String name : added.keySet()) {
             if (!NAME_PATTERN.matcher(name).matches()) {
-                throw new InvalidKanbanException("a payload can't be called '" + name
+                throw new BadKanban("a payload can't be called '" + name
                         + "': its name has 1 to 64 letters, digits, dots, underlines and hyphens");
             }
         }
         if (merged.size() > Payload.MAX_COUNT) {
-            throw new InvalidKanbanException("a kanban has " + Payload.MAX_COUNT + " payloads at most, not " + merged.size()
+            throw new BadKanban("a kanban has " + Payload.MAX_COUNT + " payloads at most, not " + merged.size()
                     + "; put several into one");
         }
         Map<String, @Nullable Object> metadata = new LinkedHashMap<>(kanban.metadata());

@@ -1,6 +1,6 @@
 package io.aion.cache;
 
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -108,7 +108,7 @@ public final class Payloads implements AutoCloseable {
     /**
      * Validates payloads and attaches them to an output, without writing them.
      *
-     * @throws InvalidKanbanException if a payload's name, size or reader count is invalid, or there are too many payloads
+     * @throws BadKanban if a payload's name, size or reader count is invalid, or there are too many payloads
      */
     public Attachment attach(Kanban kanban, Map<String, ? extends Payload> payloads) {
         return Attachment.of(kanban, payloads, instance, settings.payloadInCache(), clock);

@@ -3,7 +3,7 @@ package io.aion.client;
 import io.aion.cache.Attachment;
 import io.aion.cache.Payload;
 import io.aion.cache.Payloads;
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
@@ -64,7 +64,7 @@ final class FlowStarter {
             Attachment planned = payloads.attach(kanban, payloadsByName);
             preparePublication(planned.kanban(), "");
             return planned;
-        } catch (InvalidKanbanException e) {
+        } catch (BadKanban e) {
             throw new KanbanRefused(e.reason());
         }
     }

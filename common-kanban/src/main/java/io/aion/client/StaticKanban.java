@@ -1,6 +1,6 @@
 package io.aion.client;
 
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.messaging.connection.UriText;
@@ -72,7 +72,7 @@ public final class StaticKanban implements AutoCloseable {
      * Stores a value.
      *
      * @return its ID
-     * @throws InvalidKanbanException if it exceeds 1 MiB or another limit
+     * @throws BadKanban if it exceeds 1 MiB or another limit
      * @throws IOException if status-kanban is unreachable or refuses the value, for example because the topic is full
      */
     public String keep(String topic, Kanban kanban) throws IOException, InterruptedException {

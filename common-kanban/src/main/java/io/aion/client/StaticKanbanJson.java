@@ -2,7 +2,7 @@ package io.aion.client;
 
 import io.aion.client.StaticKanban.Kept;
 import io.aion.json.JsonErrors;
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanLimits;
@@ -42,7 +42,7 @@ final class StaticKanbanJson {
                 }
             }
         } catch (JacksonException e) {
-            throw new InvalidKanbanException("status-kanban's answer is not JSON: " + JsonErrors.describe(e));
+            throw new BadKanban("status-kanban's answer is not JSON: " + JsonErrors.describe(e));
         }
         return entries;
     }

@@ -47,7 +47,7 @@ final class ForeignBody {
     static KanbanCodec.DecodedBody decodeJson(byte[] body, KanbanLimits limits, boolean exactDecimals) {
         try {
             return KanbanJsonReader.read(body, limits, exactDecimals);
-        } catch (InvalidKanbanException e) {
+        } catch (BadKanban e) {
             Map<String, @Nullable Object> members =
                     looksLikeJson(body) ? KanbanJsonReader.readMembers(body, limits, exactDecimals) : Map.of();
             if (KANBAN_FIELDS.containsAll(members.keySet())) {
@@ -110,7 +110,7 @@ final class ForeignBody {
             return looksLikeJson(body)
                     ? decodeJson(body, limits, exactDecimals).kanban().metadata()
                     : Map.of();
-        } catch (InvalidKanbanException e) {
+        } catch (BadKanban e) {
             return Map.of();
         }
     }

@@ -25,7 +25,7 @@ public final class JsonValues {
      * Encodes a value. The limit on the total size does not apply.
      *
      * @param name the value's name, for error messages
-     * @throws InvalidKanbanException if it is not a JSON value, or exceeds another limit
+     * @throws BadKanban if it is not a JSON value, or exceeds another limit
      */
     public static byte[] write(String name, @Nullable Object value, KanbanLimits limits) {
         // Wrapping the value in a kanban normalizes it like metadata: for example, a record becomes a map.
@@ -77,15 +77,15 @@ public final class JsonValues {
         return value == null ? null : mapper.apply(value);
     }
 
-    /** Decodes a value, with immutable lists and maps. Throws {@link InvalidKanbanException} if the JSON is invalid. */
+    /** Decodes a value, with immutable lists and maps. Throws {@link BadKanban} if the JSON is invalid. */
     public static @Nullable Object read(byte[] json) {
         try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), json)) {
             if (in.nextToken() == null) {
-                throw new InvalidKanbanException("the value is empty");
+                throw new BadKanban("the value is empty");
             }
             return KanbanJsonReader.readValue(in);
         } catch (JacksonException ignored) {
-            throw new InvalidKanbanException("the value is not valid JSON");
+            throw new BadKanban("the value is not valid JSON");
         }
     }
 }

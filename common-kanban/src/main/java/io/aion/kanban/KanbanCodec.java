@@ -30,12 +30,12 @@ public final class KanbanCodec {
      */
     public record DecodedBody(Kanban kanban, boolean foreign) {}
 
-    /** Encodes a kanban as JSON. Throws {@link InvalidKanbanException} if it exceeds {@link KanbanLimits#STANDARD}. */
+    /** Encodes a kanban as JSON. Throws {@link BadKanban} if it exceeds {@link KanbanLimits#STANDARD}. */
     public static byte[] toJson(Kanban kanban) {
         return toJson(kanban, KanbanLimits.STANDARD);
     }
 
-    /** Encodes all fields of a kanban as JSON. Throws {@link InvalidKanbanException} if it exceeds the limits. */
+    /** Encodes all fields of a kanban as JSON. Throws {@link BadKanban} if it exceeds the limits. */
     public static byte[] toJson(Kanban kanban, KanbanLimits limits) {
         return KanbanJsonWriter.write(kanban, limits);
     }
@@ -45,13 +45,13 @@ public final class KanbanCodec {
         return decode(JSON_CONTENT_TYPE, json, KanbanLimits.STANDARD).kanban();
     }
 
-    /** Converts a kanban to protobuf. Throws {@link InvalidKanbanException} if the metadata contains a non-JSON value. */
+    /** Converts a kanban to protobuf. Throws {@link BadKanban} if the metadata contains a non-JSON value. */
     public static StatusKanban toProto(Kanban kanban) {
         return ProtoCodec.toMessage(kanban);
     }
 
     /**
-     * Throws {@link InvalidKanbanException} if the kanban exceeds protobuf's default nesting limit of 100 messages, which would
+     * Throws {@link BadKanban} if the kanban exceeds protobuf's default nesting limit of 100 messages, which would
      * abort a gRPC client's stream. A kanban within {@link KanbanLimits#maxDepth} can still fail, because each metadata
      * object counts as three messages, and each list as two.
      */
@@ -67,7 +67,7 @@ public final class KanbanCodec {
         return ProtoCodec.firstRoundedKey(kanban.metadata());
     }
 
-    /** Converts a message that gRPC has parsed. Throws {@link InvalidKanbanException} if it exceeds the limits. */
+    /** Converts a message that gRPC has parsed. Throws {@link BadKanban} if it exceeds the limits. */
     public static Kanban fromProto(StatusKanban message, KanbanLimits limits) {
         limits.checkBytes(message.getSerializedSize());
         return ProtoCodec.fromMessage(message, limits);
@@ -86,7 +86,7 @@ public final class KanbanCodec {
     /**
      * Decodes a body according to its content type. A body is foreign if it is JSON without any field of
      * {@code StatusKanban}, or is in another format. Extra JSON members are added to the metadata, as
-     * docs/clients/amqp.md specifies. Throws {@link InvalidKanbanException} if the body does not match its content type, exceeds a
+     * docs/clients/amqp.md specifies. Throws {@link BadKanban} if the body does not match its content type, exceeds a
      * limit, or has a field of the wrong type.
      */
     public static DecodedBody decode(@Nullable String contentType, byte[] body, KanbanLimits limits) {

@@ -29,7 +29,7 @@ final class KanbanJsonReader {
     private static final JsonFactory GRPC_FACTORY = createFactory(KanbanLimits.GRPC);
 
     /** Thrown for a JSON syntax error, as opposed to valid JSON that is not a kanban. */
-    static final class NotJsonException extends InvalidKanbanException {
+    static final class NotJsonException extends BadKanban {
         private static final long serialVersionUID = 1L;
 
         NotJsonException(String reason) {
@@ -74,7 +74,7 @@ final class KanbanJsonReader {
             }
             return decoded;
         } catch (StreamConstraintsException e) {
-            throw new InvalidKanbanException(describeLimit(e, limits));
+            throw new BadKanban(describeLimit(e, limits));
         } catch (JacksonException e) {
             // Report only the location, because Jackson's message quotes the body.
             throw new NotJsonException("the body is not valid JSON at " + describeLocation(e.getLocation()));
@@ -235,14 +235,14 @@ final class KanbanJsonReader {
 
     private double requireFinite(double number) {
         if (!Double.isFinite(number)) {
-            throw new InvalidKanbanException("a number is too large at " + describeLocation(in.currentTokenLocation()));
+            throw new BadKanban("a number is too large at " + describeLocation(in.currentTokenLocation()));
         }
         return number;
     }
 
     private void expect(String name, boolean isValid, String expected, JsonToken token) {
         if (!isValid) {
-            throw new InvalidKanbanException("the field " + name + " must be " + expected + ", not " + describe(token) + ", at "
+            throw new BadKanban("the field " + name + " must be " + expected + ", not " + describe(token) + ", at "
                     + describeLocation(in.currentTokenLocation()));
         }
     }

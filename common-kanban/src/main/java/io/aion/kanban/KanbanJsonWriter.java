@@ -115,7 +115,7 @@ final class KanbanJsonWriter {
         }
     }
 
-    /** Converts a time, duration, UUID or enum to a string. Throws {@link InvalidKanbanException} for any other value. */
+    /** Converts a time, duration, UUID or enum to a string. Throws {@link BadKanban} for any other value. */
     static String asText(String key, Object value) {
         if (value instanceof Temporal || value instanceof TemporalAmount || value instanceof UUID) {
             return value.toString();
@@ -123,7 +123,7 @@ final class KanbanJsonWriter {
         if (value instanceof Enum<?> constant) {
             return constant.name();
         }
-        throw new InvalidKanbanException("metadata '" + key + "' is a " + value.getClass().getName()
+        throw new BadKanban("metadata '" + key + "' is a " + value.getClass().getName()
                 + "; metadata holds texts, numbers, booleans, nulls, and lists, maps and records of them");
     }
 
@@ -161,7 +161,7 @@ final class KanbanJsonWriter {
 
     private static double requireFinite(String key, double number) {
         if (!Double.isFinite(number)) {
-            throw new InvalidKanbanException("metadata '" + key + "' is " + number + "; JSON has finite numbers only");
+            throw new BadKanban("metadata '" + key + "' is " + number + "; JSON has finite numbers only");
         }
         return number;
     }

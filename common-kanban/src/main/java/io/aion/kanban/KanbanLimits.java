@@ -36,41 +36,41 @@ public record KanbanLimits(int maxBytes, int maxDepth, int maxFiles, int maxValu
         }
     }
 
-    /** Throws {@link InvalidKanbanException} if the encoded size exceeds the limit. */
+    /** Throws {@link BadKanban} if the encoded size exceeds the limit. */
     public void checkBytes(long bytes) {
         if (bytes > maxBytes) {
-            throw new InvalidKanbanException("the kanban has " + bytes + " bytes, the limit is " + maxBytes
+            throw new BadKanban("the kanban has " + bytes + " bytes, the limit is " + maxBytes
                     + "; put the data in a file and name it in fileList");
         }
     }
 
     void checkDepth(int depth) {
         if (depth > maxDepth) {
-            throw new InvalidKanbanException("the metadata is nested deeper than " + maxDepth + " levels");
+            throw new BadKanban("the metadata is nested deeper than " + maxDepth + " levels");
         }
     }
 
     void checkFiles(int fileCount) {
         if (fileCount > maxFiles) {
-            throw new InvalidKanbanException("fileList has more than " + maxFiles + " entries; name their folder instead");
+            throw new BadKanban("fileList has more than " + maxFiles + " entries; name their folder instead");
         }
     }
 
     void checkValues(int valueCount) {
         if (valueCount > maxValues) {
-            throw new InvalidKanbanException("the metadata has more than " + maxValues + " values");
+            throw new BadKanban("the metadata has more than " + maxValues + " values");
         }
     }
 
     void checkText(int characters) {
         if (characters > maxText) {
-            throw new InvalidKanbanException("a text in the metadata is longer than " + maxText + " characters");
+            throw new BadKanban("a text in the metadata is longer than " + maxText + " characters");
         }
     }
 
     void checkName(String subject, int characters) {
         if (characters > maxName) {
-            throw new InvalidKanbanException(subject + " is longer than " + maxName + " characters");
+            throw new BadKanban(subject + " is longer than " + maxName + " characters");
         }
     }
 }

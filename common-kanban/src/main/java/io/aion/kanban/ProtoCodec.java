@@ -38,7 +38,7 @@ final class ProtoCodec {
             in.setRecursionLimit(3 * limits.maxDepth() + 2);
             return StatusKanban.parseFrom(in);
         } catch (IOException e) {
-            throw new InvalidKanbanException("the body is not a StatusKanban in protobuf: " + e.getMessage());
+            throw new BadKanban("the body is not a StatusKanban in protobuf: " + e.getMessage());
         }
     }
 
@@ -86,7 +86,7 @@ final class ProtoCodec {
 
     static void checkNesting(Kanban kanban) {
         if (!kanban.metadata().isEmpty() && nestingDepth(kanban.metadata()) > MAX_NESTING_DEPTH) {
-            throw new InvalidKanbanException(
+            throw new BadKanban(
                     "the metadata is nested too deeply for a message of gRPC, whose parsers take 100 messages"
                             + " in one another (about 33 levels)");
         }
@@ -221,7 +221,7 @@ final class ProtoCodec {
         /** Converts an integral double to a long, so that 1 arrives as 1 and not as 1.0. */
         private static Object readNumber(String key, double number) {
             if (!Double.isFinite(number)) {
-                throw new InvalidKanbanException("metadata '" + key + "' is " + number + "; a kanban has finite numbers only");
+                throw new BadKanban("metadata '" + key + "' is " + number + "; a kanban has finite numbers only");
             }
             if (number == Math.rint(number) && Math.abs(number) <= MAX_EXACT_INTEGER) {
                 return (long) number;

@@ -36,7 +36,7 @@ final class ProtoLimitScanner {
         try {
             new ProtoLimitScanner(CodedInputStream.newInstance(body), limits).scanKanban();
         } catch (IOException e) {
-            throw new InvalidKanbanException("the body is not a StatusKanban in protobuf: " + e.getMessage());
+            throw new BadKanban("the body is not a StatusKanban in protobuf: " + e.getMessage());
         }
     }
 

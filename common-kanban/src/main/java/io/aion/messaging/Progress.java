@@ -1,7 +1,7 @@
 package io.aion.messaging;
 
 import io.aion.json.JsonErrors;
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import java.io.ByteArrayOutputStream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonEncoding;
@@ -73,7 +73,7 @@ public record Progress(String kanban, String flow, double done, String text) {
     /**
      * Decodes a message body.
      *
-     * @throws InvalidKanbanException if the body is not a progress report
+     * @throws BadKanban if the body is not a progress report
      */
     public static Progress read(byte[] body) {
         String kanban = "";
@@ -99,7 +99,7 @@ public record Progress(String kanban, String flow, double done, String text) {
             }
             expect(in.currentToken() == JsonToken.END_OBJECT && in.nextToken() == null && !kanban.isEmpty());
         } catch (JacksonException e) {
-            throw new InvalidKanbanException("the progress is not valid JSON: " + JsonErrors.describe(e));
+            throw new BadKanban("the progress is not valid JSON: " + JsonErrors.describe(e));
         }
         return new Progress(kanban, flow.isEmpty() ? kanban : flow, done, text);
     }
@@ -111,7 +111,7 @@ public record Progress(String kanban, String flow, double done, String text) {
 
     private static void expect(boolean condition) {
         if (!condition) {
-            throw new InvalidKanbanException("the progress is not an object with parent, flow, done and text");
+            throw new BadKanban("the progress is not an object with parent, flow, done and text");
         }
     }
 }

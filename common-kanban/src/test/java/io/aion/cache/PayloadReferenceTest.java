@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import java.time.Clock;
@@ -111,7 +111,7 @@ class PayloadReferenceTest {
         }
         assertThat(PayloadMetadata.allReferences(kanban(hundred))).hasSize(100);
         assertThat(PayloadMetadata.withReferences(kanban(hundred), Map.of("p7", GOOD))).isNotNull();
-        assertThatExceptionOfType(InvalidKanbanException.class)
+        assertThatExceptionOfType(BadKanban.class)
                 .isThrownBy(() -> PayloadMetadata.withReferences(kanban(hundred), Map.of("more", GOOD)))
                 .withMessageContaining("100 payloads at most");
         hundred.put("more", GOOD.toMetadata());
@@ -165,7 +165,7 @@ class PayloadReferenceTest {
     @Test
     void whatCannotBeIsRefused() {
         for (String name : List.of("", "a b", "a/b", "ü", "x".repeat(65))) {
-            assertThatExceptionOfType(InvalidKanbanException.class)
+            assertThatExceptionOfType(BadKanban.class)
                     .isThrownBy(() -> attach(Kanban.empty(), Map.of(name, Payload.of(new byte[0]))))
                     .withMessageContaining("'" + name + "'");
         }
@@ -173,12 +173,12 @@ class PayloadReferenceTest {
         assertThat(PayloadMetadata.allReferences(
                         attach(Kanban.empty(), Map.of("a", Payload.of(large))).kanban()))
                 .hasEntrySatisfying("a", one -> assertThat(one.place()).isEqualTo(Place.FILE));
-        assertThatExceptionOfType(InvalidKanbanException.class)
+        assertThatExceptionOfType(BadKanban.class)
                 .isThrownBy(() ->
                         attach(Kanban.empty(), Map.of("a", Payload.of(large).in(Place.CACHE))))
                 .withMessageContaining("the cache takes 16777216 at most");
         for (int readers : new int[] {0, 1_001}) {
-            assertThatExceptionOfType(InvalidKanbanException.class)
+            assertThatExceptionOfType(BadKanban.class)
                     .isThrownBy(() -> attach(
                             Kanban.empty(), Map.of("a", Payload.of(new byte[1]).forReaders(readers))))
                     .withMessageContaining("1 to 1000");

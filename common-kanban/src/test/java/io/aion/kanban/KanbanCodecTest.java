@@ -115,21 +115,21 @@ class KanbanCodecTest {
     void whatSaysJsonAndIsNotIsBadAndNeverQuoted() {
         for (String body :
                 List.of("{\"a\":", "", "{\"a\":secret}", "{} {}", "{\"a\":1e999}", "{'a':1}", "{\"a\":1,}")) {
-            assertThatExceptionOfType(InvalidKanbanException.class)
+            assertThatExceptionOfType(BadKanban.class)
                     .isThrownBy(() -> decode(body))
                     .satisfies(e -> assertThat(e.reason()).isNotEmpty().doesNotContain("secret"));
         }
-        assertThatExceptionOfType(InvalidKanbanException.class)
+        assertThatExceptionOfType(BadKanban.class)
                 .isThrownBy(() -> KanbanCodec.decode("application/json", new byte[] {'{', '"', (byte) 0xff, '"', '}'}));
     }
 
     @Test
     void whatSaysProtobufAndIsNotIsBad() {
         byte[] bytes = KanbanCodec.toProto(sample()).toByteArray();
-        assertThatExceptionOfType(InvalidKanbanException.class)
+        assertThatExceptionOfType(BadKanban.class)
                 .isThrownBy(() -> KanbanCodec.decode("application/x-protobuf", Arrays.copyOf(bytes, bytes.length - 3)))
                 .satisfies(e -> assertThat(e.reason()).contains("not a StatusKanban"));
-        assertThatExceptionOfType(InvalidKanbanException.class)
+        assertThatExceptionOfType(BadKanban.class)
                 .isThrownBy(() ->
                         KanbanCodec.decode("application/x-protobuf", "{\"a\":1}".getBytes(StandardCharsets.UTF_8)));
     }
@@ -158,7 +158,7 @@ class KanbanCodecTest {
         String deep = "{\"metadata\":" + "{\"a\":".repeat(10_000) + "1" + "}".repeat(10_000) + "}";
         assertBad(deep, "nested deeper than 100");
         assertBad("{\"metadata\":{\"a\":" + "[".repeat(10_000) + "]".repeat(10_000) + "}}", "nested deeper than 100");
-        assertThatExceptionOfType(InvalidKanbanException.class)
+        assertThatExceptionOfType(BadKanban.class)
                 .isThrownBy(() -> KanbanCodec.decode("application/x-protobuf", deepProtobuf(10_000)))
                 .withMessageContaining("nested deeper than 100");
         assertThat(KanbanCodec.decode("application/x-protobuf", deepProtobuf(98))
@@ -196,7 +196,7 @@ class KanbanCodecTest {
         byte[] entry = message(2, list);
         byte[] body = message(9, message(1, entry));
         long before = allocated();
-        assertThatExceptionOfType(InvalidKanbanException.class)
+        assertThatExceptionOfType(BadKanban.class)
                 .isThrownBy(() -> KanbanCodec.decode("application/x-protobuf", body))
                 .withMessageContaining("more than 50000 values");
         assertThat(allocated() - before).isLessThan(20_000_000);
@@ -214,7 +214,7 @@ class KanbanCodecTest {
                                         .setNumberValue(Double.POSITIVE_INFINITY)
                                         .build()))
                 .build();
-        assertThatExceptionOfType(InvalidKanbanException.class).isThrownBy(() -> KanbanCodec.fromProto(infinite));
+        assertThatExceptionOfType(BadKanban.class).isThrownBy(() -> KanbanCodec.fromProto(infinite));
     }
 
     @Test
@@ -262,21 +262,21 @@ class KanbanCodecTest {
     }
 
     private static void assertBad(String json, String reason) {
-        assertThatExceptionOfType(InvalidKanbanException.class)
+        assertThatExceptionOfType(BadKanban.class)
                 .isThrownBy(() -> decode(json))
                 .withMessageContaining(reason);
     }
 
     /** What the writer refuses the readers refuse too. */
     private static void assertOver(Kanban kanban, KanbanLimits limits, String reason) {
-        assertThatExceptionOfType(InvalidKanbanException.class)
+        assertThatExceptionOfType(BadKanban.class)
                 .isThrownBy(() -> KanbanCodec.toJson(kanban, limits))
                 .withMessageContaining(reason);
         if (limits != KanbanLimits.STANDARD) {
             byte[] json = KanbanCodec.toJson(kanban);
-            assertThatExceptionOfType(InvalidKanbanException.class)
+            assertThatExceptionOfType(BadKanban.class)
                     .isThrownBy(() -> KanbanCodec.decode("application/json", json, limits));
-            assertThatExceptionOfType(InvalidKanbanException.class)
+            assertThatExceptionOfType(BadKanban.class)
                     .isThrownBy(() -> KanbanCodec.fromProto(KanbanCodec.toProto(kanban), limits));
         }
     }

@@ -19,7 +19,7 @@ class KanbanForGrpcTest {
         Request passedOn =
                 Request.newBuilder().setMessage(KanbanCodec.toProto(deepest)).build();
         assertThat(Request.parseFrom(passedOn.toByteArray())).isEqualTo(passedOn);
-        assertThatExceptionOfType(InvalidKanbanException.class)
+        assertThatExceptionOfType(BadKanban.class)
                 .isThrownBy(() -> KanbanCodec.checkGrpcNesting(Kanban.of(levels(34))))
                 .withMessageContaining("nested too deeply");
         Object list = 1;
@@ -27,7 +27,7 @@ class KanbanForGrpcTest {
             list = List.of(list);
         }
         Map<String, Object> lists = Map.of("list", list);
-        assertThatExceptionOfType(InvalidKanbanException.class)
+        assertThatExceptionOfType(BadKanban.class)
                 .isThrownBy(() -> KanbanCodec.checkGrpcNesting(Kanban.of(lists)))
                 .withMessageContaining("nested too deeply");
         KanbanCodec.checkGrpcNesting(Kanban.of(Map.of("list", ((List<?>) list).getFirst())));

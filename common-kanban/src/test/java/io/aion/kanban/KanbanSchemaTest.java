@@ -103,7 +103,7 @@ class KanbanSchemaTest {
         try {
             return !KanbanCodec.decode(KanbanCodec.JSON_CONTENT_TYPE, json.getBytes(StandardCharsets.UTF_8))
                     .foreign();
-        } catch (InvalidKanbanException e) {
+        } catch (BadKanban e) {
             return false;
         }
     }

@@ -1,7 +1,7 @@
 package io.aion.log;
 
 import com.rabbitmq.client.AMQP;
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.KanbanLimits;
@@ -165,7 +165,7 @@ public final class LogEntry {
     /**
      * Decodes the body as a kanban, within the size limits {@link KanbanLimits#GRPC}.
      *
-     * @throws InvalidKanbanException if the body is invalid
+     * @throws BadKanban if the body is invalid
      */
     public KanbanCodec.DecodedBody decode() {
         return KanbanCodec.decode(contentType(), body(), KanbanLimits.GRPC);
@@ -179,7 +179,7 @@ public final class LogEntry {
     /**
      * Decodes the body as a {@link Receipt}, which lists kanban that were handled without an output.
      *
-     * @throws InvalidKanbanException if the body is not a receipt
+     * @throws BadKanban if the body is not a receipt
      */
     public synchronized List<Trail> receipt() {
         List<Trail> trails = dereference(cachedReceipt);
@@ -220,7 +220,7 @@ public final class LogEntry {
                 cachedBatch = new WeakReference<>(entries);
             }
             return entries;
-        } catch (InvalidKanbanException e) {
+        } catch (BadKanban e) {
             // A malformed batch is passed on whole. kanban-replicator stores its raw body, so that users can inspect
             // it.
             return List.of(this);

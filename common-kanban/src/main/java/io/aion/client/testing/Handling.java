@@ -6,7 +6,7 @@ import io.aion.cache.Payload;
 import io.aion.cache.PayloadGone;
 import io.aion.cache.PayloadReference;
 import io.aion.cache.Payloads;
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
@@ -244,7 +244,7 @@ public record Handling(
                 Attachment attachment = attach(sent, with);
                 checks.validate(attachment.kanban());
                 attached.add(attachment.payloads());
-            } catch (InvalidKanbanException e) {
+            } catch (BadKanban e) {
                 throw new KanbanRefused(e.reason());
             }
             outputs.add(sent);

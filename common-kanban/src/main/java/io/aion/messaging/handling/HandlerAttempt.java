@@ -4,7 +4,7 @@ import io.aion.cache.Attachment;
 import io.aion.cache.Payload;
 import io.aion.cache.PayloadReference;
 import io.aion.cache.Payloads;
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanLimits;
@@ -209,7 +209,7 @@ final class HandlerAttempt implements Work {
     private Attachment attach(Kanban output, Map<String, ? extends Payload> payloadsByName) {
         try {
             return payloads.attach(output, payloadsByName);
-        } catch (InvalidKanbanException e) {
+        } catch (BadKanban e) {
             throw new KanbanRefused(e.reason());
         }
     }

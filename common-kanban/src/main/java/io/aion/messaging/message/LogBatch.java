@@ -2,7 +2,7 @@ package io.aion.messaging.message;
 
 import com.rabbitmq.client.AMQP;
 import io.aion.json.JsonErrors;
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Trail;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -83,7 +83,7 @@ public final class LogBatch {
      * Indexes the kanban of a batch without copying their bodies. The service name and instance number come from the
      * message's properties.
      *
-     * @throws InvalidKanbanException if the batch is malformed or empty
+     * @throws BadKanban if the batch is malformed or empty
      */
     public static List<IndexEntry> index(AMQP.BasicProperties properties, byte[] body) {
         Map<String, Object> headers = properties.getHeaders() == null ? Map.of() : properties.getHeaders();
@@ -109,7 +109,7 @@ public final class LogBatch {
             }
             expect(in.nextToken() == null);
         } catch (JacksonException e) {
-            throw new InvalidKanbanException("the batch is not valid JSON: " + JsonErrors.describe(e));
+            throw new BadKanban("the batch is not valid JSON: " + JsonErrors.describe(e));
         }
         return entries;
     }
@@ -185,7 +185,7 @@ public final class LogBatch {
 
     private static void expect(boolean condition) {
         if (!condition) {
-            throw new InvalidKanbanException("the batch does not have two lines for each kanban: its key and id, and its body");
+            throw new BadKanban("the batch does not have two lines for each kanban: its key and id, and its body");
         }
     }
 }

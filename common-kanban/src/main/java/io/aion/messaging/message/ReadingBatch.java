@@ -2,7 +2,7 @@ package io.aion.messaging.message;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Delivery;
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.KanbanCodec;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -49,7 +49,7 @@ public final class ReadingBatch {
                     : LogBatch.index(message.getProperties(), lines).stream()
                             .map(entry -> toSingleMessage(message, entry, lines))
                             .toList();
-        } catch (IOException | InvalidKanbanException e) {
+        } catch (IOException | BadKanban e) {
             return List.of(message);
         }
     }

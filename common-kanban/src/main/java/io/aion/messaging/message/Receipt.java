@@ -2,7 +2,7 @@ package io.aion.messaging.message;
 
 import com.rabbitmq.client.AMQP;
 import io.aion.json.JsonErrors;
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Trail;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -74,7 +74,7 @@ public final class Receipt {
      * Decodes a receipt into one {@link Trail} (IDs and times) for each handled kanban. The service name, instance
      * number and send time are the same for all, and come from the message's properties.
      *
-     * @throws InvalidKanbanException if the receipt is malformed
+     * @throws BadKanban if the receipt is malformed
      */
     public static List<Trail> read(AMQP.BasicProperties properties, byte[] body) {
         Map<String, Object> headers = properties.getHeaders() == null ? Map.of() : properties.getHeaders();
@@ -90,7 +90,7 @@ public final class Receipt {
             }
             expect(in.currentToken() == JsonToken.END_ARRAY && in.nextToken() == null);
         } catch (JacksonException e) {
-            throw new InvalidKanbanException("the receipt is not valid JSON: " + JsonErrors.describe(e));
+            throw new BadKanban("the receipt is not valid JSON: " + JsonErrors.describe(e));
         }
         return trails;
     }
@@ -131,7 +131,7 @@ public final class Receipt {
 
     private static void expect(boolean condition) {
         if (!condition) {
-            throw new InvalidKanbanException(
+            throw new BadKanban(
                     "the receipt is not an array of handled kanban, each with id, flow, parent, entered, left");
         }
     }

@@ -3,7 +3,7 @@ package io.aion.messaging.receiving;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Envelope;
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.Trail;
@@ -71,7 +71,7 @@ public final class KanbanReader implements AutoCloseable {
      * Marks a consumer that queues its deliveries for later. The reader does not decode large bodies in advance for
      * such a consumer: a delivery references its decoded kanban only weakly, and would lose it while waiting.
      *
-     * <p>{@link Delivery#kanban()} decodes a large body on demand, and may throw {@link InvalidKanbanException}. For a large body,
+     * <p>{@link Delivery#kanban()} decodes a large body on demand, and may throw {@link BadKanban}. For a large body,
      * {@link Delivery#isForeign()} is always false.
      */
     public interface DeferringConsumer extends Consumer<QueueDelivery> {
@@ -276,7 +276,7 @@ public final class KanbanReader implements AutoCloseable {
             if (!(consumer instanceof DeferringConsumer) || body.size() < DeferringConsumer.LARGE_BODY_BYTES) {
                 decoded = body.decode(bytes -> decode(properties, bytes));
             }
-        } catch (InvalidKanbanException e) {
+        } catch (BadKanban e) {
             errorReason = e.reason();
             // Continue with a placeholder that is marked as foreign (not a kanban), so that the message can be
             // dead-lettered.

@@ -3,7 +3,7 @@ package io.aion.messaging.sending;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanLimits;
@@ -167,7 +167,7 @@ public final class KanbanSender implements AutoCloseable {
     public static byte[] encode(Kanban kanban, KanbanLimits limits) {
         try {
             return KanbanCodec.toJson(kanban, limits);
-        } catch (InvalidKanbanException e) {
+        } catch (BadKanban e) {
             throw new KanbanRefused(e.reason());
         }
     }

@@ -1,6 +1,6 @@
 package io.aion.messaging.state;
 
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.JsonValues;
 import io.aion.kanban.KanbanLimits;
 import java.util.HashMap;
@@ -62,7 +62,7 @@ public record JournalRecord(
                             fields.get("unsent") instanceof Map<?, ?> unsent ? parseUnsent(unsent) : null,
                             stringField(fields, "sent")))
                     : Optional.empty();
-        } catch (InvalidKanbanException ignored) {
+        } catch (BadKanban ignored) {
             return Optional.empty();
         }
     }

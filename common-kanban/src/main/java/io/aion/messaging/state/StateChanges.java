@@ -2,7 +2,7 @@ package io.aion.messaging.state;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.JsonValues;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.KanbanLimits;
@@ -61,7 +61,7 @@ public final class StateChanges implements State {
             byte[] json = JsonValues.write(checkName(name), value, KanbanLimits.STANDARD);
             KanbanLimits.STANDARD.checkBytes(json.length);
             changedValues.put(name, new String(json, UTF_8));
-        } catch (InvalidKanbanException e) {
+        } catch (BadKanban e) {
             throw new KanbanRefused("the state's entry '" + name + "' must fit into a kanban: " + e.reason());
         }
     }

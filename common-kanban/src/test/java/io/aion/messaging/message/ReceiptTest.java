@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.rabbitmq.client.AMQP;
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Trail;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -47,7 +47,7 @@ class ReceiptTest {
                 "[{\"id\": \"x\", \"parent\": \"k\"}] more")) {
             assertThatThrownBy(() -> Receipt.read(FROM_B, body.getBytes(StandardCharsets.UTF_8)))
                     .as(body)
-                    .isInstanceOf(InvalidKanbanException.class);
+                    .isInstanceOf(BadKanban.class);
         }
     }
 
@@ -55,6 +55,6 @@ class ReceiptTest {
     void moreThanAReceiverCanHoldIsRefused() {
         List<Trail> many =
                 Collections.nCopies(Receipt.MAX_KANBAN_PER_RECEIPT + 1, new Trail("x", "f", List.of("k"), "b", 2, 0, 1, 2, ""));
-        assertThatThrownBy(() -> Receipt.read(FROM_B, Receipt.write(many))).isInstanceOf(InvalidKanbanException.class);
+        assertThatThrownBy(() -> Receipt.read(FROM_B, Receipt.write(many))).isInstanceOf(BadKanban.class);
     }
 }

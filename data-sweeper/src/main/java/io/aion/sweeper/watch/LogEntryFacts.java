@@ -1,6 +1,6 @@
 package io.aion.sweeper.watch;
 
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.Trail;
 import io.aion.log.LogEntry;
@@ -81,7 +81,7 @@ record LogEntryFacts(String inputQueue, List<String> handledIds, LoggedRoute rou
             return entry.receipt().stream()
                     .flatMap(trail -> trail.parents().stream())
                     .toList();
-        } catch (InvalidKanbanException e) {
+        } catch (BadKanban e) {
             return List.of(); // Ignoring a malformed receipt is safe: the files are just kept longer.
         }
     }
@@ -92,7 +92,7 @@ record LogEntryFacts(String inputQueue, List<String> handledIds, LoggedRoute rou
     static Optional<Kanban> decodeKanban(LogEntry entry) {
         try {
             return Optional.of(entry.decode().kanban());
-        } catch (InvalidKanbanException e) {
+        } catch (BadKanban e) {
             return Optional.empty();
         }
     }

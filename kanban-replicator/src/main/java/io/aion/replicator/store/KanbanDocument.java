@@ -1,6 +1,6 @@
 package io.aion.replicator.store;
 
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.Trail;
@@ -73,7 +73,7 @@ public record KanbanDocument(RawKanban raw, String bodyError) {
                 documents.add(builder.finish(""));
             }
             return documents;
-        } catch (InvalidKanbanException e) {
+        } catch (BadKanban e) {
             return List.of(withoutBody(entry, nowMicros, e.reason()));
         }
     }
@@ -89,7 +89,7 @@ public record KanbanDocument(RawKanban raw, String bodyError) {
                 builder.buffer.add(KanbanFields.FOREIGN, true);
             }
             return builder.finish("");
-        } catch (InvalidKanbanException e) {
+        } catch (BadKanban e) {
             return withoutBody(entry, nowMicros, e.reason());
         } catch (RuntimeException e) {
             // A bug in AION must not block the stream, so treat it like an unreadable body.

@@ -1,6 +1,6 @@
 package io.aion.replicator.trace;
 
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.TraceContext;
 import io.aion.kanban.Trail;
 import io.aion.log.LogEntry;
@@ -46,7 +46,7 @@ record KanbanSpan(TraceContext context, Trail trail, String service, String key)
     private static List<KanbanSpan> ofReceipt(LogEntry entry) {
         try {
             return entry.receipt().stream().map(trail -> of(trail, entry, "")).toList();
-        } catch (InvalidKanbanException e) {
+        } catch (BadKanban e) {
             // The kanban in this receipt can't be identified. The log store keeps the receipt and the error.
             return List.of();
         }

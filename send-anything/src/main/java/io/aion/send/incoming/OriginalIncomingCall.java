@@ -1,7 +1,7 @@
 package io.aion.send.incoming;
 
 import com.google.protobuf.Message;
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanId;
@@ -109,7 +109,7 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
             if (state != null && !isStreamComplete) {
                 state.transfer().recordBytes(message.getSerializedSize(), state.files());
             }
-        } catch (IOException | InvalidKanbanException e) {
+        } catch (IOException | BadKanban e) {
             refuse(IncomingTransfers.describe(e));
         }
     }
@@ -193,7 +193,7 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
                 }
                 call.files().close();
                 publish(call);
-            } catch (IOException | InvalidKanbanException e) {
+            } catch (IOException | BadKanban e) {
                 refuse(IncomingTransfers.describe(e));
                 respond(UploadStatusCode.Failed, refusalReason);
             }

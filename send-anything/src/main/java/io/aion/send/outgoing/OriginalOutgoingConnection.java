@@ -1,7 +1,7 @@
 package io.aion.send.outgoing;
 
 import io.aion.cache.Payloads;
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanbanpb.devices.SendKanban;
@@ -148,7 +148,7 @@ final class OriginalOutgoingConnection implements AutoCloseable {
                 onAccepted.run();
             }
             delivery.acknowledge();
-        } catch (UnsendableException | InvalidKanbanException e) {
+        } catch (UnsendableException | BadKanban e) {
             delivery.deadLetter("not sent on to device '" + context.peer().name() + "': " + e.getMessage());
             return upload.isStarted() ? String.valueOf(e.getMessage()) : "";
         } catch (IOException e) {

@@ -2,7 +2,7 @@ package io.aion.broker.dead;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Envelope;
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanLimits;
@@ -38,7 +38,7 @@ final class ParkedReader {
         try {
             kanban = KanbanCodec.decode(properties.getContentType(), body, KanbanLimits.GRPC)
                     .kanban();
-        } catch (InvalidKanbanException e) {
+        } catch (BadKanban e) {
             decodeError = String.valueOf(e.getMessage());
         }
         String reason = isUnrouted ? unroutedReason(envelope) : failure.reason();

@@ -5,7 +5,7 @@ import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.MessageProperties;
 import io.aion.broker.named.QueueId;
 import io.aion.broker.rabbit.QueueRelay.OutgoingMessage;
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanLimits;
 import io.aion.messaging.message.KanbanLogLine;
@@ -49,7 +49,7 @@ record MetadataRoute(QueueId source, String targetHost, String targetQueue, Bool
                     .kanban();
             return Optional.of(
                     new OutgoingMessage("", targetQueue, properties, JsonMapper.shared().writeValueAsBytes(kanban.metadata())));
-        } catch (InvalidKanbanException | JacksonException e) {
+        } catch (BadKanban | JacksonException e) {
             KanbanLogLine.withIds(log.atWarn(), original)
                     .log(
                             "kanban {} of {} is moved to the dead-letter queue: {}",

@@ -1,6 +1,6 @@
 package io.aion.status.api;
 
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.messaging.KanbanRefused;
 import io.aion.spring.ProblemException;
 import io.aion.status.gateway.KanbanRejectedException;
@@ -22,7 +22,7 @@ public final class ApiFaults {
     }
 
     @ExceptionHandler
-    public ErrorResponse handleInvalidKanban(InvalidKanbanException e) {
+    public ErrorResponse handleInvalidKanban(BadKanban e) {
         return ProblemException.badRequest(e.reason());
     }
 

@@ -1,6 +1,6 @@
 package io.aion.status.gateway;
 
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.messaging.KanbanRefused;
 import io.aion.status.statics.StaticsFullException;
 import io.aion.status.statics.StaticsUnavailableException;
@@ -35,7 +35,7 @@ final class GrpcStatuses {
     static StatusRuntimeException of(Throwable failure) {
         return switch (failure) {
             case StatusRuntimeException status -> status;
-            case InvalidKanbanException badKanban -> invalidArgument(badKanban.reason());
+            case BadKanban badKanban -> invalidArgument(badKanban.reason());
             case KanbanRefused refused -> invalidArgument(String.valueOf(refused.getMessage()));
             case KanbanRejectedException rejected -> unavailable(String.valueOf(rejected.getMessage()));
             case StaticsFullException storeFull -> resourceExhausted(String.valueOf(storeFull.getMessage()));

@@ -1,6 +1,6 @@
 package io.aion.status.gateway;
 
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanbanpb.StatusKanban;
 import io.aion.messaging.receiving.Delivery;
@@ -40,7 +40,7 @@ final class KanbanOutcomes {
         }
         try {
             KanbanCodec.checkGrpcNesting(delivery.kanban());
-        } catch (InvalidKanbanException e) {
+        } catch (BadKanban e) {
             delivery.deadLetter(e.reason());
             return Optional.empty();
         }

@@ -1,6 +1,6 @@
 package io.aion.status.statics;
 
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanLimits;
@@ -110,7 +110,7 @@ public final class StaticStore {
 
     /**
      * Stores a kanban and returns its ID. May throw {@link StaticsFullException}, {@link StaticsUnavailableException}, or
-     * {@link InvalidKanbanException} if the kanban is invalid.
+     * {@link BadKanban} if the kanban is invalid.
      */
     public String add(String topic, Kanban kanban) {
         KanbanCodec.checkGrpcNesting(kanban);
@@ -193,7 +193,7 @@ public final class StaticStore {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns a static kanban as JSON, using the store's larger size limits. May throw {@link InvalidKanbanException}. */
+    /** Returns a static kanban as JSON, using the store's larger size limits. May throw {@link BadKanban}. */
     public static String toJson(Kanban kanban) {
         return new String(KanbanCodec.toJson(kanban, BODY_LIMITS), StandardCharsets.UTF_8);
     }
@@ -234,7 +234,7 @@ public final class StaticStore {
                     .kanban();
             KanbanCodec.checkGrpcNesting(kanban);
             return kanban;
-        } catch (InvalidKanbanException e) {
+        } catch (BadKanban e) {
             LOG.warn("static kanban {} of topic {} can't be read: {}", entry.getId(), topic, e.reason());
             return Kanban.empty();
         }

@@ -1,6 +1,6 @@
 package io.aion.status.watch;
 
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.Trail;
@@ -93,7 +93,7 @@ final class LogEntryMapper {
             Instance instance = new Instance(service, instanceNumber);
             return Optional.of(new ProgressReport(
                     instance, progress.kanban(), progress.flow(), progress.done(), progress.text(), Micros.now(clock)));
-        } catch (InvalidKanbanException e) {
+        } catch (BadKanban e) {
             return Optional.empty();
         }
     }
@@ -114,7 +114,7 @@ final class LogEntryMapper {
             return Optional.of(ManualAction.read(body.connectionKey(), body.metadata()))
                     .filter(manualAction -> manualAction.action().equals(action))
                     .map(ManualAction::instance);
-        } catch (InvalidKanbanException e) {
+        } catch (BadKanban e) {
             return Optional.empty();
         }
     }
@@ -134,7 +134,7 @@ final class LogEntryMapper {
                             trail.entered(),
                             trail.left()))
                     .toList();
-        } catch (InvalidKanbanException e) {
+        } catch (BadKanban e) {
             // The board ignores an invalid receipt. The replicator, the service that stores the log, keeps it with the
             // reason.
             return List.of();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.status.cache.TestTemplates;
 import io.aion.status.statics.StaticTopics.Subscription;
@@ -60,7 +60,7 @@ class StaticTopicsTest {
         }
         Kanban deep = Kanban.of(metadata);
         assertThatThrownBy(() -> store.add("t", deep))
-                .isInstanceOf(InvalidKanbanException.class)
+                .isInstanceOf(BadKanban.class)
                 .hasMessageContaining("33 levels");
     }
 

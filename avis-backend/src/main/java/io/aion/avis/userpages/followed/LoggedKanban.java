@@ -1,6 +1,6 @@
 package io.aion.avis.userpages.followed;
 
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanLimits;
@@ -52,7 +52,7 @@ public record LoggedKanban(
             return Receipt.read(entry.properties(), entry.body()).stream()
                     .map(trail -> new LoggedKanban(trail, service, key.get(), null))
                     .toList();
-        } catch (InvalidKanbanException e) {
+        } catch (BadKanban e) {
             return List.of();
         }
     }
@@ -67,7 +67,7 @@ public record LoggedKanban(
             return Optional.ofNullable(entry)
                     .map(logEntry -> KanbanCodec.decode(logEntry.properties().getContentType(), logEntry.body(), KanbanLimits.STANDARD)
                             .kanban());
-        } catch (InvalidKanbanException e) {
+        } catch (BadKanban e) {
             return Optional.empty();
         }
     }

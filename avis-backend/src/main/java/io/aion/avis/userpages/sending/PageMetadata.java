@@ -2,7 +2,7 @@ package io.aion.avis.userpages.sending;
 
 import io.aion.avis.signin.ProblemResponses;
 import io.aion.json.JsonErrors;
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.services.UserPage;
@@ -78,7 +78,7 @@ public final class PageMetadata {
         }
         try {
             return KanbanCodec.fromJson(JsonMapper.shared().writeValueAsBytes(Map.of("metadata", metadata)));
-        } catch (InvalidKanbanException e) {
+        } catch (BadKanban e) {
             throw ProblemException.badRequest(e.reason());
         }
     }

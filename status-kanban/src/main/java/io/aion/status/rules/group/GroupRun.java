@@ -1,7 +1,7 @@
 package io.aion.status.rules.group;
 
 import io.aion.catalog.Trait;
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.Trail;
 import io.aion.messaging.receiving.QueueDelivery;
@@ -295,7 +295,7 @@ final class GroupRun implements AutoCloseable {
         Kanban kanban;
         try {
             kanban = delivery.kanban();
-        } catch (InvalidKanbanException e) {
+        } catch (BadKanban e) {
             confirms.deadLetter(member, delivery, e.reason());
             return;
         }

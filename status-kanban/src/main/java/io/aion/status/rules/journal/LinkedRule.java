@@ -2,7 +2,7 @@ package io.aion.status.rules.journal;
 
 import io.aion.cache.Payloads;
 import io.aion.catalog.Trait;
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanId;
@@ -240,7 +240,7 @@ public final class LinkedRule {
         } catch (RuleRefusalException e) {
             journal.apply(e.stateChange());
             return reject(e.reason());
-        } catch (InvalidKanbanException | KanbanRefused e) {
+        } catch (BadKanban | KanbanRefused e) {
             return reject("its output can't be sent: " + e.getMessage());
         } catch (RuntimeException | StackOverflowError e) {
             // Otherwise the kanban would be redelivered forever and block the whole group.
@@ -300,7 +300,7 @@ public final class LinkedRule {
     private Optional<EncodedOutput> encodeOrDeadLetter(RuleOutput output, Trail trail) {
         try {
             return Optional.of(encode(output, trail));
-        } catch (InvalidKanbanException | KanbanRefused e) {
+        } catch (BadKanban | KanbanRefused e) {
             journal.addOutput(
                     SmallFields.of(output.metadata()),
                     trail,

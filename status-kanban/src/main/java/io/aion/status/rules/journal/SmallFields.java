@@ -1,6 +1,6 @@
 package io.aion.status.rules.journal;
 
-import io.aion.kanban.InvalidKanbanException;
+import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanLimits;
@@ -32,7 +32,7 @@ final class SmallFields {
         try {
             KanbanCodec.toJson(Kanban.of(Collections.singletonMap(field.getKey(), field.getValue())), LIMITS);
             return true;
-        } catch (InvalidKanbanException e) {
+        } catch (BadKanban e) {
             return false;
         }
     }
