@@ -67,7 +67,8 @@ public final class ConfigMapFiles {
                     .flatMap(NamedFiles::normalize)
                     // A file that is named after a secret probably contains that secret. Leave the file out, even if
                     // another value mentions its name.
-                    .filter(name -> !yamlText.contains("${secret:" + name + "}") || Files.isDirectory(folder.resolve(name)))
+                    .filter(name ->
+                            !yamlText.contains("${secret:" + name + "}") || Files.isDirectory(folder.resolve(name)))
                     .sorted()
                     .toList()) {
                 // Match the whole name, but not as the value of "name:" or "targetNode:", as a secret's name, or as the

@@ -22,7 +22,8 @@ public record SubprocessResult(int exitCode, String stderr) {
      *
      * @throws IOException if the program can't be started, or writing to {@code output} fails
      */
-    public static SubprocessResult run(ProcessBuilder command, InputStream input, OutputStream output) throws IOException {
+    public static SubprocessResult run(ProcessBuilder command, InputStream input, OutputStream output)
+            throws IOException {
         Process process = command.start();
         try {
             Thread.ofPlatform().daemon().start(() -> writeInput(process, input));

@@ -116,8 +116,8 @@ class ManualTest {
 
     /** Those that each command has which talks to AION, or shows something. */
     private static List<OptionSpec> shared() {
-        CommandLine get =
-                Objects.requireNonNull(CommandTree.build(nobody()).getSubcommands().get("get"));
+        CommandLine get = Objects.requireNonNull(
+                CommandTree.build(nobody()).getSubcommands().get("get"));
         return Objects.requireNonNull(get.getSubcommands().get("services"))
                 .getCommandSpec()
                 .options();

@@ -39,7 +39,9 @@ public class AllInOne {
 
         @Override
         public String[] selectImports(AnnotationMetadata metadata) {
-            return AionService.all().stream().map(AionService::configurationClass).toArray(String[]::new);
+            return AionService.all().stream()
+                    .map(AionService::configurationClass)
+                    .toArray(String[]::new);
         }
     }
 }

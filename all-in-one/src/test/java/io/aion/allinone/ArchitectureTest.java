@@ -59,8 +59,8 @@ class ArchitectureTest {
     };
     /** The package of each. */
     private static final List<String> SERVICES = AionService.all().stream()
-            .map(service ->
-                    service.configurationClass().substring(0, service.configurationClass().lastIndexOf('.')))
+            .map(service -> service.configurationClass()
+                    .substring(0, service.configurationClass().lastIndexOf('.')))
             .toList();
 
     private static final int MOST_FEATURES = 12;

@@ -162,7 +162,8 @@ class LogsTest {
                 service.request("/api/logs/events?service=late&level=error").build(), BodyHandlers.ofInputStream());
         try (BufferedReader events = new BufferedReader(new InputStreamReader(answer.body(), StandardCharsets.UTF_8))) {
             assertThat(events.readLine()).isEqualTo(":");
-            write(List.of(line("late", LineLevel.INFO, 0, "no"), line("late", LineLevel.ERROR, 0, "<b>yes</b>\n\u0007")));
+            write(List.of(
+                    line("late", LineLevel.INFO, 0, "no"), line("late", LineLevel.ERROR, 0, "<b>yes</b>\n\u0007")));
             assertThat(events.readLine()).isEmpty();
             assertThat(events.readLine()).isEqualTo("event: lines");
             JsonNode news = JsonMapper.shared().readTree(events.readLine().substring("data: ".length()));

@@ -113,7 +113,8 @@ class PageFeedTest {
         Clock clock = Clock.systemUTC();
         Trail trail = Trail.first(KanbanId.newFlowId(clock), "press", 1, clock.millis() * 1_000);
         byte[] body = ("{'metadata':" + metadata + "}").replace('\'', '"').getBytes(StandardCharsets.UTF_8);
-        channel.basicPublish("after.press", "default.1", TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), body);
+        channel.basicPublish(
+                "after.press", "default.1", TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), body);
         channel.waitForConfirmsOrDie(LIMIT.toMillis());
     }
 

@@ -8,8 +8,8 @@ import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
 import io.aion.avis.logs.lines.StandardStream;
 import io.aion.avis.logs.store.LogWriter;
-import io.aion.spring.erase.Person;
 import io.aion.spring.erase.ErasureCriteria;
+import io.aion.spring.erase.Person;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
 import io.aion.testing.OnMongoDb;
@@ -227,8 +227,12 @@ class PicksTest {
         // As if the clock had been set back by a day since it was written.
         Instant yesterday = Instant.now().minus(Duration.ofDays(1));
         write("gate", 1, "\u001B[1mben\u001B[0m came in");
-        ErasureCriteria ahead = new ErasureCriteria(Person.of("key", "ben", List.of()), null, yesterday, List.of(), false);
-        assertThat(send("POST", ErasureCriteria.LOG_LINES_PATH, JsonMapper.shared().writeValueAsString(ahead.includingFuture(yesterday)))
+        ErasureCriteria ahead =
+                new ErasureCriteria(Person.of("key", "ben", List.of()), null, yesterday, List.of(), false);
+        assertThat(send(
+                                "POST",
+                                ErasureCriteria.LOG_LINES_PATH,
+                                JsonMapper.shared().writeValueAsString(ahead.includingFuture(yesterday)))
                         .body())
                 .contains("\"gone\":1");
     }

@@ -28,7 +28,8 @@ final class AionPair implements ClientPair {
 
     /** Connects two services of the applied services.yml. */
     static AionPair between(BrokerAddress broker, String from, String to, int maxInFlight) {
-        return new AionPair(connect(broker, from, maxInFlight, Duration.ZERO), connect(broker, to, maxInFlight, Duration.ZERO));
+        return new AionPair(
+                connect(broker, from, maxInFlight, Duration.ZERO), connect(broker, to, maxInFlight, Duration.ZERO));
     }
 
     /** Connects two services that have a {@code cycle}, the period within which each kanban must be handled. */

@@ -40,7 +40,13 @@ final class BarePair implements ClientPair {
      * @param withLogStream whether a stream gets a copy of each message, as AION's kanban log does
      * @param queueType the queue type, {@code quorum} or {@code classic}
      */
-    BarePair(ConnectionFactory factory, String name, int maxInFlight, int prefetch, boolean withLogStream, String queueType)
+    BarePair(
+            ConnectionFactory factory,
+            String name,
+            int maxInFlight,
+            int prefetch,
+            boolean withLogStream,
+            String queueType)
             throws Exception {
         exchange = "bare." + name;
         queue = "bare." + name + ".queue";
@@ -53,7 +59,8 @@ final class BarePair implements ClientPair {
         receiverChannel = receiverConnection.createChannel();
         senderChannel.exchangeDeclare(exchange, "topic", true);
         // Durable, not exclusive, and not deleted automatically.
-        senderChannel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", queueType, "x-single-active-consumer", true));
+        senderChannel.queueDeclare(
+                queue, true, false, false, Map.of("x-queue-type", queueType, "x-single-active-consumer", true));
         senderChannel.queueBind(queue, exchange, "default.1");
         if (withLogStream) {
             String stream = exchange + ".log";

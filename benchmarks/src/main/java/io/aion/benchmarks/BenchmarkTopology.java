@@ -36,7 +36,8 @@ record BenchmarkTopology(Connection connection, String exchangeName, ClientPair 
                     false,
                     Map.of("x-queue-type", "stream", "x-max-length-bytes", 100_000_000));
             channel.queueBind(exchange + ".log", exchange, "#");
-            ClientPair pair = AionPair.viaExchange(broker, exchange, exchange + ".queue", exchange + ".done", maxInFlight);
+            ClientPair pair =
+                    AionPair.viaExchange(broker, exchange, exchange + ".queue", exchange + ".done", maxInFlight);
             return new BenchmarkTopology(connection, exchange, pair);
         }
     }

@@ -51,7 +51,9 @@ record BenchmarkVirtualHost(URI management, String name, BrokerAddress broker) i
             throws Exception {
         URI brokerUri = URI.create(broker.uri());
         BenchmarkVirtualHost host = new BenchmarkVirtualHost(
-                management, name, new BrokerAddress(brokerUri.getScheme() + "://" + brokerUri.getRawAuthority() + "/" + name));
+                management,
+                name,
+                new BrokerAddress(brokerUri.getScheme() + "://" + brokerUri.getRawAuthority() + "/" + name));
         host.call("DELETE", "/vhosts/" + name, "");
         host.put("/vhosts/" + name, Map.of());
         host.put(

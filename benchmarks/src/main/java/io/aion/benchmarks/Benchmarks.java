@@ -47,7 +47,11 @@ public final class Benchmarks {
             case "hops-meanwhile" -> {
                 try (ClientPair pair = arguments.isEmpty()
                         ? AionPair.between(benchmarks.broker, "bench-a", "bench-b", MAX_IN_FLIGHT)
-                        : BenchmarkTopology.declare(benchmarks.connectionFactory(), benchmarks.broker, arguments.getFirst(), MAX_IN_FLIGHT)
+                        : BenchmarkTopology.declare(
+                                        benchmarks.connectionFactory(),
+                                        benchmarks.broker,
+                                        arguments.getFirst(),
+                                        MAX_IN_FLIGHT)
                                 .closingPair()) {
                     HopsUnderLoad.run(pair);
                 }
@@ -68,16 +72,27 @@ public final class Benchmarks {
             case "loss" -> new LossBenchmark(benchmarks.broker).run();
             case "log" ->
                 new TraceBenchmark(arguments.get(0), intArgument(arguments, 2))
-                        .run(arguments.get(1), intArgument(arguments, 3), intArgument(arguments, 4), arguments.subList(5, arguments.size()));
+                        .run(
+                                arguments.get(1),
+                                intArgument(arguments, 3),
+                                intArgument(arguments, 4),
+                                arguments.subList(5, arguments.size()));
             case "replication" ->
                 new ReplicationBenchmark(benchmarks.connectionFactory(), benchmarks.broker, arguments.get(0))
                         .run(arguments.get(1), intArgument(arguments, 2), intArgument(arguments, 3));
             case "device-declare" -> TwoDevices.declareQueues(benchmarks.connectionFactory());
-            case "device-out" -> TwoDevices.runSender(benchmarks.broker, Path.of(arguments.get(0)), arguments.get(1), intArgument(arguments, 2));
+            case "device-out" ->
+                TwoDevices.runSender(
+                        benchmarks.broker, Path.of(arguments.get(0)), arguments.get(1), intArgument(arguments, 2));
             case "device-in" ->
-                TwoDevices.runReceiver(benchmarks.broker, Path.of(arguments.get(0)), arguments.get(1), intArgument(arguments, 2));
+                TwoDevices.runReceiver(
+                        benchmarks.broker, Path.of(arguments.get(0)), arguments.get(1), intArgument(arguments, 2));
             case "device-both" ->
-                TwoDevices.runBoth(benchmarks.broker, URI.create(arguments.get(0)), Path.of(arguments.get(1)), intArgument(arguments, 2));
+                TwoDevices.runBoth(
+                        benchmarks.broker,
+                        URI.create(arguments.get(0)),
+                        Path.of(arguments.get(1)),
+                        intArgument(arguments, 2));
             case "device-offer" -> DeviceKanban.sendFiles(benchmarks.broker);
             case "device-arrive" -> DeviceKanban.printArrivals(benchmarks.broker);
             case "device-gather" -> DeviceKanban.buildBacklog(benchmarks.broker, intArgument(arguments, 0));
@@ -96,14 +111,16 @@ public final class Benchmarks {
     private void measureLatency() throws Exception {
         try (ClientPair aion = AionPair.between(broker, "bench-a", "bench-b", MAX_IN_FLIGHT);
                 ClientPair grpc = new GrpcPair("bench-c", "bench-d", MAX_IN_FLIGHT);
-                ClientPair bare = new BarePair(connectionFactory(), "hop", MAX_IN_FLIGHT, BARE_PREFETCH, true, "quorum")) {
+                ClientPair bare =
+                        new BarePair(connectionFactory(), "hop", MAX_IN_FLIGHT, BARE_PREFETCH, true, "quorum")) {
             // Rounds of 1,000 messages of 256 bytes, at 100 messages per second.
             compareHops(100, 1_000, 256, aion, grpc, bare);
         }
     }
 
     /** Measures the hop latency of the pairs in alternating rounds. The last pair is the baseline. */
-    private static void compareHops(int perSecond, int messagesPerRound, int bytes, ClientPair... pairs) throws Exception {
+    private static void compareHops(int perSecond, int messagesPerRound, int bytes, ClientPair... pairs)
+            throws Exception {
         List<LatencyMeter> meters = new ArrayList<>();
         for (ClientPair pair : pairs) {
             LatencyMeter meter = new LatencyMeter();
@@ -124,15 +141,16 @@ public final class Benchmarks {
         }
         int baselineIndex = pairs.length - 1;
         StringBuilder header = new StringBuilder(String.format(
-                "| hop at %d/s, %d B, %d rounds of %d | %s |", perSecond, bytes, ROUNDS, messagesPerRound, pairs[baselineIndex].name()));
+                "| hop at %d/s, %d B, %d rounds of %d | %s |",
+                perSecond, bytes, ROUNDS, messagesPerRound, pairs[baselineIndex].name()));
         for (int i = 0; i < baselineIndex; i++) {
             header.append(String.format(" %s | ratio to %s |", pairs[i].name(), pairs[baselineIndex].name()));
         }
         System.out.println(header + "\n|---|---|" + "---|---|".repeat(baselineIndex));
         for (double percentile : new double[] {50, 90, 99, 99.9}) {
             MetricSamples baseline = percentileMillis(results, baselineIndex, percentile);
-            StringBuilder row = new StringBuilder(
-                    "| p" + (percentile == 99.9 ? "99.9" : (int) percentile) + " | " + baseline.summary("%.2f") + " ms |");
+            StringBuilder row = new StringBuilder("| p" + (percentile == 99.9 ? "99.9" : (int) percentile) + " | "
+                    + baseline.summary("%.2f") + " ms |");
             for (int i = 0; i < baselineIndex; i++) {
                 MetricSamples measured = percentileMillis(results, i, percentile);
                 row.append(String.format(
@@ -153,7 +171,8 @@ public final class Benchmarks {
         System.out.printf(
                 "| sustained rate, %d rounds | AION | bare | ratio, round by round |%n|---|---|---|---|%n", ROUNDS);
         try (ClientPair aion = AionPair.between(broker, "bench-a", "bench-b", MAX_IN_FLIGHT);
-                ClientPair bare = new BarePair(connectionFactory(), "rate", MAX_IN_FLIGHT, BARE_PREFETCH, true, "quorum")) {
+                ClientPair bare =
+                        new BarePair(connectionFactory(), "rate", MAX_IN_FLIGHT, BARE_PREFETCH, true, "quorum")) {
             compareRates(aion, bare, MAX_IN_FLIGHT, 256);
         }
     }

@@ -52,7 +52,8 @@ final class ChainLink {
         }
     }
 
-    private static void receive(MicroserviceClient client, boolean shouldForward, int count) throws InterruptedException {
+    private static void receive(MicroserviceClient client, boolean shouldForward, int count)
+            throws InterruptedException {
         long[] latenciesMicros = new long[count];
         CountDownLatch remainingKanban = new CountDownLatch(count);
         client.receive(work -> {

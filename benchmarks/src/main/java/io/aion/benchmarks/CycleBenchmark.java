@@ -50,7 +50,12 @@ final class CycleBenchmark {
             case "default" -> benchmark.measure(AionPair.withCycle(broker, "bench-a", "bench-b", cycle));
             case "bare", "unlogged" ->
                 benchmark.measure(new BarePair(
-                        broker.connections(), "cycle", MAX_IN_FLIGHT, MAX_IN_FLIGHT, variant.equals("bare"), "classic"));
+                        broker.connections(),
+                        "cycle",
+                        MAX_IN_FLIGHT,
+                        MAX_IN_FLIGHT,
+                        variant.equals("bare"),
+                        "classic"));
             case "chain" -> {
                 try (MicroserviceClient middle = AionPair.connect(broker, "bench-h", MAX_IN_FLIGHT, cycle)) {
                     middle.receive(work -> {

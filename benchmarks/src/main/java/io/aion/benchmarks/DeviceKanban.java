@@ -44,7 +44,10 @@ final class DeviceKanban {
         try (KanbanSender sender = KanbanSender.open(broker, SenderSettings.DEFAULT, CLOCK)) {
             for (String name = names.readLine(); name != null; name = names.readLine()) {
                 System.out.println(CLOCK.millis());
-                sender.send(PublishTarget.forQueue(TwoDevices.RECORDER_QUEUE), Kanban.empty().withFiles("", List.of(name)), newTrail())
+                sender.send(
+                                PublishTarget.forQueue(TwoDevices.RECORDER_QUEUE),
+                                Kanban.empty().withFiles("", List.of(name)),
+                                newTrail())
                         .get();
             }
         }
@@ -54,7 +57,8 @@ final class DeviceKanban {
     static void buildBacklog(BrokerAddress broker, int count) throws Exception {
         long dayMicros = TimeUnit.DAYS.toMicros(1);
         long startMicros = Micros.now(CLOCK) - dayMicros;
-        try (KanbanSender sender = KanbanSender.open(broker, SenderSettings.DEFAULT.withInFlight(MAX_IN_FLIGHT), CLOCK)) {
+        try (KanbanSender sender =
+                KanbanSender.open(broker, SenderSettings.DEFAULT.withInFlight(MAX_IN_FLIGHT), CLOCK)) {
             CompletableFuture<Void> lastConfirm = CompletableFuture.completedFuture(null);
             for (int i = 0; i < count; i++) {
                 lastConfirm = sender.send(
@@ -111,7 +115,10 @@ final class DeviceKanban {
     private synchronized boolean printProgress(KanbanReader reader, int expectedCount) {
         System.out.printf(
                 "%d %d %d %d%n",
-                CLOCK.millis(), arrivedCount, skippedCount, lateCount + reader.stats().repeated());
+                CLOCK.millis(),
+                arrivedCount,
+                skippedCount,
+                lateCount + reader.stats().repeated());
         return arrivedCount >= expectedCount;
     }
 

@@ -30,6 +30,7 @@ final class GrpcPair implements ClientPair {
     private final int maxInFlight;
     /** Each unanswered request holds one permit. */
     private final Semaphore inFlightPermits;
+
     private final ManagedChannel senderChannel = openChannel();
     private final ManagedChannel receiverChannel = openChannel();
     private final KanbanGrpc.KanbanStub sender = KanbanGrpc.newStub(senderChannel);
@@ -44,7 +45,9 @@ final class GrpcPair implements ClientPair {
     }
 
     private static ManagedChannel openChannel() {
-        return NettyChannelBuilder.forAddress("127.0.0.1", GRPC_PORT).usePlaintext().build();
+        return NettyChannelBuilder.forAddress("127.0.0.1", GRPC_PORT)
+                .usePlaintext()
+                .build();
     }
 
     @Override
@@ -84,7 +87,8 @@ final class GrpcPair implements ClientPair {
                 .build();
         inFlightPermits.acquire();
         sender.sendKanban(
-                newRequest(senderName, metadata), new ErrorReportingObserver<Response>(status -> closing, inFlightPermits::release));
+                newRequest(senderName, metadata),
+                new ErrorReportingObserver<Response>(status -> closing, inFlightPermits::release));
     }
 
     private static Request newRequest(String service, Struct metadata) {

@@ -38,7 +38,9 @@ final class HopsUnderLoad {
             if (input.ready()) {
                 phase = nextPhase(input);
             } else if (!phase.isEmpty()) {
-                latenciesByPhase.computeIfAbsent(phase, _ -> new Histogram(latencies)).add(latencies);
+                latenciesByPhase
+                        .computeIfAbsent(phase, _ -> new Histogram(latencies))
+                        .add(latencies);
             }
         }
         latenciesByPhase.forEach((name, latencies) -> System.out.printf(

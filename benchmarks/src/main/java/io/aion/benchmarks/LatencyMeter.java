@@ -26,8 +26,8 @@ final class LatencyMeter {
     /** Starts receiving from the pair, which is a sender and a receiver connected through RabbitMQ. */
     void attach(ClientPair pair) throws Exception {
         pair.receive(receivedTag -> {
-            histogram.recordValue(
-                    Math.min(MAX_LATENCY_NANOS, System.nanoTime() - sentAtNanos[(int) receivedTag & (sentAtNanos.length - 1)]));
+            histogram.recordValue(Math.min(
+                    MAX_LATENCY_NANOS, System.nanoTime() - sentAtNanos[(int) receivedTag & (sentAtNanos.length - 1)]));
             this.receivedCount.incrementAndGet();
         });
     }
@@ -48,7 +48,8 @@ final class LatencyMeter {
             sentAtNanos[(int) lastTag & (sentAtNanos.length - 1)] = System.nanoTime();
             pair.send(lastTag, bytes);
         }
-        BoundedWait.until(() -> receivedCount.get() - receivedBefore >= count, TIMEOUT, "all messages of the round are received");
+        BoundedWait.until(
+                () -> receivedCount.get() - receivedBefore >= count, TIMEOUT, "all messages of the round are received");
         return latencies;
     }
 }

@@ -58,7 +58,8 @@ public final class LimitCost {
         if (!limitsFile.faults().isEmpty()) {
             throw new IllegalStateException(limitsFile.faults().toString());
         }
-        rule = new RuleRunner(file.createRule(file.microservice("limits").orElseThrow(), limitsFile.limits()), Map.of(), 0);
+        rule = new RuleRunner(
+                file.createRule(file.microservice("limits").orElseThrow(), limitsFile.limits()), Map.of(), 0);
         Map<String, @Nullable Object> metadata = new HashMap<>();
         metadata.put("machine", Map.of("name", "press", "faults", Map.of()));
         IntStream.range(0, tagCount).forEach(tag -> metadata.put("tag" + tag, value));
@@ -88,7 +89,9 @@ public final class LimitCost {
                     variant.title,
                     variant.ruleMicros.summary("%.0f"),
                     variant.totalMicros.summary("%.0f"),
-                    variant.totalMicros.dividedBy(variants.getFirst().totalMicros).summary("%.2f"));
+                    variant.totalMicros
+                            .dividedBy(variants.getFirst().totalMicros)
+                            .summary("%.2f"));
         }
     }
 

@@ -47,7 +47,10 @@ final class LossBenchmark {
             send(sender, 0, EARLY_KANBAN_COUNT).join();
             try (MicroserviceClient receiver = connect("bench-b")) {
                 counter.attach(receiver, 0);
-                BoundedWait.until(() -> counter.handledCount.get() >= EARLY_KANBAN_COUNT, TIMEOUT, "all early kanban are handled");
+                BoundedWait.until(
+                        () -> counter.handledCount.get() >= EARLY_KANBAN_COUNT,
+                        TIMEOUT,
+                        "all early kanban are handled");
                 counter.print("10,000 sent before the receiver connects", EARLY_KANBAN_COUNT);
             }
         }
@@ -72,7 +75,10 @@ final class LossBenchmark {
             for (Thread thread : threads) {
                 thread.join();
             }
-            BoundedWait.until(() -> counter.handledCount.get() >= SENDER_COUNT * KANBAN_PER_SENDER, TIMEOUT, "all kanban are handled");
+            BoundedWait.until(
+                    () -> counter.handledCount.get() >= SENDER_COUNT * KANBAN_PER_SENDER,
+                    TIMEOUT,
+                    "all kanban are handled");
             counter.print("20,000 by 8 senders, slow receiver", SENDER_COUNT * KANBAN_PER_SENDER);
         }
     }
@@ -129,7 +135,8 @@ final class LossBenchmark {
 
         void print(String label, int sentCount) {
             System.out.printf(
-                    "| %s | %d | %d | %d | %d |%n", label, sentCount, handledCount.get(), sentCount - handledCount.get(), outOfOrderCount.get());
+                    "| %s | %d | %d | %d | %d |%n",
+                    label, sentCount, handledCount.get(), sentCount - handledCount.get(), outOfOrderCount.get());
         }
     }
 }

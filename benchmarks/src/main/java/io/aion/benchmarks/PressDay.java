@@ -73,7 +73,16 @@ final class PressDay {
     private static Trail childTrail(Trail parent, String service) {
         String id = KanbanId.derive(parent.id(), service, 1, 0);
         long parentSentMicros = parent.sent();
-        return new Trail(id, parent.flow(), List.of(parent.id()), service, 1, parentSentMicros + 3_000, parentSentMicros + 2_000, parentSentMicros + 2_100, "");
+        return new Trail(
+                id,
+                parent.flow(),
+                List.of(parent.id()),
+                service,
+                1,
+                parentSentMicros + 3_000,
+                parentSentMicros + 2_000,
+                parentSentMicros + 2_100,
+                "");
     }
 
     static KanbanDocument output(Trail trail, Map<String, Object> metadata) {

@@ -75,10 +75,12 @@ final class ReplicationBenchmark {
                             _ -> {},
                             Clock.systemUTC())) {
                 replicator.start();
-                BoundedWait.until(() -> progress.readCount() >= kanbanCount, TIMEOUT, kanbanCount + " kanban are in " + label);
+                BoundedWait.until(
+                        () -> progress.readCount() >= kanbanCount, TIMEOUT, kanbanCount + " kanban are in " + label);
                 store.flush();
                 double seconds = (System.nanoTime() - start) / 1e9;
-                System.out.printf("| %s | %,d | %d B | %.0f /s |%n", label, kanbanCount, kanbanBytes, kanbanCount / seconds);
+                System.out.printf(
+                        "| %s | %,d | %d B | %.0f /s |%n", label, kanbanCount, kanbanBytes, kanbanCount / seconds);
             } finally {
                 channel.queueDelete(STREAM);
             }

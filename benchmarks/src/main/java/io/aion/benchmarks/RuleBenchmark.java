@@ -67,7 +67,8 @@ final class RuleBenchmark {
         System.out.printf("| %d rounds of %d | rules | Java | ratio |%n", ROUNDS, KANBAN_PER_ROUND);
         System.out.println("|---|---|---|---|");
         printRow("through all three, at most a second", "rate", "%.0f");
-        STAGES.forEach(stage -> printRow("hop and handler of " + stage + " at " + KANBAN_PER_SECOND + "/s, ms", stage, "%.2f"));
+        STAGES.forEach(stage ->
+                printRow("hop and handler of " + stage + " at " + KANBAN_PER_SECOND + "/s, ms", stage, "%.2f"));
     }
 
     private void measureThroughput(String pipeline, MicroserviceClient source) throws InterruptedException {
@@ -82,7 +83,10 @@ final class RuleBenchmark {
         Map<String, JsonNode> statusAfter = fetchLiveStatus();
         for (String stage : STAGES) {
             String name = pipeline + "-" + stage;
-            double handlerMillis = (statusValue(statusAfter, name, "workMicros") - statusValue(statusBefore, name, "workMicros")) / KANBAN_PER_ROUND / 1_000;
+            double handlerMillis =
+                    (statusValue(statusAfter, name, "workMicros") - statusValue(statusBefore, name, "workMicros"))
+                            / KANBAN_PER_ROUND
+                            / 1_000;
             samples(pipeline, stage).add(statusValue(statusAfter, name, "hopP50Ms") + handlerMillis);
         }
     }
@@ -95,7 +99,8 @@ final class RuleBenchmark {
             LockSupport.parkNanos(start + i * intervalNanos - System.nanoTime());
             var unused = source.send(Kanban.of(Map.of("raw", 12_000 + i % 10_000)));
         }
-        BoundedWait.until(() -> hasHandledAll(pipeline, statusBefore), Duration.ofSeconds(60), pipeline + " has handled all");
+        BoundedWait.until(
+                () -> hasHandledAll(pipeline, statusBefore), Duration.ofSeconds(60), pipeline + " has handled all");
     }
 
     private boolean hasHandledAll(String pipeline, Map<String, JsonNode> statusBefore) {
@@ -104,7 +109,8 @@ final class RuleBenchmark {
         Map<String, JsonNode> current = fetchLiveStatus();
         return STAGES.stream()
                 .map(stage -> pipeline + "-" + stage)
-                .allMatch(name -> statusValue(current, name, "in") - statusValue(statusBefore, name, "in") >= KANBAN_PER_ROUND);
+                .allMatch(name ->
+                        statusValue(current, name, "in") - statusValue(statusBefore, name, "in") >= KANBAN_PER_ROUND);
     }
 
     private void printRow(String label, String metric, String format) {
@@ -138,12 +144,14 @@ final class RuleBenchmark {
         JsonMapper.shared()
                 .readTree(body)
                 .path("services")
-                .forEach(serviceStatus -> statusByService.put(serviceStatus.path("service").asString(), serviceStatus));
+                .forEach(serviceStatus ->
+                        statusByService.put(serviceStatus.path("service").asString(), serviceStatus));
         return statusByService;
     }
 
     private MicroserviceClient connect(String name) {
-        InstanceEnvironment environment = InstanceEnvironment.of(Map.of("SERVICE_NAME", name, "AION_AMQP_URL", amqpUrl));
+        InstanceEnvironment environment =
+                InstanceEnvironment.of(Map.of("SERVICE_NAME", name, "AION_AMQP_URL", amqpUrl));
         return MicroserviceClient.connect(environment, SenderSettings.DEFAULT, Clock.systemUTC());
     }
 }

@@ -23,7 +23,8 @@ final class ThroughputMeter {
             pair.send(++lastTag, bytes);
         }
         pair.awaitConfirms();
-        BoundedWait.until(() -> receivedCount.get() - receivedBefore >= count, TIMEOUT, "all " + count + " messages are handled");
+        BoundedWait.until(
+                () -> receivedCount.get() - receivedBefore >= count, TIMEOUT, "all " + count + " messages are handled");
         return count / ((System.nanoTime() - start) / 1e9);
     }
 }

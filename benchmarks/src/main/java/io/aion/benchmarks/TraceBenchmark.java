@@ -36,7 +36,8 @@ final class TraceBenchmark {
     private static final int HOPS_PER_FLOW = 6;
     private static final int BATCH_SIZE = 600;
     private static final int REPORT_INTERVAL_SECONDS = 15;
-    private static final long START_MICROS = Instant.parse("2026-01-01T00:00:00Z").getEpochSecond() * 1_000_000;
+    private static final long START_MICROS =
+            Instant.parse("2026-01-01T00:00:00Z").getEpochSecond() * 1_000_000;
 
     private final String databaseUrl;
     private final int flowCount;
@@ -49,7 +50,8 @@ final class TraceBenchmark {
 
     /** Opens the store, with timeouts that allow for a database that scans all documents for one trace. */
     static KanbanStore openStore(String databaseUrl) {
-        return new KanbanStore(StoreDatabase.connect(databaseUrl, Duration.ofMinutes(2)), Duration.ofSeconds(90), 8 << 20);
+        return new KanbanStore(
+                StoreDatabase.connect(databaseUrl, Duration.ofMinutes(2)), Duration.ofSeconds(90), 8 << 20);
     }
 
     /**
@@ -113,7 +115,8 @@ final class TraceBenchmark {
             int hopCount = log.trace(flow).orElseThrow().hops().size();
             histogram.recordValue(System.nanoTime() - start);
             if (hopCount != HOPS_PER_FLOW) {
-                throw new IllegalStateException("the trace of " + flow + " has " + hopCount + " hops instead of " + HOPS_PER_FLOW);
+                throw new IllegalStateException(
+                        "the trace of " + flow + " has " + hopCount + " hops instead of " + HOPS_PER_FLOW);
             }
         }
     }
@@ -164,7 +167,8 @@ final class TraceBenchmark {
                 if (System.nanoTime() - lastReportNanos
                         > Duration.ofSeconds(REPORT_INTERVAL_SECONDS).toNanos()) {
                     lastReportNanos = System.nanoTime();
-                    System.err.printf("%,d of %,d kanban stored ...%n", (flow + 1) * HOPS_PER_FLOW, flowCount * HOPS_PER_FLOW);
+                    System.err.printf(
+                            "%,d of %,d kanban stored ...%n", (flow + 1) * HOPS_PER_FLOW, flowCount * HOPS_PER_FLOW);
                 }
             }
         }

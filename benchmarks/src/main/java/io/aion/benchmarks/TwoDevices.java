@@ -46,7 +46,8 @@ final class TwoDevices {
     private static TrustedSockets openSockets(Path home, String name, String otherName) throws IOException {
         TrustedSockets sockets =
                 new TrustedSockets(home.resolve("devices"), () -> name, false, Duration.ofDays(30), CLOCK);
-        String otherKeyId = DeviceKey.loadOrCreate(home.resolveSibling(otherName).resolve("devices"))
+        String otherKeyId = DeviceKey.loadOrCreate(
+                        home.resolveSibling(otherName).resolve("devices"))
                 .encodedPublicKey();
         sockets.devices().trust(otherName, otherKeyId, name, Set.of(Permits.ALL));
         return sockets;
@@ -158,8 +159,8 @@ final class TwoDevices {
     static void declareQueues(ConnectionFactory factory) throws Exception {
         try (Connection connection = factory.newConnection();
                 Channel channel = connection.createChannel()) {
-            for (String queue :
-                    List.of(RECORDER_QUEUE, Names.deviceQueue("edge-2"), Names.beforeQueue("recorder", 1), Names.LOG_STREAM)) {
+            for (String queue : List.of(
+                    RECORDER_QUEUE, Names.deviceQueue("edge-2"), Names.beforeQueue("recorder", 1), Names.LOG_STREAM)) {
                 channel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", "quorum"));
             }
             channel.exchangeDeclare(Names.beforeExchange("recorder"), "direct", true);

@@ -20,7 +20,8 @@ public final class Attachment {
     private final Map<String, PayloadReference> references;
     private final Map<String, NewPayload> newPayloads;
 
-    private Attachment(Kanban baseKanban, Map<String, PayloadReference> references, Map<String, NewPayload> newPayloads) {
+    private Attachment(
+            Kanban baseKanban, Map<String, PayloadReference> references, Map<String, NewPayload> newPayloads) {
         this.baseKanban = baseKanban;
         this.references = references;
         this.newPayloads = newPayloads;
@@ -58,7 +59,8 @@ public final class Attachment {
 
     /** Returns all payloads of the kanban, both new and forwarded. */
     public Map<String, Payload> payloads() {
-        Map<String, Payload> all = new LinkedHashMap<>(PayloadMetadata.validReferences(PayloadMetadata.rawReferences(kanban())));
+        Map<String, Payload> all =
+                new LinkedHashMap<>(PayloadMetadata.validReferences(PayloadMetadata.rawReferences(kanban())));
         all.putAll(newPayloads);
         return all;
     }
@@ -75,8 +77,8 @@ public final class Attachment {
      */
     Attachment write(BiFunction<PayloadReference, NewPayload, PayloadReference> write) {
         Map<String, PayloadReference> writtenReferences = new LinkedHashMap<>(references);
-        newPayloads.forEach(
-                (name, payload) -> writtenReferences.computeIfPresent(name, (key, planned) -> write.apply(planned, payload)));
+        newPayloads.forEach((name, payload) ->
+                writtenReferences.computeIfPresent(name, (key, planned) -> write.apply(planned, payload)));
         return new Attachment(baseKanban, writtenReferences, newPayloads);
     }
 
@@ -111,6 +113,10 @@ public final class Attachment {
                     + Payload.MAX_READERS + ", as many as there are microservices that will handle it");
         }
         return new PayloadReference(
-                choosePlace(payload.place(), size, cacheLimitBytes), owner, KanbanId.newFlowId(clock), size, payload.readers());
+                choosePlace(payload.place(), size, cacheLimitBytes),
+                owner,
+                KanbanId.newFlowId(clock),
+                size,
+                payload.readers());
     }
 }

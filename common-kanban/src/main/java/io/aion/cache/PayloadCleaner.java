@@ -54,7 +54,9 @@ final class PayloadCleaner implements AutoCloseable {
         try {
             executor.execute(() -> runTask(action, task));
         } catch (RejectedExecutionException e) {
-            logFailure(action, executor.isShutdown() ? "this microservice ends" : MAX_QUEUED_TASKS + " others wait already");
+            logFailure(
+                    action,
+                    executor.isShutdown() ? "this microservice ends" : MAX_QUEUED_TASKS + " others wait already");
         }
     }
 

@@ -55,7 +55,8 @@ final class PayloadFiles {
                 try (FileChannel out =
                         FileChannel.open(tempFile, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
                     for (int offset = 0; offset < bytes.length; ) {
-                        offset += out.write(ByteBuffer.wrap(bytes, offset, Math.min(CHUNK_BYTES, bytes.length - offset)));
+                        offset +=
+                                out.write(ByteBuffer.wrap(bytes, offset, Math.min(CHUNK_BYTES, bytes.length - offset)));
                     }
                     out.force(true);
                 }

@@ -37,7 +37,8 @@ final class PayloadMetadata {
     static PayloadReference get(Kanban kanban, String name) {
         Map<?, ?> rawByName = asMap(rawReferences(kanban));
         if (!rawByName.containsKey(name)) {
-            throw new IllegalArgumentException("the kanban has no payload '" + name + "'; it has " + rawByName.keySet());
+            throw new IllegalArgumentException(
+                    "the kanban has no payload '" + name + "'; it has " + rawByName.keySet());
         }
         return parseReference(name, rawByName);
     }
@@ -50,7 +51,9 @@ final class PayloadMetadata {
     static Map<String, PayloadReference> allReferences(Kanban kanban) {
         Map<?, ?> rawByName = asMap(rawReferences(kanban));
         Map<String, PayloadReference> references = new LinkedHashMap<>();
-        rawByName.keySet().forEach(name -> references.put(String.valueOf(name), parseReference(String.valueOf(name), rawByName)));
+        rawByName
+                .keySet()
+                .forEach(name -> references.put(String.valueOf(name), parseReference(String.valueOf(name), rawByName)));
         return references;
     }
 
@@ -69,7 +72,9 @@ final class PayloadMetadata {
 
     /** Returns the identities of the valid references. */
     static Set<String> identities(@Nullable Object raw) {
-        return validReferences(raw).values().stream().map(PayloadReference::identity).collect(Collectors.toUnmodifiableSet());
+        return validReferences(raw).values().stream()
+                .map(PayloadReference::identity)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /**
@@ -99,7 +104,8 @@ final class PayloadMetadata {
     private static PayloadReference parseReference(String name, Map<?, ?> rawByName) {
         try {
             if (rawByName.size() > Payload.MAX_COUNT) {
-                throw new BadReference("a kanban has " + Payload.MAX_COUNT + " payloads at most, not " + rawByName.size());
+                throw new BadReference(
+                        "a kanban has " + Payload.MAX_COUNT + " payloads at most, not " + rawByName.size());
             }
             if (!NAME_PATTERN.matcher(name).matches()) {
                 throw new BadReference("this can't be its name");

@@ -42,7 +42,8 @@ final class FlowStarter {
     }
 
     /** Implements {@link MicroserviceClient#send(Kanban, Map)}. */
-    CompletableFuture<Void> send(Kanban kanban, Map<String, ? extends Payload> payloadsByName) throws InterruptedException {
+    CompletableFuture<Void> send(Kanban kanban, Map<String, ? extends Payload> payloadsByName)
+            throws InterruptedException {
         Attachment planned = attach(assignInstanceNumber(hook.convert(kanban)), payloadsByName);
         String traceparent = hook.traceparent();
         return hook.dispatch(planned.kanban(), () -> writeAndSend(planned, traceparent));

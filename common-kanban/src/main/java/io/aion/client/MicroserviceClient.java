@@ -51,7 +51,8 @@ public final class MicroserviceClient implements AutoCloseable {
     /**
      * The format of {@code startAt} in aion-core, AION's predecessor in Go. aion-core always writes the offset +09:00.
      */
-    private static final DateTimeFormatter START_AT_FORMAT = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSxxx");
+    private static final DateTimeFormatter START_AT_FORMAT =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSxxx");
 
     private static final ZoneOffset AION_CORE_OFFSET = ZoneOffset.ofHours(9);
 

@@ -11,6 +11,7 @@ final class ShutdownSignals {
 
     /** By convention, a process that a signal terminates exits with this value plus the signal's number. */
     private static final int SIGNAL_EXIT_BASE = 128;
+
     private static final AtomicBoolean INSTALLED = new AtomicBoolean();
 
     private ShutdownSignals() {}

@@ -92,10 +92,14 @@ public final class StaticKanban implements AutoCloseable {
         List<Kept> values = new ArrayList<>();
         List<Kept> page;
         do {
-            String afterParameter =
-                    values.isEmpty() ? "" : "&after=" + values.get(values.size() - 1).id();
-            page = StaticKanbanJson.parseList(
-                    send(newRequest(topic, "?limit=" + PAGE_SIZE + afterParameter).GET().build(), HTTP_OK));
+            String afterParameter = values.isEmpty()
+                    ? ""
+                    : "&after=" + values.get(values.size() - 1).id();
+            page = StaticKanbanJson.parseList(send(
+                    newRequest(topic, "?limit=" + PAGE_SIZE + afterParameter)
+                            .GET()
+                            .build(),
+                    HTTP_OK));
             values.addAll(page);
         } while (page.size() == PAGE_SIZE);
         return values;
@@ -125,7 +129,8 @@ public final class StaticKanban implements AutoCloseable {
             BufferedReader reader = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8));
             if (response.statusCode() != HTTP_OK) {
                 throw httpError(
-                        response.statusCode(), withIdleTimeout(() -> reader.lines().collect(Collectors.joining(" "))));
+                        response.statusCode(),
+                        withIdleTimeout(() -> reader.lines().collect(Collectors.joining(" "))));
             }
             for (Optional<String> line = readLine(reader); line.isPresent(); line = readLine(reader)) {
                 if (line.get().startsWith(SSE_DATA_PREFIX)) {
@@ -147,7 +152,8 @@ public final class StaticKanban implements AutoCloseable {
         try {
             return task.get(idleTimeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            throw new IOException("status-kanban at " + baseUri + " was silent for " + idleTimeout.toSeconds() + " s", e);
+            throw new IOException(
+                    "status-kanban at " + baseUri + " was silent for " + idleTimeout.toSeconds() + " s", e);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException io ? io : new IOException(e.getCause());
         } finally {

@@ -75,7 +75,8 @@ final class ForeignBody {
     }
 
     /** Converts a body whose content type is missing or is not one of AION's. */
-    static KanbanCodec.DecodedBody decodeUnknownType(String contentType, byte[] body, KanbanLimits limits, boolean exactDecimals) {
+    static KanbanCodec.DecodedBody decodeUnknownType(
+            String contentType, byte[] body, KanbanLimits limits, boolean exactDecimals) {
         if (contentType.isEmpty() && looksLikeJson(body)) {
             try {
                 return decodeJson(body, limits, exactDecimals);
@@ -105,7 +106,8 @@ final class ForeignBody {
      * Returns the metadata that a text body yields as JSON, or an empty map. Some libraries label every string as text,
      * even JSON.
      */
-    private static Map<String, @Nullable Object> parseTextAsJson(byte[] body, KanbanLimits limits, boolean exactDecimals) {
+    private static Map<String, @Nullable Object> parseTextAsJson(
+            byte[] body, KanbanLimits limits, boolean exactDecimals) {
         try {
             return looksLikeJson(body)
                     ? decodeJson(body, limits, exactDecimals).kanban().metadata()

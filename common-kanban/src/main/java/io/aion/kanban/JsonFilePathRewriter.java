@@ -23,7 +23,8 @@ final class JsonFilePathRewriter {
     private JsonFilePathRewriter() {}
 
     /** Implements {@link KanbanCodec#withPaths} for JSON. */
-    static byte[] replacePaths(byte[] json, String dataPath, List<String> fileList, Map<String, ?> metadataReplacements) {
+    static byte[] replacePaths(
+            byte[] json, String dataPath, List<String> fileList, Map<String, ?> metadataReplacements) {
         ByteCollector bytes = new ByteCollector();
         try (JsonParser in = FACTORY.createParser(ObjectReadContext.empty(), json);
                 JsonGenerator out = FACTORY.createGenerator(ObjectWriteContext.empty(), bytes, JsonEncoding.UTF8)) {

@@ -96,12 +96,14 @@ public final class KanbanCodec {
     /**
      * Decodes a body. With {@code exactDecimals}, a JSON number with a fraction or an exponent becomes a {@code BigDecimal}.
      */
-    public static DecodedBody decode(@Nullable String contentType, byte[] body, KanbanLimits limits, boolean exactDecimals) {
+    public static DecodedBody decode(
+            @Nullable String contentType, byte[] body, KanbanLimits limits, boolean exactDecimals) {
         limits.checkBytes(body.length);
         String type = contentType == null ? "" : mediaType(contentType);
         return switch (type) {
             case JSON_CONTENT_TYPE -> ForeignBody.decodeJson(body, limits, exactDecimals);
-            case PROTOBUF_CONTENT_TYPE, "application/protobuf" -> new DecodedBody(ProtoCodec.parse(body, limits), false);
+            case PROTOBUF_CONTENT_TYPE, "application/protobuf" ->
+                new DecodedBody(ProtoCodec.parse(body, limits), false);
             default -> ForeignBody.decodeUnknownType(type, body, limits, exactDecimals);
         };
     }

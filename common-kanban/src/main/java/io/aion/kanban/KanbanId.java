@@ -44,7 +44,8 @@ public final class KanbanId {
      */
     public static String derive(String parentId, String service, int instanceNumber, int outputIndex) {
         MessageDigest digest = sha256();
-        byte[] text = (parentId + '\0' + service + '\0' + instanceNumber + '\0' + outputIndex).getBytes(StandardCharsets.UTF_8);
+        byte[] text = (parentId + '\0' + service + '\0' + instanceNumber + '\0' + outputIndex)
+                .getBytes(StandardCharsets.UTF_8);
         ByteBuffer hash = ByteBuffer.wrap(digest.digest(text));
         // Take the first 128 bits of the hash, and set version 8 and the variant bits 10.
         long high = (hash.getLong() & 0xFFFF_FFFF_FFFF_0FFFL) | 0x8000L;

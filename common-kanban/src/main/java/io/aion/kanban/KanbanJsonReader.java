@@ -59,10 +59,12 @@ final class KanbanJsonReader {
         return parse(json, limits, exactDecimals, KanbanJsonReader::readObject);
     }
 
-    private static <T> T parse(byte[] json, KanbanLimits limits, boolean exactDecimals, Function<KanbanJsonReader, T> readAction) {
+    private static <T> T parse(
+            byte[] json, KanbanLimits limits, boolean exactDecimals, Function<KanbanJsonReader, T> readAction) {
         // Reuse the factories for the two predefined limits.
-        JsonFactory factory =
-                limits == KanbanLimits.GRPC ? GRPC_FACTORY : limits == KanbanLimits.STANDARD ? STANDARD_FACTORY : createFactory(limits);
+        JsonFactory factory = limits == KanbanLimits.GRPC
+                ? GRPC_FACTORY
+                : limits == KanbanLimits.STANDARD ? STANDARD_FACTORY : createFactory(limits);
         try (JsonParser in = factory.createParser(ObjectReadContext.empty(), json)) {
             if (in.nextToken() == null) {
                 throw new NotJsonException("the body is empty");
@@ -113,7 +115,10 @@ final class KanbanJsonReader {
         // body again to copy its members into the metadata.
         boolean hasUserData = !unknownMembers.isEmpty() || (hasOnlyTimeFields && fields.fieldCount > 0);
         return new KanbanCodec.DecodedBody(
-                hasUserData ? ForeignBody.copyMembersToMetadata(kanban, readMembers(json, limits, exactDecimals)) : kanban, false);
+                hasUserData
+                        ? ForeignBody.copyMembersToMetadata(kanban, readMembers(json, limits, exactDecimals))
+                        : kanban,
+                false);
     }
 
     /**
@@ -158,7 +163,8 @@ final class KanbanJsonReader {
     }
 
     private boolean readBoolean(String name, JsonToken token) {
-        boolean isValid = token == JsonToken.VALUE_TRUE || token == JsonToken.VALUE_FALSE || token == JsonToken.VALUE_NULL;
+        boolean isValid =
+                token == JsonToken.VALUE_TRUE || token == JsonToken.VALUE_FALSE || token == JsonToken.VALUE_NULL;
         expect(name, isValid, "true or false", token);
         return token == JsonToken.VALUE_TRUE;
     }
@@ -207,11 +213,13 @@ final class KanbanJsonReader {
             case VALUE_NULL -> null;
             case VALUE_NUMBER_INT ->
                 in.getNumberType() == JsonParser.NumberType.BIG_INTEGER ? readBigInteger() : (Object) in.getLongValue();
-            case VALUE_NUMBER_FLOAT -> exactDecimals ? in.getDecimalValue() : (Object) requireFinite(in.getDoubleValue());
+            case VALUE_NUMBER_FLOAT ->
+                exactDecimals ? in.getDecimalValue() : (Object) requireFinite(in.getDoubleValue());
             case START_OBJECT -> readObject();
             case START_ARRAY -> readList();
             case END_OBJECT, END_ARRAY, PROPERTY_NAME, VALUE_EMBEDDED_OBJECT, NOT_AVAILABLE ->
-                throw new NotJsonException("the body is not valid JSON at " + describeLocation(in.currentTokenLocation()));
+                throw new NotJsonException(
+                        "the body is not valid JSON at " + describeLocation(in.currentTokenLocation()));
         };
     }
 

@@ -47,7 +47,8 @@ public record Trail(
 
     /** Returns the kanban's event time: the start of its flow, or else its send time, or else the current time. */
     public Instant time(Clock clock) {
-        return Instant.ofEpochMilli(KanbanId.timestampMillis(flow).orElseGet(() -> sent > 0 ? sent / 1000 : clock.millis()));
+        return Instant.ofEpochMilli(
+                KanbanId.timestampMillis(flow).orElseGet(() -> sent > 0 ? sent / 1000 : clock.millis()));
     }
 
     /** Returns a copy with the given send time. */

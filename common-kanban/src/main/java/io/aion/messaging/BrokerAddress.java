@@ -103,6 +103,8 @@ public record BrokerAddress(String uri) {
         int atIndex = uri.lastIndexOf('@');
         int schemeEnd = uri.indexOf("://");
         int colonIndex = uri.indexOf(':', schemeEnd < 0 ? 0 : schemeEnd + 3);
-        return colonIndex < 0 || colonIndex > atIndex ? uri : uri.substring(0, colonIndex) + ":***" + uri.substring(atIndex);
+        return colonIndex < 0 || colonIndex > atIndex
+                ? uri
+                : uri.substring(0, colonIndex) + ":***" + uri.substring(atIndex);
     }
 }

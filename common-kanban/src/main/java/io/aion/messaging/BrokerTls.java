@@ -37,7 +37,8 @@ public final class BrokerTls {
             for (String parameter : query.split("&")) {
                 if (parameter.startsWith(CA_FILE_PARAMETER)) {
                     // Protect a plus sign, which URLDecoder would turn into a space.
-                    String file = parameter.substring(CA_FILE_PARAMETER.length()).replace("+", "%2B");
+                    String file =
+                            parameter.substring(CA_FILE_PARAMETER.length()).replace("+", "%2B");
                     return Optional.of(Path.of(URLDecoder.decode(file, StandardCharsets.UTF_8)));
                 }
             }
@@ -69,7 +70,8 @@ public final class BrokerTls {
             if (file == null) {
                 return SSLContext.getDefault();
             }
-            TrustManagerFactory trustManagerFactory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            TrustManagerFactory trustManagerFactory =
+                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trustManagerFactory.init(loadTrustStore(file));
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, trustManagerFactory.getTrustManagers(), null);

@@ -109,7 +109,16 @@ public record ReaderSettings(
 
     public ReaderSettings withRemembered(int idCount) {
         return new ReaderSettings(
-                maxPrefetch, firstPrefetch, deviceName, service, number, idCount, stopWait, longestPause, limits, folder);
+                maxPrefetch,
+                firstPrefetch,
+                deviceName,
+                service,
+                number,
+                idCount,
+                stopWait,
+                longestPause,
+                limits,
+                folder);
     }
 
     public ReaderSettings withStopWait(Duration timeout) {

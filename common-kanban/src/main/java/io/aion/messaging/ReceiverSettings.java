@@ -66,7 +66,16 @@ public record ReceiverSettings(
 
     public ReceiverSettings withScale(int instanceCount) {
         return new ReceiverSettings(
-                service, number, instanceCount, exchange, attempts, firstPause, longestPause, maxOutputs, marks, reader);
+                service,
+                number,
+                instanceCount,
+                exchange,
+                attempts,
+                firstPause,
+                longestPause,
+                maxOutputs,
+                marks,
+                reader);
     }
 
     public ReceiverSettings withExchange(String name) {
@@ -75,7 +84,8 @@ public record ReceiverSettings(
     }
 
     public ReceiverSettings withAttempts(int maxAttempts, Duration first, Duration longest) {
-        return new ReceiverSettings(service, number, scale, exchange, maxAttempts, first, longest, maxOutputs, marks, reader);
+        return new ReceiverSettings(
+                service, number, scale, exchange, maxAttempts, first, longest, maxOutputs, marks, reader);
     }
 
     public ReceiverSettings withMarks(Path folder) {

@@ -66,7 +66,8 @@ public record SenderSettings(
     }
 
     public SenderSettings withWaitForExchange(boolean shouldWait) {
-        return new SenderSettings(inFlight, strictOrder, shouldWait, firstPause, longestPause, widenAfter, closeWait, limits);
+        return new SenderSettings(
+                inFlight, strictOrder, shouldWait, firstPause, longestPause, widenAfter, closeWait, limits);
     }
 
     public SenderSettings withPauses(Duration first, Duration longest) {

@@ -12,7 +12,8 @@ public final class Monitors {
     /**
      * Waits up to the timeout until the condition holds, and returns whether it does. The caller must hold the monitor.
      */
-    public static boolean await(Object monitor, Duration timeout, BooleanSupplier condition) throws InterruptedException {
+    public static boolean await(Object monitor, Duration timeout, BooleanSupplier condition)
+            throws InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (!condition.getAsBoolean()) {
             long remainingNanos = deadline - System.nanoTime();

@@ -44,7 +44,8 @@ public final class SteadyClock {
     /** Returns a function that converts monotonic instants to wall-clock times, using the current clock setting. */
     public UnaryOperator<Instant> wallTimeConverter() {
         // Round the offset to 100 ms, so that repeated conversions give the same result.
-        long offsetMillis = Math.round(Duration.between(now(), wallClock.instant()).toMillis() / 100.0) * 100;
+        long offsetMillis =
+                Math.round(Duration.between(now(), wallClock.instant()).toMillis() / 100.0) * 100;
         return instant -> instant.plusMillis(offsetMillis);
     }
 }

@@ -49,6 +49,7 @@ public final class TrustedClock {
     private Instant setBackAt = Instant.MIN;
     /** The monotonic time from which the untrusted jump is timed. */
     private Instant untrustedSince = Instant.MIN;
+
     private Instant wallTimeAtJump = Instant.MIN;
 
     /**
@@ -88,10 +89,15 @@ public final class TrustedClock {
         this(lastTrusted, pendingJump, monotonicNow, false);
     }
 
-    private TrustedClock(Optional<Instant> lastTrusted, Optional<UntrustedJump> pendingJump, Instant monotonicNow, boolean trustRecovery) {
+    private TrustedClock(
+            Optional<Instant> lastTrusted,
+            Optional<UntrustedJump> pendingJump,
+            Instant monotonicNow,
+            boolean trustRecovery) {
         this.trustRecovery = trustRecovery;
         previousJump = pendingJump.orElse(null);
-        trustedOffset = lastTrusted.map(time -> Duration.between(monotonicNow, time)).orElse(null);
+        trustedOffset =
+                lastTrusted.map(time -> Duration.between(monotonicNow, time)).orElse(null);
     }
 
     /**
@@ -99,7 +105,8 @@ public final class TrustedClock {
      * was unset and returns to its former time. Do not use it for data that was written while the clock was unset,
      * because that data would appear decades old. See {@link #TrustedClock(Optional, Optional, Instant)} for the parameters.
      */
-    public static TrustedClock forPlausibleDates(Optional<Instant> lastTrusted, Optional<UntrustedJump> pendingJump, Instant monotonicNow) {
+    public static TrustedClock forPlausibleDates(
+            Optional<Instant> lastTrusted, Optional<UntrustedJump> pendingJump, Instant monotonicNow) {
         return new TrustedClock(lastTrusted, pendingJump, monotonicNow, true);
     }
 
@@ -118,7 +125,8 @@ public final class TrustedClock {
             // A device without a battery starts each run in 1970, so keep the previous run's jump until the clock is
             // set.
             previousJump = wallNow.isBefore(EARLIEST_PLAUSIBLE) ? previousJump : null;
-        } else if (untrustedOffset == null || offset.minus(untrustedOffset).abs().compareTo(JUMP_THRESHOLD) > 0) {
+        } else if (untrustedOffset == null
+                || offset.minus(untrustedOffset).abs().compareTo(JUMP_THRESHOLD) > 0) {
             // A new forward jump: start timing it.
             untrustedOffset = offset;
             untrustedSince = monotonicNow.minus(previousJumpAge(wallNow));
@@ -132,7 +140,8 @@ public final class TrustedClock {
         Instant trustedNow = monotonicNow.plus(trustedOffset);
         return untrustedOffset == null
                 ? new TrustedTime(trustedNow, Optional.empty(), Duration.ZERO)
-                : new TrustedTime(trustedNow, Optional.of(wallTimeAtJump), Duration.between(untrustedSince, monotonicNow));
+                : new TrustedTime(
+                        trustedNow, Optional.of(wallTimeAtJump), Duration.between(untrustedSince, monotonicNow));
     }
 
     /** Tracks a clock that is set back, so that correcting it again does not count as a forward jump. */
@@ -142,14 +151,17 @@ public final class TrustedClock {
             offsetBeforeSetBack = null;
         } else if (trustedOffset != null && trustedOffset.minus(offset).compareTo(JUMP_THRESHOLD) > 0) {
             // The clock was set back. If that happens repeatedly, remember the largest earlier offset.
-            offsetBeforeSetBack =
-                    offsetBeforeSetBack == null || trustedOffset.compareTo(offsetBeforeSetBack) > 0 ? trustedOffset : offsetBeforeSetBack;
+            offsetBeforeSetBack = offsetBeforeSetBack == null || trustedOffset.compareTo(offsetBeforeSetBack) > 0
+                    ? trustedOffset
+                    : offsetBeforeSetBack;
             setBackAt = monotonicNow;
-        } else if (offsetBeforeSetBack != null && offsetBeforeSetBack.minus(offset).compareTo(JUMP_THRESHOLD) <= 0) {
+        } else if (offsetBeforeSetBack != null
+                && offsetBeforeSetBack.minus(offset).compareTo(JUMP_THRESHOLD) <= 0) {
             // The clock has caught up with its earlier setting, so measure jumps from there.
             trustedOffset = offsetBeforeSetBack;
             offsetBeforeSetBack = null;
-        } else if (!wallNow.isBefore(EARLIEST_PLAUSIBLE) && Duration.between(setBackAt, monotonicNow).compareTo(JUMP_GRACE_PERIOD) >= 0) {
+        } else if (!wallNow.isBefore(EARLIEST_PLAUSIBLE)
+                && Duration.between(setBackAt, monotonicNow).compareTo(JUMP_GRACE_PERIOD) >= 0) {
             // The clock has stayed set back for the grace period, so the earlier time was the wrong one.
             offsetBeforeSetBack = null;
         }
@@ -158,7 +170,8 @@ public final class TrustedClock {
     /** Returns how long the same jump had already persisted in the previous run, or zero if this is another jump. */
     private Duration previousJumpAge(Instant wallNow) {
         UntrustedJump pendingJump = previousJump;
-        if (pendingJump == null || Duration.between(pendingJump.wallTime(), wallNow).abs().compareTo(JUMP_THRESHOLD) > 0) {
+        if (pendingJump == null
+                || Duration.between(pendingJump.wallTime(), wallNow).abs().compareTo(JUMP_THRESHOLD) > 0) {
             return Duration.ZERO;
         }
         return pendingJump.age();

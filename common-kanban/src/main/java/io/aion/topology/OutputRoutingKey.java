@@ -37,7 +37,9 @@ public record OutputRoutingKey(String connectionKey, int number, String device) 
         return lastDot < 0
                 ? Optional.empty()
                 : Optional.of(new OutputRoutingKey(
-                        Names.unescape(routingKey.substring(0, lastDot)), parseInstanceNumber(routingKey.substring(lastDot + 1)), ""));
+                        Names.unescape(routingKey.substring(0, lastDot)),
+                        parseInstanceNumber(routingKey.substring(lastDot + 1)),
+                        ""));
     }
 
     private static int parseInstanceNumber(String text) {

@@ -34,8 +34,8 @@ public record TracedRoute(String service, int number, String target, String virt
      * Matches {@code to.<service>.<NNN>.<target>} with an optional {@code .<virtual host>}. The words are
      * percent-encoded.
      */
-    private static final Pattern ROUTING_KEY_PATTERN =
-            Pattern.compile(Pattern.quote(Names.TO_PREFIX) + WORD_REGEX + "\\.(\\d{3,9})\\." + WORD_REGEX + "(?:\\." + WORD_REGEX + ")?");
+    private static final Pattern ROUTING_KEY_PATTERN = Pattern.compile(Pattern.quote(Names.TO_PREFIX) + WORD_REGEX
+            + "\\.(\\d{3,9})\\." + WORD_REGEX + "(?:\\." + WORD_REGEX + ")?");
 
     /**
      * Returns the name of the queue in another virtual host that collects log copies. The name includes AION's own

@@ -36,7 +36,8 @@ class PayloadReferenceTest {
         assertThat(PayloadReference.fromMetadata(forOne).readers()).isEqualTo(1);
         assertThat(GOOD.cacheKey()).isEqualTo("aion:payload:camera_1:" + KEY);
         assertThat(PayloadReference.fromMetadata(with("bytes", 9.0)).bytes()).isEqualTo(9);
-        assertThat(PayloadReference.fromMetadata(with("of", "x".repeat(255))).of()).hasSize(255);
+        assertThat(PayloadReference.fromMetadata(with("of", "x".repeat(255))).of())
+                .hasSize(255);
         assertThat(PayloadReference.fromMetadata(with("of", "..a")).of()).isEqualTo("..a");
     }
 
@@ -100,7 +101,8 @@ class PayloadReferenceTest {
         assertThat(PayloadMetadata.allReferences(none)).isEmpty();
         assertThat(PayloadMetadata.allReferences(PayloadMetadata.withReferences(none, Map.of("image", GOOD))))
                 .isEqualTo(Map.of("image", GOOD));
-        assertThat(PayloadMetadata.notForwarded(PayloadMetadata.rawReferences(none), Set.of())).isEmpty();
+        assertThat(PayloadMetadata.notForwarded(PayloadMetadata.rawReferences(none), Set.of()))
+                .isEmpty();
     }
 
     @Test
@@ -110,7 +112,8 @@ class PayloadReferenceTest {
             hundred.put("p" + i, GOOD.toMetadata());
         }
         assertThat(PayloadMetadata.allReferences(kanban(hundred))).hasSize(100);
-        assertThat(PayloadMetadata.withReferences(kanban(hundred), Map.of("p7", GOOD))).isNotNull();
+        assertThat(PayloadMetadata.withReferences(kanban(hundred), Map.of("p7", GOOD)))
+                .isNotNull();
         assertThatExceptionOfType(BadKanban.class)
                 .isThrownBy(() -> PayloadMetadata.withReferences(kanban(hundred), Map.of("more", GOOD)))
                 .withMessageContaining("100 payloads at most");
@@ -129,7 +132,8 @@ class PayloadReferenceTest {
         received.put("file", GOOD.withPlace(Place.FILE).toMetadata());
         Set<String> named = PayloadMetadata.identities(Map.of("renamed", GOOD.toMetadata(), "bad", 1));
         assertThat(PayloadMetadata.notForwarded(received, named)).containsExactly(other, GOOD.withPlace(Place.FILE));
-        assertThat(PayloadMetadata.notForwarded(received, Set.of())).containsExactly(GOOD, other, GOOD.withPlace(Place.FILE));
+        assertThat(PayloadMetadata.notForwarded(received, Set.of()))
+                .containsExactly(GOOD, other, GOOD.withPlace(Place.FILE));
     }
 
     @Test

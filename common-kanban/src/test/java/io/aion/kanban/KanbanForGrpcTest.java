@@ -37,7 +37,9 @@ class KanbanForGrpcTest {
     void aWholeNumberThatGrpcWouldRoundIsNamed() {
         for (String exact :
                 List.of("9007199254740992", "-9007199254740994", "18446744073709551616", "0.1", "\"x\"", "null")) {
-            assertThat(KanbanCodec.findKeyRoundedByGrpc(kanban(exact))).as(exact).isNull();
+            assertThat(KanbanCodec.findKeyRoundedByGrpc(kanban(exact)))
+                    .as(exact)
+                    .isNull();
         }
         for (String rounded : List.of(
                 "9007199254740993",
@@ -45,7 +47,9 @@ class KanbanForGrpcTest {
                 "9223372036854775807",
                 "18446744073709551615",
                 "[1, {\"a\": 9007199254740993}]")) {
-            assertThat(KanbanCodec.findKeyRoundedByGrpc(kanban(rounded))).as(rounded).isEqualTo("id");
+            assertThat(KanbanCodec.findKeyRoundedByGrpc(kanban(rounded)))
+                    .as(rounded)
+                    .isEqualTo("id");
         }
     }
 

@@ -47,7 +47,8 @@ class KanbanPathsTest {
     void protobufToo() throws Exception {
         Kanban kanban = Kanban.of(Map.of("n", 1, "aion-payloads", Map.of())).withFiles("/a/b", List.of("x", "y"));
         byte[] body = KanbanCodec.toProto(kanban).toByteArray();
-        byte[] replaced = KanbanCodec.withPaths(KanbanCodec.PROTOBUF_CONTENT_TYPE, body, "/d", List.of("/d/x"), PAYLOADS);
+        byte[] replaced =
+                KanbanCodec.withPaths(KanbanCodec.PROTOBUF_CONTENT_TYPE, body, "/d", List.of("/d/x"), PAYLOADS);
         Kanban read = KanbanCodec.fromProto(StatusKanban.parseFrom(replaced));
         assertThat(read)
                 .isEqualTo(kanban.withFiles("/d", List.of("/d/x"))

@@ -81,7 +81,8 @@ class AddressAndHeadersTest {
         Map<String, Object> headers = DeadHeaders.addTo(Map.of("aion-sent", 5L), dead);
         assertThat(DeadHeaders.read(headers)).isEqualTo(dead);
         assertThat(DeadHeaders.removeFrom(headers)).isEqualTo(Map.of("aion-sent", 5L));
-        assertThat(DeadHeaders.read(DeadHeaders.addTo(null, new DeadHeaders.FailureInfo("x".repeat(100_000), "q", "", 0, at)))
+        assertThat(DeadHeaders.read(DeadHeaders.addTo(
+                                null, new DeadHeaders.FailureInfo("x".repeat(100_000), "q", "", 0, at)))
                         .reason())
                 .hasSizeLessThan(5_000);
         assertThat(DeadHeaders.read(Map.of(

@@ -33,7 +33,8 @@ class SteadyClockTest {
     @Test
     void aDateIsAsLongAgoAsTheWallClockSaysAndNeverToCome() {
         pass(Duration.ofSeconds(10));
-        assertThat(clock.toMonotonic(wall.now.minusSeconds(3))).isEqualTo(clock.now().minusSeconds(3));
+        assertThat(clock.toMonotonic(wall.now.minusSeconds(3)))
+                .isEqualTo(clock.now().minusSeconds(3));
         assertThat(clock.toMonotonic(wall.now.plusSeconds(3))).isEqualTo(clock.now());
     }
 

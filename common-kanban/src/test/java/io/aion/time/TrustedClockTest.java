@@ -80,7 +80,8 @@ class TrustedClockTest {
         Instant last = START.minus(YEARS);
         dates = new TrustedClock(Optional.of(last), START);
         assertThat(believed(dates, START, START)).isEqualTo(last);
-        assertThat(believed(dates, START.plus(TrustedClock.JUMP_GRACE_PERIOD), START.plus(TrustedClock.JUMP_GRACE_PERIOD)))
+        assertThat(believed(
+                        dates, START.plus(TrustedClock.JUMP_GRACE_PERIOD), START.plus(TrustedClock.JUMP_GRACE_PERIOD)))
                 .isEqualTo(START.plus(TrustedClock.JUMP_GRACE_PERIOD));
     }
 
@@ -95,16 +96,19 @@ class TrustedClockTest {
         TrustedClock.TrustedTime last = dates.update(noon, noon);
         assertThat(last.time()).isEqualTo(friday.plus(Duration.ofHours(4)));
         Instant tuesday = monday.plus(Duration.ofDays(1));
-        dates = new TrustedClock(Optional.of(last.time()), Optional.of(new TrustedClock.UntrustedJump(noon, last.jumpAge())), tuesday);
+        dates = new TrustedClock(
+                Optional.of(last.time()), Optional.of(new TrustedClock.UntrustedJump(noon, last.jumpAge())), tuesday);
         assertThat(believed(dates, tuesday, tuesday)).isEqualTo(last.time());
         Instant stood = tuesday.plus(Duration.ofHours(2));
-        assertThat(dates.update(stood, stood)).isEqualTo(new TrustedClock.TrustedTime(stood, Optional.empty(), Duration.ZERO));
+        assertThat(dates.update(stood, stood))
+                .isEqualTo(new TrustedClock.TrustedTime(stood, Optional.empty(), Duration.ZERO));
     }
 
     @Test
     void timeBeforeARestartDoesNotCountForAnotherDate() {
         Duration almost = TrustedClock.JUMP_GRACE_PERIOD.minusMinutes(1);
-        Optional<TrustedClock.UntrustedJump> doubt = Optional.of(new TrustedClock.UntrustedJump(START.plus(YEARS), almost));
+        Optional<TrustedClock.UntrustedJump> doubt =
+                Optional.of(new TrustedClock.UntrustedJump(START.plus(YEARS), almost));
         TrustedClock dates = new TrustedClock(Optional.of(START), doubt, START);
         assertThat(believed(dates, START.plus(YEARS), START)).isEqualTo(START);
         Instant later = START.plus(Duration.ofMinutes(2));

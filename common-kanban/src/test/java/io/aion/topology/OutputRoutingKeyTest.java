@@ -15,7 +15,8 @@ class OutputRoutingKeyTest {
                 String named = Names.afterKey(key, 12, device);
                 assertThat(named.split("\\.")).hasSize(4);
                 assertThat(OutputRoutingKey.parse(named)).contains(new OutputRoutingKey(key, 12, device));
-                assertThat(Names.isReceiptKey(named) || Names.isProgressKey(named)).isFalse();
+                assertThat(Names.isReceiptKey(named) || Names.isProgressKey(named))
+                        .isFalse();
             }
         }
         assertThat(Names.afterKey("x.y", 3, "ot.her")).isEqualTo("x%2Ey.3.device.ot%2Eher");

@@ -41,7 +41,9 @@ public final class ReadyMadeCatalog {
 
     /** Returns the names of the ready-mades that are programs rather than rules, in alphabetical order. */
     public static List<String> programNames() {
-        return DECLARATIONS.keySet().stream().filter(name -> !hasTrait(name, Trait.RULE)).toList();
+        return DECLARATIONS.keySet().stream()
+                .filter(name -> !hasTrait(name, Trait.RULE))
+                .toList();
     }
 
     /**
@@ -98,8 +100,10 @@ public final class ReadyMadeCatalog {
             return new Declaration(
                     schema,
                     traitNames.stream()
-                            .map(traitName -> Trait.valueOf(
-                                    traitName.toString().toUpperCase(Locale.ROOT).replace('-', '_')))
+                            .map(traitName -> Trait.valueOf(traitName
+                                    .toString()
+                                    .toUpperCase(Locale.ROOT)
+                                    .replace('-', '_')))
                             .toList());
         }
     }

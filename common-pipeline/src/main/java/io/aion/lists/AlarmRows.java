@@ -47,7 +47,9 @@ final class AlarmRows {
      * several words give "text", and a word such as "Warning" gives "class". Anything else gives an empty string.
      */
     static String guessHeader(String cell) {
-        return cell.matches(S7_BIT_ADDRESS_REGEX) ? "address" : cell.contains(" ") ? "text" : cell.matches(ALARM_CLASS_REGEX) ? "class" : "";
+        return cell.matches(S7_BIT_ADDRESS_REGEX)
+                ? "address"
+                : cell.contains(" ") ? "text" : cell.matches(ALARM_CLASS_REGEX) ? "class" : "";
     }
 
     /** Returns whether a line with these columns is the header of an alarm list. */
@@ -118,9 +120,12 @@ final class AlarmRows {
         String number = limit.replaceFirst("(?i)^(true|on)$", "1").replaceFirst("(?i)^(false|off)$", "0");
         // The mode may name a limit column: "HiHi" means "trip high".
         Optional<String> namedColumn = Stream.of("low", "high", "trip low", "trip high")
-                .filter(key -> !modeWord.isEmpty() && (" " + LimitColumns.HEADERS.get(key)).contains(" " + modeWord + " "))
+                .filter(key ->
+                        !modeWord.isEmpty() && (" " + LimitColumns.HEADERS.get(key)).contains(" " + modeWord + " "))
                 .findFirst();
-        cells.put(namedColumn.orElse(operator.matches("<=?") ? "low" : "high"), number.replaceFirst(UNIT_SUFFIX_REGEX, ""));
+        cells.put(
+                namedColumn.orElse(operator.matches("<=?") ? "low" : "high"),
+                number.replaceFirst(UNIT_SUFFIX_REGEX, ""));
         // If the row has no operator and its mode names no column, the row tests for equality on two conditions. The
         // mode must be on/off or a priority. If the number comes from the column "limit", it must be 0 or 1.
         Optional<Comparison> equality = Optional.of(Comparison.EQUAL)

@@ -38,7 +38,9 @@ final class LimitColumns {
             entry("warning low", spellings("warning warn warnung 警告 注意", LOW_WORDS + " 下限") + "unterewarngrenze"),
             entry("warning high", spellings("warning warn warnung 警告 注意", HIGH_WORDS + " 上限") + "oberewarngrenze"),
             entry("trip low", spellings(" alarm", "ll lolo lowlow 下下限 下々限") + spellings("trip abschaltung", LOW_WORDS)),
-            entry("trip high", spellings(" alarm", "hh hihi highhigh 上上限 上々限") + spellings("trip abschaltung", HIGH_WORDS)),
+            entry(
+                    "trip high",
+                    spellings(" alarm", "hh hihi highhigh 上上限 上々限") + spellings("trip abschaltung", HIGH_WORDS)),
             entry("enabled", "enabled alarmenabled enable active aktiv aktiviert 有効"),
             entry("hysteresis", "hysteresis deadband hysterese ヒステリシス"),
             entry("delay", "delay delays ondelay delaytime verzögerung verzögerungszeit 遅延 遅延時間"),
@@ -117,7 +119,8 @@ final class LimitColumns {
     /** Inverts a map from meanings to space-separated words, so that a word can be looked up. */
     static <T> Map<String, T> indexByWord(Map<T, String> wordsByMeaning) {
         Map<String, T> meanings = new HashMap<>();
-        wordsByMeaning.forEach((meaning, words) -> Stream.of(words.split(" ")).forEach(word -> meanings.put(word, meaning)));
+        wordsByMeaning.forEach(
+                (meaning, words) -> Stream.of(words.split(" ")).forEach(word -> meanings.put(word, meaning)));
         return meanings;
     }
 

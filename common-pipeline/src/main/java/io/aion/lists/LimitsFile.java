@@ -6,9 +6,9 @@ import static io.aion.lists.LimitColumns.PRIORITY_BY_WORD;
 
 import io.aion.rules.Coverage;
 import io.aion.rules.Limit;
+import io.aion.rules.LimitTable;
 import io.aion.rules.LimitTerms;
 import io.aion.rules.LimitTerms.Comparison;
-import io.aion.rules.LimitTable;
 import io.aion.rules.TagPath;
 import io.aion.rules.TagValues;
 import io.aion.services.Microservice;
@@ -186,7 +186,9 @@ public final class LimitsFile extends ListFile {
         return Stream.of(
                         isAlarmList ? meaning : "",
                         isAlarmList && isHeaderless ? "it has no header, so each S7 bit address is a tag" : "",
-                        priorityScale.describeMapping().isEmpty() ? "" : "priorities: " + priorityScale.describeMapping())
+                        priorityScale.describeMapping().isEmpty()
+                                ? ""
+                                : "priorities: " + priorityScale.describeMapping())
                 .filter(text -> !text.isEmpty())
                 .map(text -> name + ": note: " + text)
                 .toList();
@@ -204,7 +206,9 @@ public final class LimitsFile extends ListFile {
         }
         // "1,500" counts as a decimal only if another number, such as "0,5", shows that the file uses that decimal
         // separator.
-        ambiguousNumbers.stream().filter(number -> !decimalSeparators.contains(number.separator())).forEach(this::rejectAmbiguous);
+        ambiguousNumbers.stream()
+                .filter(number -> !decimalSeparators.contains(number.separator()))
+                .forEach(this::rejectAmbiguous);
         // A disabled row becomes a limit without bounds. For that row's machine, it overrides a row that applies to all
         // machines.
         for (Row row : disabledRows) {
@@ -217,7 +221,9 @@ public final class LimitsFile extends ListFile {
         Row row = number.row();
         error(row.line(), "'" + number.cell() + "' may mean thousands (add a 0 to its decimals, or remove the mark)");
         if (limitsByMachine.get(row.cells().getOrDefault("machine", "")) instanceof Map<String, Limit> machineLimits) {
-            machineLimits.values().removeIf(limit -> limit.tag().equals(row.cells().get("tag")));
+            machineLimits
+                    .values()
+                    .removeIf(limit -> limit.tag().equals(row.cells().get("tag")));
         }
     }
 
@@ -242,7 +248,8 @@ public final class LimitsFile extends ListFile {
         indexes.forEach((key, index) -> unitByColumn.put(key, LimitColumns.unitOf(header.get(index))));
         List<String> headerKeys = header.stream().map(this::headerKey).toList();
         isAnalogSheet = headerKeys.contains("fieldinfo") && !indexes.containsKey("bit");
-        priorityScale.detectDirection(indexes.get("priority") instanceof Integer index ? headerKeys.get(index) : "", headerKeys);
+        priorityScale.detectDirection(
+                indexes.get("priority") instanceof Integer index ? headerKeys.get(index) : "", headerKeys);
         if (indexes.get("hysteresis") instanceof Integer index
                 && header.get(index).contains("%")) {
             warning(1, "'" + header.get(index) + "' counts in the unit of the value, not as a percentage of its limit");
@@ -295,10 +302,12 @@ public final class LimitsFile extends ListFile {
         check(row, !row.hasExtraCells(), "it has more cells than the header (put quotes around a cell with a comma)");
         check(row, !tag.isEmpty() && tag.length() <= 256 && !tag.contains("\n"), "it needs a tag of one short line");
         check(row, cells.getOrDefault("bit", "0").matches("[0-9]{1,5}"), "its bit is not a number");
-        Optional<Comparison> comparison =
-                hasLimitColumn(cells.keySet()) ? Optional.of(Comparison.BEYOND) : AlarmRows.copyLimitToColumn(cells, isAnalogSheet);
+        Optional<Comparison> comparison = hasLimitColumn(cells.keySet())
+                ? Optional.of(Comparison.BEYOND)
+                : AlarmRows.copyLimitToColumn(cells, isAnalogSheet);
         check(row, comparison.isPresent(), "its limit has no direction or no number (write it as in > 80 or = 5)");
-        BigDecimal hysteresis = Optional.ofNullable(parseNumber(row, "hysteresis")).orElse(BigDecimal.ZERO);
+        BigDecimal hysteresis =
+                Optional.ofNullable(parseNumber(row, "hysteresis")).orElse(BigDecimal.ZERO);
         check(row, hysteresis.signum() >= 0, "the hysteresis is negative");
         String priority = parsePriority(row);
         String text = cells.getOrDefault("text", "");
@@ -323,7 +332,8 @@ public final class LimitsFile extends ListFile {
                 BigDecimal high = terms.highTag() == null ? parseNumber(row, levelPrefix + "high") : null;
                 checkRange(row, low, high, hysteresis);
                 // A trip has high priority, unless it is the row's only level and the row sets a priority.
-                String levelPriority = levelPrefix.isEmpty() || (levels.isEmpty() && !priority.isEmpty()) ? priority : "high";
+                String levelPriority =
+                        levelPrefix.isEmpty() || (levels.isEmpty() && !priority.isEmpty()) ? priority : "high";
                 levels.add(Limit.of(tag, low, high, hysteresis, delayMillis, levelPriority, text)
                         .withLevelAndTerms(levelPrefix.strip(), terms));
             }
@@ -375,14 +385,22 @@ public final class LimitsFile extends ListFile {
             String tag = limit.tag();
             lineByName.putIfAbsent(row.cells().getOrDefault("machine", tag), row.line());
             lineByName.putIfAbsent(tag, row.line());
-            limit.terms().referencedTags().forEach(referencedTag -> lineByName.putIfAbsent(referencedTag.tag(), row.line()));
+            limit.terms()
+                    .referencedTags()
+                    .forEach(referencedTag -> lineByName.putIfAbsent(referencedTag.tag(), row.line()));
             Limit existing = limitsOfMachine(row).get(limit.key());
             // A fault code, such as "= 5", always gets its trigger in its key, so that row order does not matter.
             boolean keepsPlainKey = existing == null && limit.terms().comparison() != Comparison.EQUAL;
-            Limit keyedLimit = keepsPlainKey ? limit : limit.withLevelAndTerms((limit.level() + " " + limit.triggerText()).strip(), limit.terms());
+            Limit keyedLimit = keepsPlainKey
+                    ? limit
+                    : limit.withLevelAndTerms((limit.level() + " " + limit.triggerText()).strip(), limit.terms());
             lineByLimit.putIfAbsent(keyedLimit, row.line());
             if (limit.equals(existing)
-                    || limitsOfMachine(row).putIfAbsent(keyedLimit.key(), internedLimits.computeIfAbsent(keyedLimit, _ -> keyedLimit)) != null) {
+                    || limitsOfMachine(row)
+                                    .putIfAbsent(
+                                            keyedLimit.key(),
+                                            internedLimits.computeIfAbsent(keyedLimit, _ -> keyedLimit))
+                            != null) {
                 ignoreRow(row, "the tag and limit of an earlier row");
             }
         }
@@ -418,11 +436,17 @@ public final class LimitsFile extends ListFile {
      */
     private long parseDelayMillis(Row row, String column) {
         String rawCell = row.cells().getOrDefault(column, "0s");
-        String cell = Character.isDigit(rawCell.charAt(rawCell.length() - 1)) ? rawCell + unitByColumn.get(column) : rawCell;
+        String cell =
+                Character.isDigit(rawCell.charAt(rawCell.length() - 1)) ? rawCell + unitByColumn.get(column) : rawCell;
         Matcher matcher = DELAY.matcher(cell);
         Integer millisPerUnit = matcher.matches() ? MILLIS_BY_UNIT.get(matcher.group(2)) : null;
-        check(row, millisPerUnit != null, "the " + column + " '" + cell + "' is not a duration, as in 500ms, 10s or 5m");
-        return millisPerUnit == null ? 0 : Math.round(Double.parseDouble(matcher.group(1).replace(',', '.')) * millisPerUnit);
+        check(
+                row,
+                millisPerUnit != null,
+                "the " + column + " '" + cell + "' is not a duration, as in 500ms, 10s or 5m");
+        return millisPerUnit == null
+                ? 0
+                : Math.round(Double.parseDouble(matcher.group(1).replace(',', '.')) * millisPerUnit);
     }
 
     /** Reports an error for the row if the condition is false, and returns the condition. */

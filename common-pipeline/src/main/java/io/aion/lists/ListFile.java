@@ -44,6 +44,7 @@ public abstract class ListFile {
 
     /** The errors and warnings, in the order in which they were found. */
     private final List<String> faults = new ArrayList<>();
+
     private final List<String> errors = new ArrayList<>();
     private final Map<Integer, String> ignoredColumns = new TreeMap<>();
     /** The ranges of ignored lines (first to last), by reason. */
@@ -185,7 +186,8 @@ public abstract class ListFile {
         headers.forEach((key, accepted) -> accepted.stream()
                 .filter(headerKeys::contains)
                 .findFirst()
-                .ifPresent(header -> indexes.put(key, (exactHeaders.contains(header) ? exactHeaders : headerKeys).indexOf(header))));
+                .ifPresent(header ->
+                        indexes.put(key, (exactHeaders.contains(header) ? exactHeaders : headerKeys).indexOf(header))));
         return indexes;
     }
 
@@ -214,7 +216,8 @@ public abstract class ListFile {
                 if (!cells.get(index).isEmpty()
                         && !ignoredColumns.containsKey(index)
                         && !indexes.containsValue(index)) {
-                    boolean hasHeader = index < header.size() && !header.get(index).isEmpty();
+                    boolean hasHeader =
+                            index < header.size() && !header.get(index).isEmpty();
                     ignoredColumns.put(index, hasHeader ? "'" + header.get(index) + "'" : "number " + (index + 1));
                 }
             }

@@ -33,7 +33,8 @@ public final class MachineList extends ListFile {
     private MachineList(String name, SettingsSchema schema) {
         super(name);
         schemaByColumn.put("name", schema.child("propertyNames"));
-        schemaByColumn.putAll(schema.child("additionalProperties").child("properties").children());
+        schemaByColumn.putAll(
+                schema.child("additionalProperties").child("properties").children());
         addressKey = schema.child("additionalProperties").texts("required").getFirst();
     }
 
@@ -52,7 +53,8 @@ public final class MachineList extends ListFile {
     private void read(byte[] content) {
         Map<String, String> headers = new LinkedHashMap<>();
         schemaByColumn.forEach((key, column) -> headers.put(key, column.text("headers", "")));
-        int headerLine = read(content, headers, columnKeys -> columnKeys.contains("name") && columnKeys.contains(addressKey));
+        int headerLine =
+                read(content, headers, columnKeys -> columnKeys.contains("name") && columnKeys.contains(addressKey));
         if (headerLine == 0) {
             error(
                     1,
@@ -88,7 +90,8 @@ public final class MachineList extends ListFile {
             if (firstLine != null) {
                 error(
                         line,
-                        "line " + firstLine + " has that " + (identity instanceof Map ? "address" : "name") + " already");
+                        "line " + firstLine + " has that " + (identity instanceof Map ? "address" : "name")
+                                + " already");
             }
         }
     }

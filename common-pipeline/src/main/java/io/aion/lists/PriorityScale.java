@@ -67,12 +67,16 @@ final class PriorityScale {
         return levelByNumber.computeIfAbsent(
                 Integer.valueOf(digits.group(1)),
                 number -> (ascendingScaleTop > 0 ? LEVELS.reversed() : LEVELS)
-                        .get(Math.clamp(Math.ceilDiv(3 * number, ascendingScaleTop > 0 ? ascendingScaleTop : largestNumber) - 1, 0, 2)));
+                        .get(Math.clamp(
+                                Math.ceilDiv(3 * number, ascendingScaleTop > 0 ? ascendingScaleTop : largestNumber) - 1,
+                                0,
+                                2)));
     }
 
     /** Returns a wider scale if the list had numbers beyond this one. The caller must then read the list again. */
     Optional<PriorityScale> widerScale() {
-        return Optional.ofNullable(levelByNumber.higherKey(largestNumber)).map(_ -> new PriorityScale(levelByNumber.lastKey()));
+        return Optional.ofNullable(levelByNumber.higherKey(largestNumber))
+                .map(_ -> new PriorityScale(levelByNumber.lastKey()));
     }
 
     /** Returns a text such as {@code 1 = high, 2 = normal}; empty if the list has no numbers. */

@@ -50,9 +50,13 @@ public final class TagList extends ListFile {
         readSchema.child("headers").keywords().forEach((key, words) -> headers.put(key.toString(), words.toString()));
         TagList list = new TagList(name);
         // The empty alternative in each pattern allows an empty cell.
-        readSchema.child("cells").keywords().forEach((key, format) -> list.formatByColumn.put(key, Pattern.compile("(?iU)|" + format)));
+        readSchema
+                .child("cells")
+                .keywords()
+                .forEach((key, format) -> list.formatByColumn.put(key, Pattern.compile("(?iU)|" + format)));
         if (list.read(content, headers, columns -> columns.contains("name") && hasAddress(columns)) == 0) {
-            list.fatalError("no line has the headers 'name' and 'address' (give these to its columns, and save it as CSV)");
+            list.fatalError(
+                    "no line has the headers 'name' and 'address' (give these to its columns, and save it as CSV)");
         } else if (list.validTagCount == 0) {
             list.fatalError("it has no tag that " + connector.name() + " can read (correct its addresses and types)");
         } else if (list.validTagCount > MAX_TAGS) {

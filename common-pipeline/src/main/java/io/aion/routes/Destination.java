@@ -32,6 +32,8 @@ public record Destination(String device, String service, int instanceNumber, boo
 
     /** Returns the queue for this destination. */
     public String queue() {
-        return isLocal() ? Names.beforeQueue(service, instanceNumber) : Names.deviceQueue(device, service, instanceNumber, urgent);
+        return isLocal()
+                ? Names.beforeQueue(service, instanceNumber)
+                : Names.deviceQueue(device, service, instanceNumber, urgent);
     }
 }

@@ -66,7 +66,8 @@ public final class InstanceRoutes {
     public Map<String, Integer> receiverCounts(Microservice sender, int instanceNumber) {
         Map<String, Integer> counts = new TreeMap<>();
         sender.nextService()
-                .forEach((key, entry) -> counts.put(key, resolve(entry, instanceNumber).size()));
+                .forEach((key, entry) ->
+                        counts.put(key, resolve(entry, instanceNumber).size()));
         return counts;
     }
 
@@ -158,7 +159,9 @@ public final class InstanceRoutes {
             }
             Microservice target = file.microservices().get(next.name());
             if (target != null && target.hasQueue()) {
-                int targetNumber = next.pattern() == Pattern.FIRST ? 1 : InstanceNumbers.sameOrWrapped(instanceNumber, target.scale());
+                int targetNumber = next.pattern() == Pattern.FIRST
+                        ? 1
+                        : InstanceNumbers.sameOrWrapped(instanceNumber, target.scale());
                 targets.add(new Destination("", next.name(), targetNumber));
             }
         }

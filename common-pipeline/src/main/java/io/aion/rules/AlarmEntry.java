@@ -95,10 +95,13 @@ final class AlarmEntry {
     String initialSide;
     /** Who acknowledged the alarm, and when. On a shelved copy, who shelved the alarm. Null if unacknowledged. */
     ListedAlarm.@Nullable Acknowledgement acknowledgement;
+
     String shelveReason;
 
     AlarmEntry(Map<String, @Nullable Object> stored) {
-        phase = stored.get("phase") instanceof String name ? Phase.valueOf(name.toUpperCase(Locale.ROOT)) : Phase.NORMAL;
+        phase = stored.get("phase") instanceof String name
+                ? Phase.valueOf(name.toUpperCase(Locale.ROOT))
+                : Phase.NORMAL;
         // Preserve the order, in which the machine precedes its tag.
         group = new LinkedHashMap<>(Metadata.asObject(stored.get("by")));
         clockState = Metadata.asObject(stored.get(SourceClock.KEY));
@@ -116,7 +119,9 @@ final class AlarmEntry {
         isMuted = stored.containsKey("muted");
         isMachineSpecific = stored.containsKey("ownRow");
         initialSide = Objects.toString(stored.get("beganAs"), sideOf(stored));
-        acknowledgement = stored.containsKey("seenAt") ? new ListedAlarm.Acknowledgement(readText(stored, "user"), readText(stored, "seenAt")) : null;
+        acknowledgement = stored.containsKey("seenAt")
+                ? new ListedAlarm.Acknowledgement(readText(stored, "user"), readText(stored, "seenAt"))
+                : null;
         shelveReason = readText(stored, "reason");
     }
 
@@ -136,7 +141,8 @@ final class AlarmEntry {
 
     /** Returns the alarm's text or priority as set by its row in the limits file, or else the fallback. */
     String valueFromLimitRow(String key, String fallback) {
-        return Objects.toString(Metadata.asObject(kanban.metadata().get("alarm")).get(key), fallback);
+        return Objects.toString(
+                Metadata.asObject(kanban.metadata().get("alarm")).get(key), fallback);
     }
 
     boolean isSensorFault() {
@@ -206,7 +212,9 @@ final class AlarmEntry {
     StateEntry toStateEntry(long due) {
         // Only a normal or cleared entry may be evicted to make room.
         return new StateEntry(
-                toStoredValue(), hasDeadline() ? due : StateEntry.NEVER, phase == Phase.NORMAL || phase == Phase.CLEARED);
+                toStoredValue(),
+                hasDeadline() ? due : StateEntry.NEVER,
+                phase == Phase.NORMAL || phase == Phase.CLEARED);
     }
 
     Map<String, @Nullable Object> toStoredValue() {

@@ -107,7 +107,8 @@ final class AlarmReading {
         // A reading that is older than the tag's last value either comes from another sender, or follows a clock that
         // was set back. In the first case, it must not change an active alarm.
         boolean isBehind = machineTime.time() + SourceClock.MAX_REORDER_MILLIS < alarm.latestEventTime;
-        boolean isFromOtherSender = !input.sender().equals(alarm.latestSender) && alarm.latestEventTime <= input.arrivedAt();
+        boolean isFromOtherSender =
+                !input.sender().equals(alarm.latestSender) && alarm.latestEventTime <= input.arrivedAt();
         if (alarm.phase != Phase.NORMAL && (machineTime.isOvertaken() || (isBehind && isFromOtherSender))) {
             return Step.NONE;
         }
@@ -129,8 +130,9 @@ final class AlarmReading {
         SourceClock clock = new SourceClock(state.value(entryName));
         boolean jumpedAhead = clock.detectJumpAhead(eventTime, alarm.latestEventTime, input);
         // Detect that the source's clock was unset until now, and has just been set.
-        boolean wasJustSet =
-                alarm.latestEventTime != Long.MIN_VALUE && SourceClock.isUnset(alarm.latestEventTime) && !SourceClock.isUnset(eventTime);
+        boolean wasJustSet = alarm.latestEventTime != Long.MIN_VALUE
+                && SourceClock.isUnset(alarm.latestEventTime)
+                && !SourceClock.isUnset(eventTime);
         boolean isBehind = eventTime + SourceClock.MAX_REORDER_MILLIS < alarm.latestEventTime;
         boolean isOvertaken = isBehind && !clock.detectSetBack(eventTime, alarm.latestEventTime, input);
         boolean isSamePath = !input.rerouted() && !alarm.latestSenderDiffersFrom(input.sender());
@@ -194,7 +196,8 @@ final class AlarmReading {
             }
             // The clear delay applies only if a valid value returns into range, not to a disabled limit or a repaired
             // sensor.
-            boolean hasClearDelay = currentSide.equals(Limit.OK) && !limit.isOff() && !previousSide.equals(Limit.INVALID);
+            boolean hasClearDelay =
+                    currentSide.equals(Limit.OK) && !limit.isOff() && !previousSide.equals(Limit.INVALID);
             if (!hasClearDelay) {
                 alarm.clearingKanban = null;
             }

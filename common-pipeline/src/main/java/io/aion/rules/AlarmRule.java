@@ -51,12 +51,15 @@ sealed class AlarmRule implements Rule permits LimitRule {
         // such a rule, they belong to no single machine, so there is only one alarm.
         boolean fieldsAreMerged = !settings.whenFields.isEmpty()
                 && settings.whenFields.stream().map(sources::groupingOf).allMatch(""::equals);
-        isPerMachine = series.by().isEmpty() && !settings.isSilence() && !ruleSettings.allowsMixing() && !fieldsAreMerged;
+        isPerMachine =
+                series.by().isEmpty() && !settings.isSilence() && !ruleSettings.allowsMixing() && !fieldsAreMerged;
     }
 
     @Override
     public boolean canSendKey(String key) {
-        return key.equals(AlarmTransition.RAISED_KEY) || key.equals(AlarmTransition.CLEARED_KEY) || AlarmTransition.OPT_IN_KEYS.contains(key);
+        return key.equals(AlarmTransition.RAISED_KEY)
+                || key.equals(AlarmTransition.CLEARED_KEY)
+                || AlarmTransition.OPT_IN_KEYS.contains(key);
     }
 
     @Override
@@ -98,13 +101,16 @@ sealed class AlarmRule implements Rule permits LimitRule {
         boolean hasMachine = !machine.isEmpty();
         RuleInput input = hasMachine ? MachineId.withName(received, machine) : series.withIdentity(received);
         OperatorAction action = OperatorAction.of(input, series).orElse(null);
-        Map<String, Object> group = hasMachine ? Map.of(LimitTable.MACHINE_FIELD, machine) : series.groupIn(input.metadata());
-        String entryName =
-                hasMachine ? resolveEntryName(state, machine, input.sender()) : settings.entryPrefix() + series.entryName(group);
+        Map<String, Object> group =
+                hasMachine ? Map.of(LimitTable.MACHINE_FIELD, machine) : series.groupIn(input.metadata());
+        String entryName = hasMachine
+                ? resolveEntryName(state, machine, input.sender())
+                : settings.entryPrefix() + series.entryName(group);
         if (action == null) {
             // A reset applies to all machines if it names none, or names only a connector that has no alarm itself.
             boolean isForAllMachines = !hasMachine
-                    || (state.value(entryName).isEmpty() && machine.equals(MachineId.sourceOf(received.metadata(), "")));
+                    || (state.value(entryName).isEmpty()
+                            && machine.equals(MachineId.sourceOf(received.metadata(), "")));
             if (isPerMachine && isForAllMachines && settings.isReset(received.metadata())) {
                 return resetAll(state, received, now);
             }
@@ -120,8 +126,14 @@ sealed class AlarmRule implements Rule permits LimitRule {
         // alarm if there is exactly one.
         return action.kind() == OperatorAction.Kind.FORGET
                 ? forget(
-                        state, name -> hasMachine ? name.equals(entryName) : action.forgets(groupOfEntry(name)), action, input)
-                : new AlarmTransition(settings, state, isPerMachine && !hasMachine ? soleListedSeries(state, entryName) : entryName)
+                        state,
+                        name -> hasMachine ? name.equals(entryName) : action.forgets(groupOfEntry(name)),
+                        action,
+                        input)
+                : new AlarmTransition(
+                                settings,
+                                state,
+                                isPerMachine && !hasMachine ? soleListedSeries(state, entryName) : entryName)
                         .apply(action, input.time(), now);
     }
 
@@ -216,7 +228,8 @@ sealed class AlarmRule implements Rule permits LimitRule {
                 .anyMatch(alarm -> alarm.group.isEmpty()
                         ? machineOf(alarm.kanban.metadata(), alarm.sender).equals(machine)
                                 || (alarm.sender.equals(sender)
-                                        && machineOf(alarm.kanban.metadata(), "").isEmpty())
+                                        && machineOf(alarm.kanban.metadata(), "")
+                                                .isEmpty())
                         : alarm.group.containsValue(machine));
         return ownsSharedEntry ? sharedName : machineEntryName(machine);
     }
@@ -248,7 +261,8 @@ sealed class AlarmRule implements Rule permits LimitRule {
             if (!group.isEmpty() && erasure.matches(group, Math.max(0, alarm.latestEventTime))) {
                 return Map.of();
             }
-            if (alarm.clearingKanban != null && erasure.matches(alarm.clearingKanban.metadata(), alarm.latestEventTime)) {
+            if (alarm.clearingKanban != null
+                    && erasure.matches(alarm.clearingKanban.metadata(), alarm.latestEventTime)) {
                 alarm.clearingKanban = Kanban.of(group);
             }
             if (alarm.phase != Phase.NORMAL && erasure.matches(alarm.kanban.metadata(), alarm.conditionSince)) {

@@ -27,7 +27,8 @@ final class AlarmSettings {
     /**
      * Matches a simple comparison such as {@code heat >= 80}. The groups are the field, the direction and the number.
      */
-    private static final Pattern SIMPLE_COMPARISON = Pattern.compile("\\s*([\\w.]+)\\s*([<>])=?\\s*(-?[0-9]+(?:\\.[0-9]+)?)\\s*");
+    private static final Pattern SIMPLE_COMPARISON =
+            Pattern.compile("\\s*([\\w.]+)\\s*([<>])=?\\s*(-?[0-9]+(?:\\.[0-9]+)?)\\s*");
 
     final SeriesGrouping series;
     final RuleContext context;
@@ -36,6 +37,7 @@ final class AlarmSettings {
 
     /** How long the condition must be over before the alarm clears. */
     final long clearDelayMillis;
+
     final Expiry expiry;
     /**
      * The priority, or empty if none is set. With {@code limits} it is never empty, so that expressions can read it
@@ -46,6 +48,7 @@ final class AlarmSettings {
     final boolean hasLimits;
     /** The alarm's message: a template if {@link #hasText}, and otherwise a default text. */
     final String text;
+
     final boolean hasText;
     /** The top-level fields that {@code when} reads. */
     final Set<String> whenFields;
@@ -173,16 +176,20 @@ final class AlarmSettings {
     private static void warnOfOverlap(RuleSettings settings) {
         Matcher raiseMatcher = SIMPLE_COMPARISON.matcher(settings.text("when"));
         Matcher clearMatcher = SIMPLE_COMPARISON.matcher(settings.text("until"));
-        if (!raiseMatcher.matches() || !clearMatcher.matches() || !raiseMatcher.group(1).equals(clearMatcher.group(1))) {
+        if (!raiseMatcher.matches()
+                || !clearMatcher.matches()
+                || !raiseMatcher.group(1).equals(clearMatcher.group(1))) {
             return;
         }
         boolean isUpperLimit = raiseMatcher.group(2).equals(">");
         int clearVersusRaise = new BigDecimal(clearMatcher.group(3)).compareTo(new BigDecimal(raiseMatcher.group(3)));
         // They overlap if both compare in the same direction, or if the clear limit lies beyond the raise limit.
-        if (raiseMatcher.group(2).equals(clearMatcher.group(2)) || (isUpperLimit ? clearVersusRaise > 0 : clearVersusRaise < 0)) {
+        if (raiseMatcher.group(2).equals(clearMatcher.group(2))
+                || (isUpperLimit ? clearVersusRaise > 0 : clearVersusRaise < 0)) {
             settings.addWarning(
                     "holds for values that raise the alarm, and those do not clear it",
-                    "write " + raiseMatcher.group(1) + (isUpperLimit ? " < a limit below " : " > a limit above ") + raiseMatcher.group(3),
+                    "write " + raiseMatcher.group(1) + (isUpperLimit ? " < a limit below " : " > a limit above ")
+                            + raiseMatcher.group(3),
                     "until");
         }
     }

@@ -72,7 +72,9 @@ final class AlarmTransition {
 
     /** Returns the name of the series that an entry belongs to, which is also the name of its main entry. */
     static String seriesNameOf(String entryName) {
-        return entryName.startsWith(UNSEEN_PREFIX) || entryName.startsWith(SHELF_PREFIX) ? entryName.substring(entryName.indexOf('\n') + 1) : entryName;
+        return entryName.startsWith(UNSEEN_PREFIX) || entryName.startsWith(SHELF_PREFIX)
+                ? entryName.substring(entryName.indexOf('\n') + 1)
+                : entryName;
     }
 
     /** Handles an entry's timer: forgets an expired series, ends a shelving, or completes a delay. */
@@ -80,7 +82,8 @@ final class AlarmTransition {
         // If the series expires before its timer is due, the expiry has caused this call.
         if (Expiry.expiresAt(state.value(entryName)) < state.dueTime(entryName)) {
             drop(alarm.latestEventTime + Expiry.idleMillis(state.value(seriesName)), Map.of("reason", "forgotten"));
-            List.of(seriesName, UNSEEN_PREFIX + seriesName, SHELF_PREFIX + seriesName).forEach(this::remove);
+            List.of(seriesName, UNSEEN_PREFIX + seriesName, SHELF_PREFIX + seriesName)
+                    .forEach(this::remove);
             return new Step(outputs, writtenEntries, removedNames);
         }
         if (shelf != null && entryName.startsWith(SHELF_PREFIX)) {
@@ -127,7 +130,9 @@ final class AlarmTransition {
         ListedAlarm.Shelving shelved = shelf == null || !suppresses(shelf, visible)
                 ? null
                 : new ListedAlarm.Shelving(
-                        Objects.requireNonNull(shelf.acknowledgement).user(), RuleTimeFormat.format(shelf.deadline), shelf.shelveReason);
+                        Objects.requireNonNull(shelf.acknowledgement).user(),
+                        RuleTimeFormat.format(shelf.deadline),
+                        shelf.shelveReason);
         return Optional.of(new ListedAlarm(
                 (shelved == null ? visible.phase : Phase.SHELVED).storedName(),
                 priorityOf(visible).isEmpty() ? "normal" : priorityOf(visible),
@@ -149,7 +154,8 @@ final class AlarmTransition {
      */
     void processPassedDeadlines(long time, long deviceTime) {
         // A silence alarm that has had no kanban has no event time yet, so only its timer can raise it.
-        boolean isDeadlineReached = alarm.hasDeadline() && alarm.latestEventTime != Long.MIN_VALUE && time >= alarm.deadline;
+        boolean isDeadlineReached =
+                alarm.hasDeadline() && alarm.latestEventTime != Long.MIN_VALUE && time >= alarm.deadline;
         if (shelf != null && deviceTime >= shelf.deadline) {
             AlarmEntry endedShelf = shelf;
             if (isDeadlineReached && alarm.deadline < endedShelf.deadline) {
@@ -179,7 +185,9 @@ final class AlarmTransition {
                 send(alarm, alarm.clearingKanban, CLEARED_KEY, alarm.deadline, Map.of());
             }
             if (!alarm.isMuted && alarm.acknowledgement == null) {
-                write(UNSEEN_PREFIX + seriesName, alarm.copyInPhase(Phase.CLEARED).toStateEntry(StateEntry.NEVER));
+                write(
+                        UNSEEN_PREFIX + seriesName,
+                        alarm.copyInPhase(Phase.CLEARED).toStateEntry(StateEntry.NEVER));
             }
             alarm.phase = Phase.NORMAL;
             alarm.clearingKanban = null;
@@ -215,7 +223,13 @@ final class AlarmTransition {
                 copy.kanban,
                 "shelved",
                 time,
-                Map.of("user", action.user(), "reason", copy.shelveReason, "until", RuleTimeFormat.format(copy.deadline)));
+                Map.of(
+                        "user",
+                        action.user(),
+                        "reason",
+                        copy.shelveReason,
+                        "until",
+                        RuleTimeFormat.format(copy.deadline)));
     }
 
     private void unshelve(AlarmEntry endedShelf, long time, Map<String, String> extraFields) {
@@ -263,7 +277,9 @@ final class AlarmTransition {
 
     /** Returns the entry that operators see: the raised alarm, else its unacknowledged copy, else its shelf. */
     private @Nullable AlarmEntry visibleEntry() {
-        return alarm.phase == Phase.RAISED ? alarm : load(UNSEEN_PREFIX + seriesName) instanceof AlarmEntry unacknowledged ? unacknowledged : shelf;
+        return alarm.phase == Phase.RAISED
+                ? alarm
+                : load(UNSEEN_PREFIX + seriesName) instanceof AlarmEntry unacknowledged ? unacknowledged : shelf;
     }
 
     /**
@@ -275,7 +291,8 @@ final class AlarmTransition {
     }
 
     private @Nullable AlarmEntry load(String entryName) {
-        StateEntry entry = writtenEntries.getOrDefault(entryName, state.entries().get(entryName));
+        StateEntry entry =
+                writtenEntries.getOrDefault(entryName, state.entries().get(entryName));
         return entry == null ? null : new AlarmEntry(entry.value());
     }
 

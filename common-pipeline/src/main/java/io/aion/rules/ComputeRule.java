@@ -28,6 +28,7 @@ final class ComputeRule implements Rule {
 
     /** The path of the list to split, or empty. */
     private final String splitPath;
+
     private final ZoneId zone;
     private final FieldKeeper keeper;
     private final Optional<Expression> where;
@@ -122,13 +123,15 @@ final class ComputeRule implements Rule {
     /**
      * Returns the parts of a split. They are created lazily, so that the budget stops a split before it fills the heap.
      */
-    private Iterable<Map<String, @Nullable Object>> splitIntoParts(Map<String, @Nullable Object> metadata, WorkBudget budget) {
+    private Iterable<Map<String, @Nullable Object>> splitIntoParts(
+            Map<String, @Nullable Object> metadata, WorkBudget budget) {
         if (splitPath.isEmpty()) {
             return List.of(metadata);
         }
         Object value = Metadata.get(metadata, splitPath);
         if (!(value instanceof List<?> list)) {
-            throw new RuleRefusalException(splitPath + " is " + Metadata.describeType(value) + ", but 'split' needs a list");
+            throw new RuleRefusalException(
+                    splitPath + " is " + Metadata.describeType(value) + ", but 'split' needs a list");
         }
         if (list.size() > MAX_SPLIT_ELEMENTS) {
             throw new RuleRefusalException(

@@ -44,7 +44,8 @@ final class CounterIncrease {
      * @param elapsedMillis the time since the previous value
      * @param bitWidth the width of the counter, or 0 if it does not wrap
      */
-    static Change next(Number previous, Map<String, @Nullable Object> state, Number value, long elapsedMillis, int bitWidth) {
+    static Change next(
+            Number previous, Map<String, @Nullable Object> state, Number value, long elapsedMillis, int bitWidth) {
         BigDecimal rise = Decimals.of(value).subtract(Decimals.of(previous));
         if (rise.signum() == 0) {
             return handleRepeat(value, state);
@@ -57,7 +58,10 @@ final class CounterIncrease {
             // The fall was a bad reading. Count from the value before it, and take back the gain counted since.
             BigDecimal gain = Decimals.of(value).subtract(Decimals.of(valueBeforeFall));
             return new Change(
-                    gain.max(ZERO), Decimals.readStored(state, GAIN_SINCE_FALL_KEY), gain.signum() < 0 ? valueBeforeFall : value, Map.of());
+                    gain.max(ZERO),
+                    Decimals.readStored(state, GAIN_SINCE_FALL_KEY),
+                    gain.signum() < 0 ? valueBeforeFall : value,
+                    Map.of());
         }
         return new Change(
                 rise.add(Decimals.readStored(state, UNCONFIRMED_GAIN_KEY)),
@@ -77,7 +81,11 @@ final class CounterIncrease {
         }
         Map<String, @Nullable Object> updated = new HashMap<>(state);
         updated.remove(UNCONFIRMED_GAIN_KEY);
-        updated.put(GAIN_SINCE_FALL_KEY, Decimals.readStored(state, GAIN_SINCE_FALL_KEY).add(unconfirmedGain).toString());
+        updated.put(
+                GAIN_SINCE_FALL_KEY,
+                Decimals.readStored(state, GAIN_SINCE_FALL_KEY)
+                        .add(unconfirmedGain)
+                        .toString());
         return new Change(unconfirmedGain, ZERO, value, updated);
     }
 
@@ -91,7 +99,8 @@ final class CounterIncrease {
     }
 
     /** Classifies a decrease as the end of a spike, as jitter, as a wraparound or as a reset. */
-    private static Change handleFall(Number previous, Map<String, @Nullable Object> state, Number value, long elapsedMillis, int bitWidth) {
+    private static Change handleFall(
+            Number previous, Map<String, @Nullable Object> state, Number value, long elapsedMillis, int bitWidth) {
         BigDecimal previousValue = Decimals.of(previous);
         BigDecimal fall = previousValue.subtract(Decimals.of(value));
         BigDecimal lastRise = Decimals.readStored(state, LAST_RISE_KEY);
@@ -111,12 +120,13 @@ final class CounterIncrease {
                 .filter(rise ->
                         isAtMost(rise, maxRise) || !isAtMost(Decimals.of(value).abs(), maxRise));
         // After a reset, the counter has risen from 0 to its current value.
-        BigDecimal gain = wrappedRise.orElse(isSmallFall ? ZERO : Decimals.of(value).max(ZERO));
+        BigDecimal gain =
+                wrappedRise.orElse(isSmallFall ? ZERO : Decimals.of(value).max(ZERO));
         // Defer a large gain until the next value confirms it. Otherwise the caller might send its total before the
         // gain could be corrected. A gain is large above 100 and above ten times the last rise, unless it comes from a
         // wraparound to a value other than 0.
-        boolean isPlausible =
-                (wrappedRise.isPresent() && Decimals.of(value).signum() != 0) || isAtMost(gain, HUNDRED.max(lastRise.multiply(TEN)));
+        boolean isPlausible = (wrappedRise.isPresent() && Decimals.of(value).signum() != 0)
+                || isAtMost(gain, HUNDRED.max(lastRise.multiply(TEN)));
         Map<String, @Nullable Object> updated = new HashMap<>(state);
         updated.putIfAbsent(VALUE_BEFORE_FALL_KEY, previous);
         String key = isPlausible ? GAIN_SINCE_FALL_KEY : UNCONFIRMED_GAIN_KEY;
@@ -129,8 +139,10 @@ final class CounterIncrease {
      * the last rate would give in this time.
      */
     private static BigDecimal maxPlausibleRise(Map<String, @Nullable Object> state, long elapsedMillis) {
-        long elapsedIntervals = elapsedMillis / Math.max(1, Metadata.getLong(state, LAST_RISE_MILLIS_KEY, elapsedMillis));
-        return HUNDRED.max(Decimals.readStored(state, LAST_RISE_KEY).multiply(BigDecimal.valueOf(Math.max(10, 2 * elapsedIntervals))));
+        long elapsedIntervals =
+                elapsedMillis / Math.max(1, Metadata.getLong(state, LAST_RISE_MILLIS_KEY, elapsedMillis));
+        return HUNDRED.max(Decimals.readStored(state, LAST_RISE_KEY)
+                .multiply(BigDecimal.valueOf(Math.max(10, 2 * elapsedIntervals))));
     }
 
     /**

@@ -95,7 +95,12 @@ public record Coverage(int limits, List<BlindSpot> blind) {
                     boolean isFullyUnreachable =
                             sides.size() > 1 || Double.isInfinite(row.low()) || Double.isInfinite(row.high());
                     blind.add(new BlindSpot(
-                            machine.getKey(), row.key(), 1, "impossible", unreachableReason(sides), isFullyUnreachable));
+                            machine.getKey(),
+                            row.key(),
+                            1,
+                            "impossible",
+                            unreachableReason(sides),
+                            isFullyUnreachable));
                 }
             }
             IntStream.range(0, marks.length)
@@ -133,7 +138,8 @@ public record Coverage(int limits, List<BlindSpot> blind) {
             char[] marks = reading.marksFor(rows);
             for (int i = 0; i < bestMarks.length; i++) {
                 bestMarks[i] = LastReading.betterMark(
-                        bestMarks[i], reading.currentMark(now, marks[i], rows.limits().get(i)));
+                        bestMarks[i],
+                        reading.currentMark(now, marks[i], rows.limits().get(i)));
             }
         }
         return bestMarks;
@@ -143,24 +149,27 @@ public record Coverage(int limits, List<BlindSpot> blind) {
      * Describes a machine's unchecked limits. A cause that affects the whole machine gets one entry. Other causes get
      * one entry per tag.
      */
-    private static List<BlindSpot> describeBlindLimits(String machine, List<LastReading> lastReadings, List<Limit> rows, char[] marks) {
+    private static List<BlindSpot> describeBlindLimits(
+            String machine, List<LastReading> lastReadings, List<Limit> rows, char[] marks) {
         Map<Character, List<String>> tagsByMark = new TreeMap<>();
         IntStream.range(0, marks.length)
                 .filter(i -> marks[i] != LastReading.CHECKED && marks[i] != LastReading.UNREACHABLE)
-                .forEach(i -> tagsByMark.computeIfAbsent(marks[i], _ -> new ArrayList<>())
+                .forEach(i -> tagsByMark
+                        .computeIfAbsent(marks[i], _ -> new ArrayList<>())
                         .add(rows.get(i).key()));
         List<BlindSpot> blind = new ArrayList<>();
         tagsByMark.forEach((mark, tags) -> {
             if (mark == LastReading.SILENT) {
                 blind.add(describeSilentMachine(machine, lastReadings, tags.size()));
             } else if (mark == LastReading.WAITING) {
-                blind.add(new BlindSpot(machine, "", tags.size(), "waiting", "waiting for the next full reading", false));
+                blind.add(
+                        new BlindSpot(machine, "", tags.size(), "waiting", "waiting for the next full reading", false));
             } else if (mark == LastReading.MISSING) {
                 String reason = "its readings lack this tag; check the spelling and the tag list";
                 tags.forEach(tag -> blind.add(new BlindSpot(machine, tag, 1, "missing", reason, true)));
             } else if (mark == LastReading.STALE) {
-                tags.forEach(
-                        tag -> blind.add(new BlindSpot(machine, tag, 1, "stale", "this tag has stopped arriving", true)));
+                tags.forEach(tag ->
+                        blind.add(new BlindSpot(machine, tag, 1, "stale", "this tag has stopped arriving", true)));
             } else if (mark == LastReading.DEPENDENT) {
                 String reason = "the tag of its condition or limit is bad or missing";
                 tags.forEach(tag -> blind.add(new BlindSpot(machine, tag, 1, "dependent", reason, true)));
@@ -189,8 +198,11 @@ public record Coverage(int limits, List<BlindSpot> blind) {
                         "",
                         limitCount,
                         "silent",
-                        last.offlineReason().isEmpty() ? "no reading since " + RuleTimeFormat.format(last.receivedAt()) : last.offlineReason(),
+                        last.offlineReason().isEmpty()
+                                ? "no reading since " + RuleTimeFormat.format(last.receivedAt())
+                                : last.offlineReason(),
                         true))
-                .orElse(new BlindSpot(machine, "", limitCount, "unheard", "no reading has arrived", !machine.isEmpty()));
+                .orElse(new BlindSpot(
+                        machine, "", limitCount, "unheard", "no reading has arrived", !machine.isEmpty()));
     }
 }

@@ -114,7 +114,8 @@ final class Cron {
     private boolean matches(LocalDate date) {
         boolean dayMatches = days.get(date.getDayOfMonth());
         boolean weekdayMatches = weekdays.get(date.getDayOfWeek().getValue());
-        return months.get(date.getMonthValue()) && (matchesDayOrWeekday ? dayMatches || weekdayMatches : dayMatches && weekdayMatches);
+        return months.get(date.getMonthValue())
+                && (matchesDayOrWeekday ? dayMatches || weekdayMatches : dayMatches && weekdayMatches);
     }
 
     private static LocalDate toDate(long time, ZoneId zone) {

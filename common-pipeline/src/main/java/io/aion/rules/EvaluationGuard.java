@@ -5,8 +5,8 @@ import com.dashjoin.jsonata.Jsonata;
 import com.dashjoin.jsonata.Jsonata.Frame;
 import com.dashjoin.jsonata.Parser.Symbol;
 import com.dashjoin.jsonata.Utils;
-import io.aion.rules.jsonata.JsonataCorrections;
 import io.aion.rules.jsonata.ExpressionLinter;
+import io.aion.rules.jsonata.JsonataCorrections;
 import io.aion.rules.jsonata.SyntaxTree;
 import io.aion.rules.jsonata.UncomputableException;
 import java.math.BigInteger;
@@ -48,6 +48,7 @@ final class EvaluationGuard {
     private final Set<String> fieldNames;
     /** The nodes that are being evaluated, innermost first. */
     private final Deque<Symbol> openNodes = new ArrayDeque<>();
+
     private final WorkBudget budget;
     /** The retained bytes at the time when each open node was entered. */
     private final Deque<Long> retainedBytesOnEntry = new ArrayDeque<>();
@@ -101,7 +102,8 @@ final class EvaluationGuard {
             return lastNullField + " is null";
         }
         // JSONata's own errors have a code such as T1006.
-        if (!(thrown instanceof JException jsonataError) || !jsonataError.getError().matches("[A-Z][0-9]+")) {
+        if (!(thrown instanceof JException jsonataError)
+                || !jsonataError.getError().matches("[A-Z][0-9]+")) {
             // Name only the function, because a Java exception's message may contain personal data.
             return openNodes.stream()
                     .map(SyntaxTree::calledName)

@@ -55,6 +55,10 @@ record Expiry(long afterMillis) {
         long lastSeen = Metadata.getLong(Metadata.asObject(entry.get(KEY)), LAST_SEEN_KEY, now);
         return afterMillis == 0
                 ? null
-                : Map.of(LAST_SEEN_KEY, lastSeen, EXPIRES_AT_KEY, Math.max(lastSeen + afterMillis, Math.min(now, expiresAt(entry))));
+                : Map.of(
+                        LAST_SEEN_KEY,
+                        lastSeen,
+                        EXPIRES_AT_KEY,
+                        Math.max(lastSeen + afterMillis, Math.min(now, expiresAt(entry))));
     }
 }

@@ -4,9 +4,9 @@ import com.dashjoin.jsonata.JException;
 import com.dashjoin.jsonata.Jsonata;
 import com.dashjoin.jsonata.Parser.Symbol;
 import io.aion.rules.jsonata.CallContext;
-import io.aion.rules.jsonata.JsonataCorrections;
 import io.aion.rules.jsonata.ExpressionLinter;
 import io.aion.rules.jsonata.FieldsRead;
+import io.aion.rules.jsonata.JsonataCorrections;
 import io.aion.rules.jsonata.SyntaxTree;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -87,7 +87,8 @@ final class Expression {
         EvaluationGuard guard = new EvaluationGuard(optionalNodes, metadata.keySet(), scope.budget());
         try {
             return new CallContext(scope.time(), scope.zone())
-                    .run(() -> jsonata.evaluate(JsonataCorrections.toLibraryValue(metadata), guard.newFrame(scope.sender())));
+                    .run(() -> jsonata.evaluate(
+                            JsonataCorrections.toLibraryValue(metadata), guard.newFrame(scope.sender())));
         } catch (RuntimeException | StackOverflowError e) {
             throw new RuleRefusalException(guard.explainFailure(e) + " (in '" + settingName + "')");
         }
@@ -101,7 +102,8 @@ final class Expression {
      */
     private @Nullable Object toJson(@Nullable Object value, int[] count) {
         if (++count[0] > EvaluationGuard.MAX_ELEMENTS) {
-            throw new RuleRefusalException("'" + settingName + "' gives more than " + EvaluationGuard.MAX_ELEMENTS + " values");
+            throw new RuleRefusalException(
+                    "'" + settingName + "' gives more than " + EvaluationGuard.MAX_ELEMENTS + " values");
         }
         return switch (value) {
             case null -> null;
@@ -164,7 +166,9 @@ final class Expression {
         } catch (JException e) {
             int position = Math.clamp(e.getLocation(), 1, text.length());
             throw new InvalidTextException(
-                    position - 1, "is not valid JSONata at character " + position + ": " + e.getMessage(), syntaxHint(text));
+                    position - 1,
+                    "is not valid JSONata at character " + position + ": " + e.getMessage(),
+                    syntaxHint(text));
         } catch (RuntimeException | StackOverflowError e) {
             throw new InvalidTextException(0, "is not valid JSONata", syntaxHint(text));
         }

@@ -24,7 +24,8 @@ final class FieldEdits {
     /** Sets the fields in order. Each expression sees the results of the earlier ones. */
     Map<String, @Nullable Object> setFields(Map<String, @Nullable Object> metadata, ExpressionScope scope) {
         Map<String, @Nullable Object> copy = expressionByField.isEmpty() ? metadata : new LinkedHashMap<>(metadata);
-        expressionByField.forEach((field, expression) -> Metadata.put(copy, field, expression.evaluateToJson(copy, scope)));
+        expressionByField.forEach(
+                (field, expression) -> Metadata.put(copy, field, expression.evaluateToJson(copy, scope)));
         return copy;
     }
 

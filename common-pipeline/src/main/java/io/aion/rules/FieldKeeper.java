@@ -91,15 +91,19 @@ final class FieldKeeper {
                 .forEach(name -> {
                     Map<String, @Nullable Object> merged = mergeWithBackup(state, name);
                     Object expiryValue = expiry.adjustedValue(merged, now);
-                    Map<String, @Nullable Object> backup = retainFields(merged, (field, _) -> !initialValues.containsKey(field));
+                    Map<String, @Nullable Object> backup =
+                            retainFields(merged, (field, _) -> !initialValues.containsKey(field));
                     // An unchanged backup keeps its deletion time. Unlike the active entry, a backup is evictable: it
                     // may be deleted earlier if the state is full.
                     boolean isBackupUnchanged = Objects.equals(
-                            backup.get(FIELDS_KEY), state.value(backupName(name)).get(FIELDS_KEY));
+                            backup.get(FIELDS_KEY),
+                            state.value(backupName(name)).get(FIELDS_KEY));
                     newEntries.put(
                             name,
                             new StateEntry(
-                                    withExpiry(retainFields(merged, (field, _) -> initialValues.containsKey(field)), expiryValue),
+                                    withExpiry(
+                                            retainFields(merged, (field, _) -> initialValues.containsKey(field)),
+                                            expiryValue),
                                     StateEntry.NEVER,
                                     false));
                     newEntries.put(
@@ -202,6 +206,7 @@ final class FieldKeeper {
         private final RuleState state;
         /** The kept fields of each series that the kanban affects, by entry name. */
         private final Map<String, Map<String, @Nullable Object>> valuesByEntry = new HashMap<>();
+
         private final Map<String, Map<String, @Nullable Object>> suppliersByEntry = new HashMap<>();
 
         Changes(RuleState state) {
@@ -223,7 +228,8 @@ final class FieldKeeper {
             String supplier = sender + " " + MachineId.sourceOf(metadata, "") + " " + MachineId.of(metadata, "");
             // Trust a reading to be full only if its sender reports at a known interval. That excludes user programs,
             // which may add a field to only some readings.
-            boolean isFull = PartialReadings.isFull(metadata) && sources.maxGapMillisBySender().containsKey(sender);
+            boolean isFull = PartialReadings.isFull(metadata)
+                    && sources.maxGapMillisBySender().containsKey(sender);
             // Include the changes that were too small for the connector to report as ordinary fields.
             Map<String, @Nullable Object> allValues = PartialReadings.withMinorChanges(metadata);
             Map<String, @Nullable Object> copy = new LinkedHashMap<>(metadata);
@@ -241,7 +247,8 @@ final class FieldKeeper {
 
         /** Stores the kept fields that the metadata contains, and returns the metadata with the missing ones added. */
         Map<String, @Nullable Object> merge(Map<String, Object> group, Map<String, @Nullable Object> metadata) {
-            Map<String, @Nullable Object> keptValues = valuesByEntry.computeIfAbsent(entryName(group), name -> currentValues(state.value(name)));
+            Map<String, @Nullable Object> keptValues =
+                    valuesByEntry.computeIfAbsent(entryName(group), name -> currentValues(state.value(name)));
             Map<String, @Nullable Object> merged = initialValues.isEmpty() ? metadata : new LinkedHashMap<>(metadata);
             for (String field : initialValues.keySet()) {
                 if (Metadata.has(metadata, field)) {
@@ -259,7 +266,8 @@ final class FieldKeeper {
          * its initial value is not reported.
          */
         void recordOrigin(RuleInput input) {
-            if (!initialValues.isEmpty() && valuesByEntry.get(series.entryPrefix()) instanceof Map<String, @Nullable Object> keptValues) {
+            if (!initialValues.isEmpty()
+                    && valuesByEntry.get(series.entryPrefix()) instanceof Map<String, @Nullable Object> keptValues) {
                 Map<String, @Nullable Object> previousValues = currentValues(state.value(series.entryPrefix()));
                 List<String> changedFields = initialValues.keySet().stream()
                         .filter(field -> Metadata.has(input.metadata(), field)
@@ -289,7 +297,9 @@ final class FieldKeeper {
                         SUPPLIERS_KEY,
                         (_, _) -> updated.isEmpty()
                                 ? null
-                                : suppliersByEntry.containsKey(name) ? suppliersByEntry.get(name) : previousEntry.get(SUPPLIERS_KEY));
+                                : suppliersByEntry.containsKey(name)
+                                        ? suppliersByEntry.get(name)
+                                        : previousEntry.get(SUPPLIERS_KEY));
                 if (entry.equals(previousEntry)) {
                     return;
                 }

@@ -106,8 +106,8 @@ final class FieldTally {
         List<Map<String, @Nullable Object>> items = copyOfList();
         items.add(Map.of("at", time, "value", value));
         if (items.size() > MAX_LIST_VALUES || Metadata.estimateSize(items) > MAX_LIST_BYTES) {
-            throw new RuleRefusalException("the list of " + field + " is full: it takes " + MAX_LIST_VALUES + " values, or "
-                    + (MAX_LIST_BYTES >> 10) + " KiB; choose shorter windows");
+            throw new RuleRefusalException("the list of " + field + " is full: it takes " + MAX_LIST_VALUES
+                    + " values, or " + (MAX_LIST_BYTES >> 10) + " KiB; choose shorter windows");
         }
         Comparator<Map<String, @Nullable Object>> byTime =
                 Comparator.comparingLong(item -> Metadata.getLong(item, "at"));
@@ -120,7 +120,9 @@ final class FieldTally {
      * state.
      */
     void checkUsableAsState(String field, Object value) {
-        if (value instanceof Map || value instanceof List || value.toString().length() > SeriesGrouping.MAX_KEY_LENGTH) {
+        if (value instanceof Map
+                || value instanceof List
+                || value.toString().length() > SeriesGrouping.MAX_KEY_LENGTH) {
             throw new RuleRefusalException(field + " is " + Metadata.describeType(value)
                     + ", but seconds needs a number, true, false, or a text of at most " + SeriesGrouping.MAX_KEY_LENGTH
                     + " characters");
@@ -138,7 +140,8 @@ final class FieldTally {
     void addDuration(Object value, long millis, List<String> functions) {
         if (functions.contains("seconds")) {
             Map<String, @Nullable Object> millisByState = copyOfStateMillis();
-            millisByState.put(Metadata.toText(value), Metadata.getLong(millisByState, Metadata.toText(value), 0) + millis);
+            millisByState.put(
+                    Metadata.toText(value), Metadata.getLong(millisByState, Metadata.toText(value), 0) + millis);
             aggregates.put("millisIn", millisByState);
         }
         if (value instanceof Number number) {
@@ -157,7 +160,9 @@ final class FieldTally {
         return switch (function) {
             case "count" -> aggregates.getOrDefault("count", 0L);
             case "sum", "increase" ->
-                aggregates.containsKey("numbers") ? toFiniteNumber(Decimals.readStored(aggregates, function)) : sumIfEmpty;
+                aggregates.containsKey("numbers")
+                        ? toFiniteNumber(Decimals.readStored(aggregates, function))
+                        : sumIfEmpty;
             case "rate" -> aggregates.containsKey("numbers") ? rate() : sumIfEmpty;
             case "mean" -> quotient("sum", "numbers");
             case "timeMean" -> quotient("area", "millis");

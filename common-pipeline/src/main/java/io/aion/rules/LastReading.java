@@ -119,7 +119,9 @@ public record LastReading(
         if (storedMark == SUPPRESSED || arrivalTimes.isEmpty()) {
             return isStale.test(limit.terms().condition()) ? DEPENDENT : CHECKED;
         }
-        return isStale.test(limit.path()) ? STALE : limit.terms().referencedTags().anyMatch(isStale) ? DEPENDENT : CHECKED;
+        return isStale.test(limit.path())
+                ? STALE
+                : limit.terms().referencedTags().anyMatch(isStale) ? DEPENDENT : CHECKED;
     }
 
     /**

@@ -120,7 +120,9 @@ public record Limit(
     }
 
     private static String boundText(String label, double fixedBound, @Nullable TagPath tag) {
-        return Double.isInfinite(fixedBound) ? "" : label + " " + (tag == null ? Metadata.toText(fixedBound) : tag.tag());
+        return Double.isInfinite(fixedBound)
+                ? ""
+                : label + " " + (tag == null ? Metadata.toText(fixedBound) : tag.tag());
     }
 
     /** Returns the sides, {@code low} and {@code high}, that no value from {@code min} to {@code max} can violate. */
@@ -134,7 +136,9 @@ public record Limit(
         // too.
         boolean isLowReachable = !Double.isFinite(low) || sideOf(min, OK).equals(LOW);
         boolean isHighReachable = !Double.isFinite(high) || sideOf(max, OK).equals(HIGH);
-        return isLowReachable ? isHighReachable ? List.of() : List.of(HIGH) : isHighReachable ? List.of(LOW) : List.of(LOW, HIGH);
+        return isLowReachable
+                ? isHighReachable ? List.of() : List.of(HIGH)
+                : isHighReachable ? List.of(LOW) : List.of(LOW, HIGH);
     }
 
     /** Returns a copy with the given bounds, for a limit that takes them from other tags. */

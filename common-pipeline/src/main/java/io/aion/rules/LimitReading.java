@@ -72,6 +72,7 @@ final class LimitReading {
     private final Map<String, @Nullable Object> machineInfo;
     /** The field that identifies the machine, with its value; empty for an unnamed machine. */
     private final Map<String, Object> machineGroup;
+
     private final long now;
     /** The suffix of the names of all state entries of this machine. */
     private final String entrySuffix;
@@ -157,7 +158,9 @@ final class LimitReading {
                 value = null;
             } else if (value != null) {
                 marks[i] = markOf(limit, value);
-            } else if (isFull || marks[i] == LastReading.SUPPRESSED || (!isPartial && marks[i] == LastReading.WAITING)) {
+            } else if (isFull
+                    || marks[i] == LastReading.SUPPRESSED
+                    || (!isPartial && marks[i] == LastReading.WAITING)) {
                 // The reading lacks the tag, and the tag is not known to be merely unchanged.
                 marks[i] = isStale ? LastReading.STALE : LastReading.MISSING;
             }
@@ -194,7 +197,8 @@ final class LimitReading {
                 .put(
                         clockEntryName,
                         new StateEntry(
-                                Metadata.with(machineTime.clockEntry().value(), LastReading.KEY, current.toStoredValue()),
+                                Metadata.with(
+                                        machineTime.clockEntry().value(), LastReading.KEY, current.toStoredValue()),
                                 StateEntry.NEVER,
                                 true));
         return state.withEvictions(result);
@@ -260,25 +264,28 @@ final class LimitReading {
             return;
         }
         if (!affectsAlarm(entry, limit, value, raisedSide)
-                || (wasRaisedByMissingRow(entry, limit) && limit.sideOf(value, raisedSide).equals(Limit.OK))) {
+                || (wasRaisedByMissingRow(entry, limit)
+                        && limit.sideOf(value, raisedSide).equals(Limit.OK))) {
             return;
         }
         if (entry.isEmpty() && !limit.equals(OVERFLOW_LIMIT) && freeEntryCount-- <= 0) {
             overflowCount++;
             return;
         }
-        RuleInput tagInput = input.with(rule.buildAlarmKanban(input.metadata(), limit, value, raisedSide, input.sender()));
+        RuleInput tagInput =
+                input.with(rule.buildAlarmKanban(input.metadata(), limit, value, raisedSide, input.sender()));
         boolean isMachineSpecific = rule.limits.hasMachineSpecificRow(rule.machineName(machineGroup), limit.key());
-        result.merge(
-                new AlarmReading(rule.settings, entry.isEmpty() ? moveFormerShelf(limit, entryName) : state, entryName, tagInput)
-                        .evaluateLimit(limit, isMachineSpecific, value, groupOf(limit), machineTime, now));
+        result.merge(new AlarmReading(
+                        rule.settings, entry.isEmpty() ? moveFormerShelf(limit, entryName) : state, entryName, tagInput)
+                .evaluateLimit(limit, isMachineSpecific, value, groupOf(limit), machineTime, now));
     }
 
     /**
      * Returns whether the value affects the tag's alarm, so that its entry must be updated. An omitted tag counts as
      * unchanged, but its delay continues. Only a valid value can clear an alarm.
      */
-    private boolean affectsAlarm(Map<String, @Nullable Object> entry, Limit limit, @Nullable Object value, String raisedSide) {
+    private boolean affectsAlarm(
+            Map<String, @Nullable Object> entry, Limit limit, @Nullable Object value, String raisedSide) {
         if (AlarmEntry.hasPhase(entry, Phase.PENDING)) {
             return machineTime.time() >= Metadata.getLong(entry, "deadline")
                     || (value != null && !limit.sideOf(value, raisedSide).equals(AlarmEntry.sideOf(entry)))
@@ -296,8 +303,8 @@ final class LimitReading {
             return value != null && !side.equals(raisedSide);
         }
         // The alarm is raised. Rewrite its entry to save the time periodically, or to cancel its expiry.
-        boolean needsRewrite =
-                machineTime.time() - TIME_SAVE_INTERVAL_MILLIS >= Metadata.getLong(entry, "latest") || entry.containsKey(Expiry.KEY);
+        boolean needsRewrite = machineTime.time() - TIME_SAVE_INTERVAL_MILLIS >= Metadata.getLong(entry, "latest")
+                || entry.containsKey(Expiry.KEY);
         return side.equals(raisedSide) ? needsRewrite : !side.equals(Limit.INVALID);
     }
 
@@ -310,7 +317,8 @@ final class LimitReading {
             return false;
         }
         if (limit.terms().dependsOnTags()) {
-            return entry.containsKey("ownRow") && !rule.limits.hasMachineSpecificRow(rule.machineName(machineGroup), limit.key());
+            return entry.containsKey("ownRow")
+                    && !rule.limits.hasMachineSpecificRow(rule.machineName(machineGroup), limit.key());
         }
         Map<String, @Nullable Object> alarmMetadata = Metadata.asObject(entry.get("metadata"));
         return (alarmMetadata.get(Limit.LOW) instanceof Number low && low.doubleValue() != limit.low())
@@ -328,7 +336,8 @@ final class LimitReading {
                     AlarmEntry alarm = new AlarmEntry(entry.value());
                     // The alarm may belong to another machine that sends less often, so wait for at least the maximum
                     // gap.
-                    alarm.expiry = new Expiry(Math.max(LimitRule.REMOVAL_GRACE.afterMillis(), rule.maxGapMillis(input))).renewedValue(now);
+                    alarm.expiry = new Expiry(Math.max(LimitRule.REMOVAL_GRACE.afterMillis(), rule.maxGapMillis(input)))
+                            .renewedValue(now);
                     alarm.clearingKanban = null;
                     result.written().put(name, alarm.toStateEntry(StateEntry.NEVER));
                 } else {
@@ -367,7 +376,8 @@ final class LimitReading {
             String formerName = LimitRule.ALARM_PREFIX + limit.key() + formerSuffix;
             String formerClockName = LimitRule.clockEntryPrefix(input) + formerSuffix;
             if (state.value(formerName).isEmpty()
-                    && (state.value(formerClockName).isEmpty() || result.removed().contains(formerClockName))) {
+                    && (state.value(formerClockName).isEmpty()
+                            || result.removed().contains(formerClockName))) {
                 moveEntry(AlarmTransition.SHELF_PREFIX + formerName, AlarmTransition.SHELF_PREFIX + entryName, limit);
             }
         }

@@ -89,7 +89,11 @@ final class LimitRule extends AlarmRule {
      */
     @Override
     public Step start(RuleState state, long now) {
-        Step dropStep = dropSeries(state, name -> !isCurrentEntry(name, CLOCK_PREFIX) && !isCurrentEntry(name, ALARM_PREFIX), now, AlarmTransition.REMOVED_REASON);
+        Step dropStep = dropSeries(
+                state,
+                name -> !isCurrentEntry(name, CLOCK_PREFIX) && !isCurrentEntry(name, ALARM_PREFIX),
+                now,
+                AlarmTransition.REMOVED_REASON);
         Map<String, StateEntry> written = new HashMap<>();
         Set<String> removed = new HashSet<>(dropStep.removed());
         Map<String, Map<String, Limit>> limitsByMachine = new HashMap<>();
@@ -104,13 +108,14 @@ final class LimitRule extends AlarmRule {
             AlarmEntry alarm = new AlarmEntry(entry.value());
             String machine = machineName(groupOfEntry(name));
             String key = name.substring(ALARM_PREFIX.length(), name.indexOf('\n'));
-            Limit limit = limitsByMachine.computeIfAbsent(machine, this::limitsByKey).get(key);
+            Limit limit =
+                    limitsByMachine.computeIfAbsent(machine, this::limitsByKey).get(key);
             Object value = alarm.kanban.metadata().get(VALUE_FIELD);
             if (alarm.phase == Phase.RAISED) {
                 // Schedule a raised alarm to expire if its row has left the file, or if its machine name is no longer
                 // in use. Otherwise cancel any expiry. While the file has errors, no row counts as removed.
-                boolean isRowRemoved =
-                        limits.isComplete() && (limit == null || (alarm.isMachineSpecific && !limits.hasMachineSpecificRow(machine, key)));
+                boolean isRowRemoved = limits.isComplete()
+                        && (limit == null || (alarm.isMachineSpecific && !limits.hasMachineSpecificRow(machine, key)));
                 boolean isNameRetired = alarm.expiry != null && !knownMachines.contains(machine);
                 if (isRowRemoved || alarm.expiry != null) {
                     alarm.expiry = isRowRemoved || isNameRetired ? REMOVAL_GRACE.renewedValue(now) : null;
@@ -118,12 +123,15 @@ final class LimitRule extends AlarmRule {
                     written.put(name, alarm.toStateEntry(entry.due()));
                 } else if (alarm.clearingKanban != null && limit != null) {
                     // The alarm is waiting to clear. Cancel that if its last value violates the new limit.
-                    if (!limit.sideOf(alarm.clearingKanban.metadata().get(VALUE_FIELD), AlarmEntry.sideOf(entry.value()))
+                    if (!limit.sideOf(
+                                    alarm.clearingKanban.metadata().get(VALUE_FIELD), AlarmEntry.sideOf(entry.value()))
                             .equals(Limit.OK)) {
                         alarm.clearingKanban = null;
                     }
                     written.put(
-                            name, alarm.toStateEntry(alarm.adjustDelay(0, limit.terms().clearDelayMillis(), entry.due(), now)));
+                            name,
+                            alarm.toStateEntry(
+                                    alarm.adjustDelay(0, limit.terms().clearDelayMillis(), entry.due(), now)));
                 }
             } else if (limit != null && limit.isBoundUnknown(AlarmEntry.sideOf(entry.value()))) {
                 // Another tag supplies the bound, and its value is unknown here, so the alarm stays pending.
@@ -151,10 +159,16 @@ final class LimitRule extends AlarmRule {
         Map<String, Object> machineGroup = grouping.groupIn(metadata);
         if (!(OperatorAction.of(input, grouping).orElse(null) instanceof OperatorAction action)) {
             // Only a name that AION has derived, as opposed to one in the reading, can have former names.
-            boolean isNameDerived =
-                    !input.sender().isEmpty() && !Metadata.has(received.metadata(), series.by()) && !machineGroup.isEmpty();
+            boolean isNameDerived = !input.sender().isEmpty()
+                    && !Metadata.has(received.metadata(), series.by())
+                    && !machineGroup.isEmpty();
             LimitReading reading = new LimitReading(
-                    this, state, input, machineGroup, isNameDerived ? formerSuffixes(machineName(machineGroup), received) : List.of(), now);
+                    this,
+                    state,
+                    input,
+                    machineGroup,
+                    isNameDerived ? formerSuffixes(machineName(machineGroup), received) : List.of(),
+                    now);
             Step step = reading.checkLimits();
             mixingDetector.record(machineName(machineGroup), reading.tagsToCheckForMixing, received);
             return step;
@@ -170,7 +184,8 @@ final class LimitRule extends AlarmRule {
                                 && machineName(groupOfEntry(name)).equals(machineName(machineGroup)),
                         action,
                         input)
-                : new AlarmTransition(settings, state, entryPrefix + series.entryName(machineGroup)).apply(action, input.time(), now);
+                : new AlarmTransition(settings, state, entryPrefix + series.entryName(machineGroup))
+                        .apply(action, input.time(), now);
     }
 
     /**
@@ -183,7 +198,8 @@ final class LimitRule extends AlarmRule {
             return super.wake(state, name, now);
         }
         List<LastReading> readings = lastReadings(state);
-        long latestArrival = readings.stream().mapToLong(LastReading::receivedAt).max().orElse(now);
+        long latestArrival =
+                readings.stream().mapToLong(LastReading::receivedAt).max().orElse(now);
         String machine = machineName(groupOfEntry(name));
         // Look for a row that gets no values. The causes "invalid" and "impossible" show that the tag exists, so it is
         // not misspelt. "unheard" means that a machine has sent no reading, and "missing" that its readings lack the
@@ -201,7 +217,8 @@ final class LimitRule extends AlarmRule {
     @Override
     public List<LastReading> lastReadings(RuleState state) {
         return state.entries().keySet().stream()
-                .filter(name -> isCurrentEntry(name, CLOCK_PREFIX) && state.value(name).containsKey(LastReading.KEY))
+                .filter(name ->
+                        isCurrentEntry(name, CLOCK_PREFIX) && state.value(name).containsKey(LastReading.KEY))
                 .map(name -> LastReading.of(machineName(groupOfEntry(name)), state.value(name)))
                 .toList();
     }
@@ -212,7 +229,8 @@ final class LimitRule extends AlarmRule {
      */
     static String clockEntryPrefix(RuleInput input) {
         String source = MachineId.sourceOf(input.metadata(), input.sender());
-        return CLOCK_PREFIX + (source.equals(input.sender()) ? source : input.sender() + " " + source).replace('\n', ' ');
+        return CLOCK_PREFIX
+                + (source.equals(input.sender()) ? source : input.sender() + " " + source).replace('\n', ' ');
     }
 
     /**
@@ -220,7 +238,9 @@ final class LimitRule extends AlarmRule {
      * {@link AlarmSettings#delayMillis}, overrides the value derived from the sender's sending interval.
      */
     long maxGapMillis(RuleInput input) {
-        return settings.delayMillis > 0 ? settings.delayMillis : sources.maxGapMillisBySender().getOrDefault(input.sender(), DEFAULT_MAX_GAP_MILLIS);
+        return settings.delayMillis > 0
+                ? settings.delayMillis
+                : sources.maxGapMillisBySender().getOrDefault(input.sender(), DEFAULT_MAX_GAP_MILLIS);
     }
 
     /**
@@ -241,7 +261,8 @@ final class LimitRule extends AlarmRule {
             boolean needsQualifiedName = isInLimitsFile
                     || hasClockEntry(state, input, qualifiedName)
                     || Set.copyOf(sources.sourceBySender().values()).size() > 1;
-            return input.with(LimitTable.MACHINE_FIELD, needsQualifiedName && !machineId.isEmpty() ? qualifiedName : device);
+            return input.with(
+                    LimitTable.MACHINE_FIELD, needsQualifiedName && !machineId.isEmpty() ? qualifiedName : device);
         }
         boolean needsName = sources.hasSeveralOrigins()
                 || (MachineId.isReading(input.metadata()) && !sources.isOnlyOrigin(machineId))
@@ -276,7 +297,11 @@ final class LimitRule extends AlarmRule {
      * that they survive the row's removal.
      */
     Kanban buildAlarmKanban(
-            Map<String, @Nullable Object> reading, Limit limit, @Nullable Object value, String raisedSide, String sender) {
+            Map<String, @Nullable Object> reading,
+            Limit limit,
+            @Nullable Object value,
+            String raisedSide,
+            String sender) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         for (String path : List.of(series.by(), series.time())) {
             if (!path.isEmpty() && Metadata.has(reading, path)) {

@@ -84,7 +84,8 @@ public final class LimitTable {
 
     /** Returns the cached limits of a machine. Machines that the file does not name share one entry. */
     Rows rowsOf(String machine) {
-        List<String> namesInFile = namesOf(machine).filter(byMachine::containsKey).toList();
+        List<String> namesInFile =
+                namesOf(machine).filter(byMachine::containsKey).toList();
         return rowsCache.computeIfAbsent(namesInFile, _ -> {
             List<Limit> limits = limitsOf(machine);
             // Hash only strings: the result is stored, and an enum's hash code differs from run to run.

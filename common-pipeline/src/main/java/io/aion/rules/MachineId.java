@@ -63,8 +63,8 @@ public final class MachineId {
 
     /** Sets {@code machine.name} in a reading that lacks it. */
     static RuleInput withName(RuleInput input) {
-        boolean isIdentifiable =
-                isReading(input.metadata()) || !Origin.deviceName(input.metadata()).isEmpty();
+        boolean isIdentifiable = isReading(input.metadata())
+                || !Origin.deviceName(input.metadata()).isEmpty();
         return isIdentifiable ? withName(input, ofMachineOrDevice(input.metadata(), input.sender())) : input;
     }
 
@@ -78,7 +78,8 @@ public final class MachineId {
     /** Sets {@code machine.source} in an unnamed reading, since the next rule will see a different sender. */
     static RuleInput withSource(RuleInput input) {
         Map<String, @Nullable Object> info = machineInfo(input.metadata());
-        boolean lacksSource = !info.isEmpty() && !info.containsKey("name") && !Metadata.has(input.metadata(), SOURCE_FIELD);
+        boolean lacksSource =
+                !info.isEmpty() && !info.containsKey("name") && !Metadata.has(input.metadata(), SOURCE_FIELD);
         return lacksSource && !input.sender().isEmpty() && isReading(input.metadata())
                 ? input.with(SOURCE_FIELD, input.sender())
                 : input;

@@ -78,9 +78,12 @@ final class MixingDetector {
      */
     private Origin groupOrigin(String by, Map<String, @Nullable Object> metadata) {
         boolean byIdentifiesOrigin = by.startsWith("mqtt.") || by.startsWith("machine.") || by.equals("camera");
-        boolean usesByValue = !by.isEmpty() && (byIdentifiesOrigin || (sources.hasSeveralOrigins() && metadata.containsKey("window")));
+        boolean usesByValue = !by.isEmpty()
+                && (byIdentifiesOrigin || (sources.hasSeveralOrigins() && metadata.containsKey("window")));
         return new Origin(
-                usesByValue ? TagValues.groupName(metadata, by, "") : by.isEmpty() ? "" : MachineId.ofMachineOrDevice(metadata, ""),
+                usesByValue
+                        ? TagValues.groupName(metadata, by, "")
+                        : by.isEmpty() ? "" : MachineId.ofMachineOrDevice(metadata, ""),
                 "",
                 "");
     }

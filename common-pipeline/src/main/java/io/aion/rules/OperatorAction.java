@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param shelveMillis how long to shelve (suppress) the alarm
  * @param reason the reason for shelving
  */
-public record OperatorAction(Kind kind, Map<String, Object> by, String since, String user, long shelveMillis, String reason) {
+public record OperatorAction(
+        Kind kind, Map<String, Object> by, String since, String user, long shelveMillis, String reason) {
 
     /**
      * The maximum time for which an alarm may be shelved (suppressed). An alarm that needs longer should be corrected
@@ -47,7 +48,9 @@ public record OperatorAction(Kind kind, Map<String, Object> by, String since, St
 
         /** Returns the kind with the given lower-case name. */
         public static Optional<Kind> of(String lowerCaseName) {
-            return Stream.of(values()).filter(kind -> kind.lowerCaseName().equals(lowerCaseName)).findFirst();
+            return Stream.of(values())
+                    .filter(kind -> kind.lowerCaseName().equals(lowerCaseName))
+                    .findFirst();
         }
 
         private String lowerCaseName() {
@@ -64,7 +67,16 @@ public record OperatorAction(Kind kind, Map<String, Object> by, String since, St
                 Metadata.nest(by),
                 METADATA_FIELD,
                 new TreeMap<>(Map.of(
-                        "action", kind.lowerCaseName(), "since", since, "user", user, "millis", shelveMillis, "reason", reason))));
+                        "action",
+                        kind.lowerCaseName(),
+                        "since",
+                        since,
+                        "user",
+                        user,
+                        "millis",
+                        shelveMillis,
+                        "reason",
+                        reason))));
     }
 
     /**
@@ -72,12 +84,14 @@ public record OperatorAction(Kind kind, Map<String, Object> by, String since, St
      * counts as an action, because its fields may come from anyone on the network.
      */
     static Optional<OperatorAction> of(RuleInput input, SeriesGrouping series) {
-        Map<String, @Nullable Object> fields = Metadata.asObject(input.metadata().get(METADATA_FIELD));
+        Map<String, @Nullable Object> fields =
+                Metadata.asObject(input.metadata().get(METADATA_FIELD));
         if (fields.isEmpty() || !input.sender().isEmpty()) {
             return Optional.empty();
         }
         Kind kind = Kind.of(readText(fields, "action"))
-                .orElseThrow(() -> new RuleRefusalException(METADATA_FIELD + ".action is not seen, shelve, unshelve or forget"));
+                .orElseThrow(() ->
+                        new RuleRefusalException(METADATA_FIELD + ".action is not seen, shelve, unshelve or forget"));
         long shelveMillis = Math.clamp(Metadata.getLong(fields, "millis", 0), 0, MAX_SHELVE_DURATION.toMillis());
         return Optional.of(new OperatorAction(
                 kind,

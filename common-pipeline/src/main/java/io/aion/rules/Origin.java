@@ -97,7 +97,8 @@ public record Origin(String machine, String camera, String topic) {
         // "levels" maps each level's name to its value, in no particular order. Find the position of each value in the
         // topic; a value that occurs twice takes its last position the second time. The output of a window rule has no
         // topic, and then no level counts as the last.
-        List<String> topicLevels = List.of(Objects.toString(mqtt.get("topic"), "").split("/", -1));
+        List<String> topicLevels =
+                List.of(Objects.toString(mqtt.get("topic"), "").split("/", -1));
         List<String> deviceParts = new ArrayList<>();
         new TreeMap<>(Metadata.asObject(mqtt.get("levels"))).forEach((level, value) -> {
             String text = String.valueOf(value);

@@ -16,7 +16,11 @@ import java.util.Optional;
  * @param sources describes the microservices and machines from which the rule's input originates
  */
 public record RuleContext(
-        Optional<ZoneId> timeZone, boolean triggersQuery, LimitTable limits, ArrivalOrder arrivalOrder, RuleSources sources) {
+        Optional<ZoneId> timeZone,
+        boolean triggersQuery,
+        LimitTable limits,
+        ArrivalOrder arrivalOrder,
+        RuleSources sources) {
 
     /** The context of a rule outside any pipeline. */
     public static final RuleContext NONE =

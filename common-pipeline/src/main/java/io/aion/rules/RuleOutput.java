@@ -16,7 +16,8 @@ public record RuleOutput(Kanban kanban, long time) {
     /** Creates an output that refers to the same files as the given kanban. */
     static RuleOutput of(Kanban fileSource, String key, Map<String, @Nullable Object> metadata, long time) {
         // The times, the device and the instance number stay empty. The argument true is priorSuccess.
-        return new RuleOutput(new Kanban("", "", "", key, 0, true, fileSource.dataPath(), fileSource.fileList(), metadata), time);
+        return new RuleOutput(
+                new Kanban("", "", "", key, 0, true, fileSource.dataPath(), fileSource.fileList(), metadata), time);
     }
 
     /** Returns the connection key, which is never empty. */

@@ -78,7 +78,8 @@ final class RuleSettings {
         Optional<Expression> result = parse(text -> new Expression(String.join(".", path), text), path);
         result.ifPresent(expression -> expression
                 .warnings()
-                .forEach(finding -> warnings.add(namedProblem(finding.offset(), finding.message(), finding.hint(), path))));
+                .forEach(finding ->
+                        warnings.add(namedProblem(finding.offset(), finding.message(), finding.hint(), path))));
         return result;
     }
 

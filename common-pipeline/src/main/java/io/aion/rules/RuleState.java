@@ -209,9 +209,11 @@ public final class RuleState {
             totalBytes -= Metadata.estimateSize(oldEntry.value());
             timers.remove(new EntryTimer(wakeTime(oldEntry), name));
             WindowEntry.forEachEnd(
-                    oldEntry.value(), end -> windowCountByEnd.computeIfPresent(end, (_, count) -> count == 1 ? null : count - 1));
+                    oldEntry.value(),
+                    end -> windowCountByEnd.computeIfPresent(end, (_, count) -> count == 1 ? null : count - 1));
             WindowEntry.lagSeconds(oldEntry)
-                    .ifPresent(lag -> seriesCountByLag.computeIfPresent(lag, (_, count) -> count == 1 ? null : count - 1));
+                    .ifPresent(
+                            lag -> seriesCountByLag.computeIfPresent(lag, (_, count) -> count == 1 ? null : count - 1));
             evictableNames.remove(name);
         }
     }

@@ -104,16 +104,21 @@ final class ScheduleRule implements Rule {
         if (!SourceClock.isUnset(scheduledTime) && timeBeforeJump - scheduledTime > MAX_SETBACK_MILLIS) {
             stored.remove(BEFORE_JUMP_KEY);
         }
-        Map<String, @Nullable Object> metadata = Metadata.with(Map.of(), "schedule.time", RuleTimeFormat.format(scheduledTime));
+        Map<String, @Nullable Object> metadata =
+                Metadata.with(Map.of(), "schedule.time", RuleTimeFormat.format(scheduledTime));
         metadata = Metadata.with(metadata, "schedule.previous", RuleTimeFormat.format(periodStart));
         return stepWithTimer(
-                List.of(RuleOutput.of(Kanban.empty(), Kanban.DEFAULT_KEY, metadata, scheduledTime)), stored, cron.next(scheduledTime, zone));
+                List.of(RuleOutput.of(Kanban.empty(), Kanban.DEFAULT_KEY, metadata, scheduledTime)),
+                stored,
+                cron.next(scheduledTime, zone));
     }
 
     private Step stepWithTimer(List<RuleOutput> outputs, Map<String, @Nullable Object> stored, long nextScheduled) {
         return new Step(
                 outputs,
-                Map.of(ENTRY_NAME, new StateEntry(Metadata.with(stored, "cron", signature), nextScheduled + delayMillis, false)),
+                Map.of(
+                        ENTRY_NAME,
+                        new StateEntry(Metadata.with(stored, "cron", signature), nextScheduled + delayMillis, false)),
                 Set.of());
     }
 

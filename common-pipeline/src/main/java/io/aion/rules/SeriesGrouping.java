@@ -103,7 +103,9 @@ record SeriesGrouping(String by, String time, Optional<ZoneId> zone) {
         // The remaining values are booleans, which start with a letter, and numbers.
         return Map.of(
                 by,
-                Character.isLetter(value.charAt(0)) ? Boolean.valueOf(value) : Decimals.toNumber(new BigDecimal(value)));
+                Character.isLetter(value.charAt(0))
+                        ? Boolean.valueOf(value)
+                        : Decimals.toNumber(new BigDecimal(value)));
     }
 
     /**
@@ -139,7 +141,8 @@ record SeriesGrouping(String by, String time, Optional<ZoneId> zone) {
             if (zone.isEmpty() || !WITHOUT_OFFSET.matcher(text).matches()) {
                 return OffsetDateTime.parse(text).toInstant().toEpochMilli();
             }
-            ZonedDateTime localTime = LocalDateTime.parse(text, LOCAL_TIME_FORMAT).atZone(zone.get());
+            ZonedDateTime localTime =
+                    LocalDateTime.parse(text, LOCAL_TIME_FORMAT).atZone(zone.get());
             long firstOccurrence = localTime.toInstant().toEpochMilli();
             // When daylight saving time ends, a local time occurs twice. Choose the second occurrence if the series has
             // clearly passed the first.

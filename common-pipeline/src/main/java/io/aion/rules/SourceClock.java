@@ -23,7 +23,8 @@ final class SourceClock {
     static final long MAX_REORDER_MILLIS = 1_000;
 
     /** Times before 2002 come from an unset clock. A clock without a battery starts in 1970, 1980, 2000 or 2001. */
-    private static final long MIN_VALID_TIME = Instant.parse("2002-01-01T00:00:00Z").toEpochMilli();
+    private static final long MIN_VALID_TIME =
+            Instant.parse("2002-01-01T00:00:00Z").toEpochMilli();
     /**
      * How far ahead a time must be to count as lying in the future. A wrong time zone causes an error of at least half
      * an hour.
@@ -56,7 +57,9 @@ final class SourceClock {
             return false;
         }
         newState.put("ahead", true);
-        return !previousState.containsKey("ahead") && latestEventTime != Long.MIN_VALUE && eventTime - FUTURE_THRESHOLD_MILLIS > latestEventTime;
+        return !previousState.containsKey("ahead")
+                && latestEventTime != Long.MIN_VALUE
+                && eventTime - FUTURE_THRESHOLD_MILLIS > latestEventTime;
     }
 
     /**

@@ -63,7 +63,9 @@ public record TagPath(String tag, String field, @Nullable TagPath word, int bit,
             // the slower search for a boolean.
             boolean holdsWords = list.isEmpty() || list.getFirst() instanceof Number;
             int bitsPerElement = !holdsWords && (list.contains(true) || list.contains(false)) ? 1 : WORD_BITS;
-            return bit / bitsPerElement < list.size() ? bitOf(list.get(bit / bitsPerElement), bit % bitsPerElement, WORD_BITS) : NO_SUCH_BIT;
+            return bit / bitsPerElement < list.size()
+                    ? bitOf(list.get(bit / bitsPerElement), bit % bitsPerElement, WORD_BITS)
+                    : NO_SUCH_BIT;
         }
         return bitOf(wordContent, bit, Long.SIZE);
     }
@@ -85,7 +87,8 @@ public record TagPath(String tag, String field, @Nullable TagPath word, int bit,
         }
         long bits = number.longValue();
         // A double represents integers exactly only up to 2^53.
-        boolean isExactInteger = !(number instanceof Double doubleValue) || (doubleValue == bits && Math.abs(doubleValue) <= 0x1p53);
+        boolean isExactInteger =
+                !(number instanceof Double doubleValue) || (doubleValue == bits && Math.abs(doubleValue) <= 0x1p53);
         boolean fitsWidth = width == Long.SIZE || Math.abs(bits) >> width == 0;
         return isExactInteger && fitsWidth && bit < width ? (Object) ((bits >> bit & 1) == 1) : NO_SUCH_BIT;
     }

@@ -118,7 +118,9 @@ public final class TagValues {
             return Metadata.toText(value);
         }
         String machine = MachineId.ofMachineOrDevice(metadata, sender);
-        return by.equals(LimitTable.MACHINE_FIELD) ? machine : by.equals(MachineId.UNIT_FIELD) ? MachineId.unitOf(machine) : "";
+        return by.equals(LimitTable.MACHINE_FIELD)
+                ? machine
+                : by.equals(MachineId.UNIT_FIELD) ? MachineId.unitOf(machine) : "";
     }
 
     /** Returns a limit for each plain comparison in a condition such as {@code bar > 180 or bar < 20}. */
@@ -130,7 +132,13 @@ public final class TagValues {
                     BigDecimal limit = new BigDecimal(match.group(3));
                     boolean isUpperLimit = match.group(2).equals(">");
                     return Limit.of(
-                            match.group(1), isUpperLimit ? null : limit, isUpperLimit ? limit : null, BigDecimal.ZERO, 0, "", "");
+                            match.group(1),
+                            isUpperLimit ? null : limit,
+                            isUpperLimit ? limit : null,
+                            BigDecimal.ZERO,
+                            0,
+                            "",
+                            "");
                 })
                 .toList();
     }

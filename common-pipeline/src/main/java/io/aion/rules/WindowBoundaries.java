@@ -42,7 +42,8 @@ sealed interface WindowBoundaries {
          * The start of the nine days over which window lengths are sampled. In these days, daylight saving time ends in
          * Europe and North America, which produces the longest windows.
          */
-        private static final long SAMPLE_START = Instant.parse("2026-10-24T00:00:00Z").toEpochMilli();
+        private static final long SAMPLE_START =
+                Instant.parse("2026-10-24T00:00:00Z").toEpochMilli();
 
         @Override
         public long start(long time) {
@@ -58,7 +59,9 @@ sealed interface WindowBoundaries {
         public LongSummaryStatistics lengthStatistics() {
             // Advance by at least an hour, so that short windows do not cause thousands of samples.
             return LongStream.iterate(
-                            SAMPLE_START, time -> time < SAMPLE_START + 9 * 24 * HOUR_MILLIS, time -> Math.max(end(time), time + HOUR_MILLIS))
+                            SAMPLE_START,
+                            time -> time < SAMPLE_START + 9 * 24 * HOUR_MILLIS,
+                            time -> Math.max(end(time), time + HOUR_MILLIS))
                     .map(time -> end(time) - start(time))
                     .summaryStatistics();
         }

@@ -84,7 +84,8 @@ final class WindowEntry {
         Metadata.asObject(stored.get("open")).forEach((key, tallies) -> {
             long start = Long.parseLong(key);
             Window window = new Window(start, storedEnd(stored, key), new HashMap<>());
-            Metadata.asObject(tallies).forEach((field, tally) -> window.tallies().put(field, new FieldTally(tally)));
+            Metadata.asObject(tallies)
+                    .forEach((field, tally) -> window.tallies().put(field, new FieldTally(tally)));
             openWindows.put(start, window);
         });
         latestEventTime = Metadata.getLong(stored, "latest", Long.MIN_VALUE);
@@ -93,7 +94,10 @@ final class WindowEntry {
         closedFrom = Metadata.getLong(stored, "closedFrom", Long.MIN_VALUE);
         heldUntil = Metadata.getLong(stored, "heldUntil", latestEventTime);
         maxGapMillis = Metadata.getLong(stored, "maxGap", 0);
-        wakeAt = Metadata.getLong(stored, "wakeAt", openWindows.isEmpty() ? StateEntry.NEVER : firstWindow().end() + waitMillis);
+        wakeAt = Metadata.getLong(
+                stored,
+                "wakeAt",
+                openWindows.isEmpty() ? StateEntry.NEVER : firstWindow().end() + waitMillis);
     }
 
     /** Passes the end of each open window in a stored entry to the action. Entries of other rules have none. */
@@ -114,7 +118,9 @@ final class WindowEntry {
     /** Returns the end of a stored window. Only windows that differ from the common length store their own end. */
     private static long storedEnd(Map<String, @Nullable Object> stored, String startKey) {
         return Metadata.getLong(
-                Metadata.asObject(stored.get("ends")), startKey, Long.parseLong(startKey) + Metadata.getLong(stored, "length"));
+                Metadata.asObject(stored.get("ends")),
+                startKey,
+                Long.parseLong(startKey) + Metadata.getLong(stored, "length"));
     }
 
     /** Returns the oldest open window, which must exist. */
@@ -136,8 +142,9 @@ final class WindowEntry {
 
     /** Returns the window that contains the time, opening it if necessary. */
     Window getOrOpenWindow(long time, WindowBoundaries boundaries) {
-        return windowAt(time).orElseGet(() ->
-                openWindows.computeIfAbsent(boundaries.start(time), start -> new Window(start, boundaries.end(time), new HashMap<>())));
+        return windowAt(time)
+                .orElseGet(() -> openWindows.computeIfAbsent(
+                        boundaries.start(time), start -> new Window(start, boundaries.end(time), new HashMap<>())));
     }
 
     /** Adds a kanban's fields to the window that contains its event time. */
@@ -156,9 +163,11 @@ final class WindowEntry {
             heldValues.clear();
         }
         settings.functionsByField.forEach((field, functions) -> {
-            Object value =
-                    PartialReadings.isUnchanged(metadata, field) ? previousValues.get(field) : Metadata.get(metadata, field);
-            Object fault = faults.getOrDefault(field, value == null ? faults.get(PartialReadings.rootField(field)) : null);
+            Object value = PartialReadings.isUnchanged(metadata, field)
+                    ? previousValues.get(field)
+                    : Metadata.get(metadata, field);
+            Object fault =
+                    faults.getOrDefault(field, value == null ? faults.get(PartialReadings.rootField(field)) : null);
             if (fault != null) {
                 window.tally(field).recordFault(fault, value != null);
             }
@@ -237,7 +246,10 @@ final class WindowEntry {
 
     /** Removes the individual values that the erasure covers. */
     void erase(ErasureFilter erasure) {
-        heldValues.keySet().removeIf(field -> erasure.matches(Metadata.with(Map.of(), field, heldValues.get(field)), latestEventTime));
+        heldValues
+                .keySet()
+                .removeIf(field ->
+                        erasure.matches(Metadata.with(Map.of(), field, heldValues.get(field)), latestEventTime));
         for (Window window : openWindows.values()) {
             window.tallies()
                     .forEach((field, tally) -> tally.erase(
@@ -246,7 +258,8 @@ final class WindowEntry {
     }
 
     Map<String, @Nullable Object> toStoredValue() {
-        long commonLength = openWindows.isEmpty() ? 0 : firstWindow().end() - firstWindow().start();
+        long commonLength =
+                openWindows.isEmpty() ? 0 : firstWindow().end() - firstWindow().start();
         Map<String, Object> talliesByStart = new HashMap<>();
         Map<String, Object> irregularEnds = new HashMap<>();
         openWindows.forEach((start, window) -> {
@@ -285,7 +298,8 @@ final class WindowEntry {
         long elapsedMillis = Math.max(0, latestEventTime - Metadata.getLong(counterTimes, field, latestEventTime));
         counterTimes.put(field, latestEventTime);
         if (counterValues.put(field, value) instanceof Number previous) {
-            CounterIncrease.Change change = CounterIncrease.next(previous, Metadata.asObject(counterStates.get(field)), value, elapsedMillis, bitWidth);
+            CounterIncrease.Change change = CounterIncrease.next(
+                    previous, Metadata.asObject(counterStates.get(field)), value, elapsedMillis, bitWidth);
             tally.addIncrease(change, elapsedMillis);
             counterValues.put(field, change.baseline());
             counterStates.put(field, change.state());

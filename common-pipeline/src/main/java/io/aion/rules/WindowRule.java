@@ -77,7 +77,8 @@ final class WindowRule implements Rule {
             return state.planRewrite(
                     (_, entry) -> action.get().forgets(Metadata.asObject(entry.get("by"))) ? Map.of() : entry);
         }
-        return addToSeries(state, settings.entryPrefix + series.entryName(series.groupIn(input.metadata())), input, now);
+        return addToSeries(
+                state, settings.entryPrefix + series.entryName(series.groupIn(input.metadata())), input, now);
     }
 
     @Override
@@ -112,7 +113,9 @@ final class WindowRule implements Rule {
             }
             windows.erase(erasure);
             // If nothing was erased, return the stored entry itself, so that it is not rewritten.
-            return windows.toStoredValue().equals(new WindowEntry(entry, settings.waitMillis).toStoredValue()) ? entry : windows.toStoredValue();
+            return windows.toStoredValue().equals(new WindowEntry(entry, settings.waitMillis).toStoredValue())
+                    ? entry
+                    : windows.toStoredValue();
         });
     }
 
@@ -145,7 +148,8 @@ final class WindowRule implements Rule {
         } else if (isLate) {
             throw new RuleRefusalException(
                     "it is late: its time is " + RuleTimeFormat.format(time) + ", and the windows until "
-                            + RuleTimeFormat.format(windows.closedUntil) + " are closed. A longer 'wait' keeps them open",
+                            + RuleTimeFormat.format(windows.closedUntil)
+                            + " are closed. A longer 'wait' keeps them open",
                     state.planUpdate(entryName, SourceClock.KEY, clock.stateToStore()));
         }
         windows.group = new HashMap<>(series.groupIn(input.metadata()));
@@ -154,7 +158,9 @@ final class WindowRule implements Rule {
         // by unit (one of a connector's devices), or if its only machine has no name.
         if (machineInfo.get("source") instanceof String source
                 && (series.by().equals(MachineId.UNIT_FIELD)
-                        || !(settings.sources.hasSeveralOrigins() || machineInfo.containsKey("name") || machineInfo.containsKey("unit")))) {
+                        || !(settings.sources.hasSeveralOrigins()
+                                || machineInfo.containsKey("name")
+                                || machineInfo.containsKey("unit")))) {
             windows.group.put(MachineId.SOURCE_FIELD, source);
         }
         windows.clockState = clock.stateToStore();
@@ -166,18 +172,23 @@ final class WindowRule implements Rule {
             // clear those values. They would otherwise stay in use, even for a tag that is no longer read.
             boolean hasHeldValues = PartialReadings.usesDeadband(input.metadata())
                     && !state.value(entryName).isEmpty();
-            throw hasHeldValues ? new RuleRefusalException(e.reason(), state.planUpdate(entryName, "held", Map.of())) : e;
+            throw hasHeldValues
+                    ? new RuleRefusalException(e.reason(), state.planUpdate(entryName, "held", Map.of()))
+                    : e;
         }
         // Watch for values of different machines being mixed. This applies only without 'by', so the series needs no
         // name.
         settings.mixingDetector.record("", settings.aggregatedFields, input);
         // Held values expire after the sender's maximum gap; 0 means never. This applies only to real readings, which
         // have machine.time, because a test may send one kanban for a whole hour.
-        windows.maxGapMillis = machineInfo.containsKey("time") ? settings.sources.maxGapMillisBySender().getOrDefault(input.sender(), 0L) : 0;
+        windows.maxGapMillis = machineInfo.containsKey("time")
+                ? settings.sources.maxGapMillisBySender().getOrDefault(input.sender(), 0L)
+                : 0;
         // The kanban may have opened a window that is already over.
         step.advance(windows.latestEventTime);
         step.recheckNow();
-        return state.withEvictions(new Step(step.outputs, Map.of(entryName, step.toStateEntry(windows.latestEventTime, now)), Set.of()));
+        return state.withEvictions(
+                new Step(step.outputs, Map.of(entryName, step.toStateEntry(windows.latestEventTime, now)), Set.of()));
     }
 
     /**
@@ -189,7 +200,9 @@ final class WindowRule implements Rule {
      */
     private long handleSetBack(WindowStep step, long time, long dueInMillis) {
         WindowEntry windows = step.windows;
-        if (SourceClock.isUnset(time) && !SourceClock.isUnset(windows.latestEventTime) && !windows.openWindows.isEmpty()) {
+        if (SourceClock.isUnset(time)
+                && !SourceClock.isUnset(windows.latestEventTime)
+                && !windows.openWindows.isEmpty()) {
             // The source has lost its time, as after a power cut. Continue at the time that the series' timer has
             // reached.
             long continuedTime = Math.max(windows.latestEventTime, windows.wakeAt - dueInMillis);

@@ -67,12 +67,16 @@ final class WindowSettings {
         zone = settings.context.zone();
         long lengthMillis = settings.millis("every", Long.MAX_VALUE);
         Optional<Cron> cron = settings.parse(Cron::new, "cron");
-        boundaries = cron.isPresent() ? new WindowBoundaries.CronBased(cron.get(), zone) : new WindowBoundaries.FixedLength(lengthMillis);
+        boundaries = cron.isPresent()
+                ? new WindowBoundaries.CronBased(cron.get(), zone)
+                : new WindowBoundaries.FixedLength(lengthMillis);
         entryPrefix = (cron.isPresent() ? settings.text("cron") + " " + zone : lengthMillis) + "\n";
         waitMillis = settings.millis("wait", SourceClock.MAX_REORDER_MILLIS);
         interimIntervalMillis = settings.millis(INTERIM_KEY, 0);
         emitsEmptyWindows = Boolean.parseBoolean(settings.text("empty"));
-        includesDay = cron.isPresent() || interimIntervalMillis > 0 || settings.context.timeZone().isPresent();
+        includesDay = cron.isPresent()
+                || interimIntervalMillis > 0
+                || settings.context.timeZone().isPresent();
         counterBitsByField = settings.getObject("counterBits");
         readFields(settings);
         aggregatedFields = functionsByField.keySet().stream()
@@ -119,7 +123,9 @@ final class WindowSettings {
         if (settings.has(INTERIM_KEY) && (interimIntervalMillis < 1_000 || interimIntervalMillis >= lengthMillis)) {
             settings.addError("'soFar' must be at least 1s, and shorter than a window", "as in: 10s", INTERIM_KEY);
         }
-        if (settings.has("every") && lengthMillis > 60 * MINUTE_MILLIS && !zone.normalized().equals(ZoneOffset.UTC)) {
+        if (settings.has("every")
+                && lengthMillis > 60 * MINUTE_MILLIS
+                && !zone.normalized().equals(ZoneOffset.UTC)) {
             settings.addWarning(
                     "counts from midnight in UTC, not in " + zone,
                     "for local days or shifts, write cron: \"0 0 * * *\" or the like",

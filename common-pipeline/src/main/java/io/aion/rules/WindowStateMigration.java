@@ -74,7 +74,8 @@ final class WindowStateMigration {
             oldEntry.addHeldTimeUntil(reachedTime, settings);
             // The first line of a name is the window length, and the rest identifies the series.
             String successorName = settings.entryPrefix + name.substring(name.indexOf('\n') + 1);
-            boolean successorExists = writtenEntries.containsKey(successorName) || state.entries().containsKey(successorName);
+            boolean successorExists =
+                    writtenEntries.containsKey(successorName) || state.entries().containsKey(successorName);
             if (settings.isCurrent(successorName) && (oldEntry.hasLastValues() || !successorExists)) {
                 copyToSuccessor(oldEntry, successorName, reachedTime, reachedClockTime(name));
             }
@@ -97,11 +98,15 @@ final class WindowStateMigration {
         }
         // If the length was changed back, the successor may have closed windows that end after the old entry's last
         // window. Append windows to the old entry, so that the time in between is counted.
-        while (settings.emitsEmptyWindows && !oldEntry.openWindows.isEmpty() && oldEntry.lastWindow().end() < successorEntry.closedUntil) {
+        while (settings.emitsEmptyWindows
+                && !oldEntry.openWindows.isEmpty()
+                && oldEntry.lastWindow().end() < successorEntry.closedUntil) {
             WindowEntry.Window lastWindow = oldEntry.lastWindow();
             // The new window starts where the last one ends, and has the same length.
             oldEntry.openWindows.put(
-                    lastWindow.end(), new WindowEntry.Window(lastWindow.end(), 2 * lastWindow.end() - lastWindow.start(), new HashMap<>()));
+                    lastWindow.end(),
+                    new WindowEntry.Window(
+                            lastWindow.end(), 2 * lastWindow.end() - lastWindow.start(), new HashMap<>()));
         }
         oldEntry.addHeldTimeUntil(Math.max(reachedTime, successorEntry.closedUntil), settings);
         successorEntry.continueFrom(oldEntry);
@@ -113,7 +118,8 @@ final class WindowStateMigration {
         writeIfChanged(
                 successorName,
                 oldEntry.openWindows.isEmpty()
-                        ? step.toStateEntry(reachedEventTime(successorName, successorEntry), reachedClockTime(successorName))
+                        ? step.toStateEntry(
+                                reachedEventTime(successorName, successorEntry), reachedClockTime(successorName))
                         : step.toStateEntry(reachedTime, reachedAt));
     }
 
@@ -128,7 +134,9 @@ final class WindowStateMigration {
      * since kanban for that window may still be queued.
      */
     private long reachedEventTime(String name, WindowEntry windows) {
-        return windows.openWindows.isEmpty() ? windows.heldUntil : windows.wakeAt - Math.max(0, state.dueTime(name) - now);
+        return windows.openWindows.isEmpty()
+                ? windows.heldUntil
+                : windows.wakeAt - Math.max(0, state.dueTime(name) - now);
     }
 
     /** Returns when the series was at the event time {@link #reachedEventTime}, on the same clock as {@code now}. */

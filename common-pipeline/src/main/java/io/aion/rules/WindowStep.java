@@ -76,7 +76,8 @@ final class WindowStep {
 
     /** Returns whether a gap of this length would produce too many empty windows or interim results. */
     boolean isLongGap(long millis) {
-        return hasTooManyEmptyWindows(millis) || (interimIntervalMillis > 0 && millis / interimIntervalMillis > MAX_INTERIM_RESULTS);
+        return hasTooManyEmptyWindows(millis)
+                || (interimIntervalMillis > 0 && millis / interimIntervalMillis > MAX_INTERIM_RESULTS);
     }
 
     /** Emits everything that is due up to the given event time. */
@@ -92,7 +93,11 @@ final class WindowStep {
         }
         if (interimIntervalMillis > 0 && !windows.openWindows.isEmpty()) {
             // After a long gap, skip all but the newest interim results.
-            windows.addHeldTimeUntil(Math.min(time - MAX_INTERIM_RESULTS * interimIntervalMillis, windows.lastWindow().end()), settings);
+            windows.addHeldTimeUntil(
+                    Math.min(
+                            time - MAX_INTERIM_RESULTS * interimIntervalMillis,
+                            windows.lastWindow().end()),
+                    settings);
         }
         while (Math.min(nextCloseTime(), nextInterimTime()) <= time) {
             // Handle the earlier event: the close of the first window, or the next interim result.
@@ -103,7 +108,9 @@ final class WindowStep {
                 closeFirstWindow();
             } else {
                 windows.addHeldTimeUntil(interimTime, settings);
-                windows.windowAt(interimTime).filter(window -> window.start() < interimTime).ifPresent(window -> emit(window, interimTime));
+                windows.windowAt(interimTime)
+                        .filter(window -> window.start() < interimTime)
+                        .ifPresent(window -> emit(window, interimTime));
             }
         }
     }
@@ -150,12 +157,14 @@ final class WindowStep {
             return new StateEntry(windows.toStoredValue(), StateEntry.NEVER, true);
         }
         windows.wakeAt = Math.min(
-                Math.min(nextCloseTime(), nextInterimTime()), emitsEmptyWindows ? windows.lastWindow().end() : StateEntry.NEVER);
+                Math.min(nextCloseTime(), nextInterimTime()),
+                emitsEmptyWindows ? windows.lastWindow().end() : StateEntry.NEVER);
         return new StateEntry(windows.toStoredValue(), now + windows.wakeAt - reachedEventTime, false);
     }
 
     private boolean hasTooManyEmptyWindows(long millis) {
-        return emitsEmptyWindows && millis / (windows.lastWindow().end() - windows.lastWindow().start()) > MAX_EMPTY_WINDOWS;
+        return emitsEmptyWindows
+                && millis / (windows.lastWindow().end() - windows.lastWindow().start()) > MAX_EMPTY_WINDOWS;
     }
 
     private long nextCloseTime() {
@@ -232,6 +241,9 @@ final class WindowStep {
             }
         });
         outputs.add(RuleOutput.of(
-                Kanban.empty(), isInterim ? WindowSettings.INTERIM_KEY : Kanban.DEFAULT_KEY, Metadata.nest(fields), until - 1));
+                Kanban.empty(),
+                isInterim ? WindowSettings.INTERIM_KEY : Kanban.DEFAULT_KEY,
+                Metadata.nest(fields),
+                until - 1));
     }
 }

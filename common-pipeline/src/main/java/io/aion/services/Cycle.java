@@ -34,7 +34,9 @@ public record Cycle(long micros, double goal) {
             default -> 3_600_000_000L;
         };
         return new Cycle(
-                new BigDecimal(amount).multiply(BigDecimal.valueOf(microsPerUnit)).longValue(),
+                new BigDecimal(amount)
+                        .multiply(BigDecimal.valueOf(microsPerUnit))
+                        .longValue(),
                 Double.parseDouble(goal.replace("%", "")));
     }
 

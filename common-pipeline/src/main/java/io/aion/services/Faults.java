@@ -84,7 +84,12 @@ public final class Faults {
         if (count > MAX_PER_SEVERITY) {
             Fault last = result.getLast();
             result.add(new Fault(
-                    severity, fileName, last.line(), last.column(), "and " + (count - MAX_PER_SEVERITY) + " more " + pluralNoun, ""));
+                    severity,
+                    fileName,
+                    last.line(),
+                    last.column(),
+                    "and " + (count - MAX_PER_SEVERITY) + " more " + pluralNoun,
+                    ""));
         }
     }
 }

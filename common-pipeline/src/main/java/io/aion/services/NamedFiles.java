@@ -87,7 +87,11 @@ public final class NamedFiles {
                 .collect(Collectors.joining("/"));
         // Reject variables, wildcards, colons (as in URLs), control characters, and segments that start with a dot.
         boolean isPlainPath = normalized.matches("[^$*?:\\p{C}\\p{Zl}\\p{Zp}]+") && !("/" + normalized).contains("/.");
-        return isPlainPath && !path.startsWith("/") && !RESERVED_PATH.matcher(normalized).matches() ? Stream.of(normalized) : Stream.empty();
+        return isPlainPath
+                        && !path.startsWith("/")
+                        && !RESERVED_PATH.matcher(normalized).matches()
+                ? Stream.of(normalized)
+                : Stream.empty();
     }
 
     private static Stream<String> settingPaths(ReadyMade readyMade) {

@@ -31,7 +31,8 @@ public record NamedQueues(
     private static final String REPLY_QUEUE_VARIABLE = "RMQ_SESSION_CONTROL_QUEUE";
 
     /** Matches the variables that name the output queues of aion-core's SAP and data platform microservices. */
-    private static final String RMQ_OUTPUT_VARIABLES = "RMQ_QUEUE_TO(_.*)?|NESTJS_DATA_CONNECTION_REQUEST_CONTROL_MANAGER_CONSUME";
+    private static final String RMQ_OUTPUT_VARIABLES =
+            "RMQ_QUEUE_TO(_.*)?|NESTJS_DATA_CONNECTION_REQUEST_CONTROL_MANAGER_CONSUME";
 
     public NamedQueues {
         from = OrderedMaps.copy(from);

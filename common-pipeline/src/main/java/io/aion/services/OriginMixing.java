@@ -42,7 +42,8 @@ public record OriginMixing(ServicesFile file) {
             // Accept the user's choice, except for 'by: machine.unit' with several connectors, whose units may have the
             // same name.
             return Optional.of(LimitTable.MACHINE_FIELD)
-                    .filter(_ -> rule.setting("by").equals("machine.unit") && sources.size() > 1 && mayShareTags(sources));
+                    .filter(_ ->
+                            rule.setting("by").equals("machine.unit") && sources.size() > 1 && mayShareTags(sources));
         }
         // Maps each field that an upstream rule produces to that rule's 'by'.
         Map<String, String> groupingByField = graph.groupingByField(rule);
@@ -69,7 +70,9 @@ public record OriginMixing(ServicesFile file) {
             // Mixing needs more than one origin. Count the machines that list the field or, if none does, all origins
             // that might send it. An alarm is exempt, because it separates machines by itself.
             if (!isAlarm
-                    && (machinesWithField > 0 ? machinesWithField : deviceCount + (shouldCountMachines ? machineTags.size() : 0))
+                    && (machinesWithField > 0
+                                    ? machinesWithField
+                                    : deviceCount + (shouldCountMachines ? machineTags.size() : 0))
                             > 1) {
                 return Optional.of(LimitTable.MACHINE_FIELD);
             }
@@ -135,7 +138,8 @@ public record OriginMixing(ServicesFile file) {
         Map<String, Object> settings = SourceGraph.settings(connector);
         Map<?, ?> commonTags = SourceGraph.objectSetting(connector, "read");
         if (settings.get("units") instanceof List<?> units) {
-            return units.stream().map(unit -> ((Map<?, ?>) unit).get("read") instanceof Map<?, ?> unitTags ? unitTags : commonTags);
+            return units.stream()
+                    .map(unit -> ((Map<?, ?>) unit).get("read") instanceof Map<?, ?> unitTags ? unitTags : commonTags);
         }
         int count = settings.get("machines") instanceof String
                 ? 2
@@ -167,7 +171,9 @@ public record OriginMixing(ServicesFile file) {
             return levels.contains("+")
                     || levels.contains("#")
                     || !lastLevels.add(last)
-                    || (last.startsWith("{") && !Origin.identifiesTag(levelName(last)) && !Origin.identifiesDevice(levelName(last), true));
+                    || (last.startsWith("{")
+                            && !Origin.identifiesTag(levelName(last))
+                            && !Origin.identifiesDevice(levelName(last), true));
         });
     }
 

@@ -34,7 +34,8 @@ public final class ProgramFolders {
     private static final String SERVICES_DIR_PREFIX = "./";
 
     /** Matches a reference to {@code AION_SERVICES_DIR}. Its group is the path that follows. */
-    private static final Pattern SERVICES_DIR_REFERENCE = Pattern.compile("\\$\\(AION_SERVICES_DIR\\)/+([^\\s:;,'\"$]+)");
+    private static final Pattern SERVICES_DIR_REFERENCE =
+            Pattern.compile("\\$\\(AION_SERVICES_DIR\\)/+([^\\s:;,'\"$]+)");
 
     /**
      * Matches names without line breaks, because {@link ProgramPins} writes each name into a YAML comment. YAML has

@@ -40,7 +40,8 @@ public final class ProgramPins {
 
     /** Removes the pins and leaves all other bytes unchanged, even if they are not valid UTF-8. */
     public static byte[] strip(byte[] text) {
-        return HEADER_OR_PIN_LINE.matcher(new String(text, StandardCharsets.ISO_8859_1))
+        return HEADER_OR_PIN_LINE
+                .matcher(new String(text, StandardCharsets.ISO_8859_1))
                 .replaceAll("")
                 .getBytes(StandardCharsets.ISO_8859_1);
     }
@@ -52,7 +53,9 @@ public final class ProgramPins {
         }
         String withoutPins = new String(strip(text), StandardCharsets.UTF_8);
         String lineEnd = withoutPins.contains("\r\n") ? "\r\n" : "\n";
-        return (withoutPins + (withoutPins.endsWith("\n") ? "" : lineEnd) + format(pins).replace("\n", lineEnd))
+        return (withoutPins
+                        + (withoutPins.endsWith("\n") ? "" : lineEnd)
+                        + format(pins).replace("\n", lineEnd))
                 .getBytes(StandardCharsets.UTF_8);
     }
 

@@ -73,7 +73,8 @@ public final class Secrets {
 
     /** Masks URL credentials, secret query parameters and secret settings in a text. */
     public static String mask(String text) {
-        String withoutCredentials = text.contains("://") ? URL_CREDENTIALS.matcher(text).replaceAll("://" + MASK + "@") : text;
+        String withoutCredentials =
+                text.contains("://") ? URL_CREDENTIALS.matcher(text).replaceAll("://" + MASK + "@") : text;
         if (withoutCredentials.indexOf('=') < 0) {
             return withoutCredentials;
         }

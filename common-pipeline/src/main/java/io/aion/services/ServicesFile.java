@@ -115,7 +115,8 @@ public record ServicesFile(
     /** Returns the renamed microservices by each of their former names, most recent first. */
     public Map<String, Microservice> servicesByFormerName() {
         Map<String, Microservice> services = new LinkedHashMap<>();
-        renames.latestNames().forEach((former, name) -> microservice(name).ifPresent(service -> services.put(former, service)));
+        renames.latestNames()
+                .forEach((former, name) -> microservice(name).ifPresent(service -> services.put(former, service)));
         return services;
     }
 

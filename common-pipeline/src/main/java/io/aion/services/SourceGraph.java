@@ -42,7 +42,8 @@ public record SourceGraph(ServicesFile file) {
      * @param machinesInFile returns the names in a connector's {@code machines} file
      */
     public List<String> expectedMachines(Microservice rule, Function<Microservice, List<String>> machinesInFile) {
-        if (!hasManyOrigins(rule) || !LimitTable.MACHINE_FIELD.equals(settings(rule).getOrDefault("by", LimitTable.MACHINE_FIELD))) {
+        if (!hasManyOrigins(rule)
+                || !LimitTable.MACHINE_FIELD.equals(settings(rule).getOrDefault("by", LimitTable.MACHINE_FIELD))) {
             return List.of();
         }
         List<String> names = new ArrayList<>();
@@ -56,7 +57,8 @@ public record SourceGraph(ServicesFile file) {
             } else if (node.has(Trait.REACHES_MACHINE) && hasSetting(node, "read")) {
                 switch (settings(node).get("machines")) {
                     case null -> names.add(node.name());
-                    case Map<?, ?> inlineMachines -> inlineMachines.keySet().forEach(name -> names.add(name.toString()));
+                    case Map<?, ?> inlineMachines ->
+                        inlineMachines.keySet().forEach(name -> names.add(name.toString()));
                     default -> names.addAll(machinesInFile.apply(node));
                 }
             }
@@ -75,7 +77,8 @@ public record SourceGraph(ServicesFile file) {
      */
     public boolean feedsAlarm(Microservice service) {
         return file.microservices().values().stream()
-                .filter(node -> node.has(Trait.RAISES_ALARMS) && (hasSetting(node, "limits") || hasSetting(node, "for")))
+                .filter(node ->
+                        node.has(Trait.RAISES_ALARMS) && (hasSetting(node, "limits") || hasSetting(node, "for")))
                 .anyMatch(alarm -> upstream(alarm, Microservice::isRule).contains(service));
     }
 
@@ -86,7 +89,9 @@ public record SourceGraph(ServicesFile file) {
     public boolean losesMachineIdentity(Microservice sink) {
         List<Microservice> upstreamServices = upstream(sink, _ -> true);
         // The sender's name identifies the machine only if each connector reads a single machine.
-        String senderAlternatives = upstreamServices.stream().anyMatch(SourceGraph::readsSeveralMachines) ? "" : "|\\$sender|machine\\.source";
+        String senderAlternatives = upstreamServices.stream().anyMatch(SourceGraph::readsSeveralMachines)
+                ? ""
+                : "|\\$sender|machine\\.source";
         // Matches a setting that records the machine, such as {machine.name}, {machine} or {$metadata}.
         Pattern machineReference = Pattern.compile("machine(\\.name|\\.unit|\\??})|\\$metadata" + senderAlternatives);
         return OriginMixing.mayShareTags(origins(sink))
@@ -119,11 +124,15 @@ public record SourceGraph(ServicesFile file) {
             }
             List<Microservice> path = isOrigin(sender) ? new ArrayList<>() : upstream(sender, _ -> true);
             path.add(sender);
-            long[] intervals =
-                    path.stream().mapToLong(SourceGraph::maxIntervalMillis).sorted().toArray();
+            long[] intervals = path.stream()
+                    .mapToLong(SourceGraph::maxIntervalMillis)
+                    .sorted()
+                    .toArray();
             // An unknown interval (-1) sorts first. If all intervals are known, a machine counts as silent after twice
             // the longest interval plus the grace time.
-            if ((hasLimits || holdsValues) && intervals[0] >= 0 && senderOrigins.stream().noneMatch(Microservice::isRule)) {
+            if ((hasLimits || holdsValues)
+                    && intervals[0] >= 0
+                    && senderOrigins.stream().noneMatch(Microservice::isRule)) {
                 maxGapMillisBySender.put(sender.name(), 2 * intervals[intervals.length - 1] + GRACE_MILLIS);
             }
         }
@@ -131,7 +140,8 @@ public record SourceGraph(ServicesFile file) {
                 .filter(node -> !file.formerNames(node.name()).isEmpty())
                 .forEach(node -> formerNames.put(
                         node.name(), file.formerNames(node.name()).getFirst()));
-        return new RuleSources(hasManyOrigins(rule), groupingByField(rule), originBySender, formerNames, maxGapMillisBySender);
+        return new RuleSources(
+                hasManyOrigins(rule), groupingByField(rule), originBySender, formerNames, maxGapMillisBySender);
     }
 
     /**
@@ -140,7 +150,8 @@ public record SourceGraph(ServicesFile file) {
      */
     private boolean hasManyOrigins(Microservice service) {
         return origins(service).stream()
-                        .mapToInt(node -> readsSeveralMachines(node) ? 2 : OriginMixing.isKind(node, "camera") ? node.scale() : 1)
+                        .mapToInt(node ->
+                                readsSeveralMachines(node) ? 2 : OriginMixing.isKind(node, "camera") ? node.scale() : 1)
                         .sum()
                 > 1;
     }
@@ -162,13 +173,19 @@ public record SourceGraph(ServicesFile file) {
                         .keySet()
                         .forEach(field -> groupings.put(PartialReadings.rootField(field.toString()), by));
                 // A computed field, or an alarm's result, inherits the 'by' that all its input fields share.
-                Map<?, ?> computed = hasSetting(node, "when") ? Map.of("alarm", node.setting("when")) : objectSetting(node, "set");
+                Map<?, ?> computed =
+                        hasSetting(node, "when") ? Map.of("alarm", node.setting("when")) : objectSetting(node, "set");
                 computed.forEach((field, expression) -> {
                     List<String> inputFields = OriginMixing.fieldsReadBy(expression.toString());
                     if (groupings.keySet().containsAll(inputFields)
-                            && inputFields.stream().map(groupings::get).distinct().count() == 1) {
+                            && inputFields.stream()
+                                            .map(groupings::get)
+                                            .distinct()
+                                            .count()
+                                    == 1) {
                         groupings.putIfAbsent(
-                                PartialReadings.rootField(field.toString()), groupings.getOrDefault(inputFields.getFirst(), by));
+                                PartialReadings.rootField(field.toString()),
+                                groupings.getOrDefault(inputFields.getFirst(), by));
                     }
                 });
             }
@@ -221,7 +238,8 @@ public record SourceGraph(ServicesFile file) {
             // The fallbacks are the connectors' defaults. With 'onlyChanges', only a deadband guarantees periodic full
             // readings.
             long pollMillis = settings.get("every") instanceof Number millis ? millis.longValue() : 1_000;
-            long fullReadingMillis = 1_000 * (settings.get("fullEvery") instanceof Number seconds ? seconds.longValue() : 60);
+            long fullReadingMillis =
+                    1_000 * (settings.get("fullEvery") instanceof Number seconds ? seconds.longValue() : 60);
             return !Boolean.TRUE.equals(settings.get("onlyChanges"))
                     ? pollMillis
                     : hasSetting(service, "deadband") ? pollMillis + fullReadingMillis : -1;

@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
  * @param example a valid example, or empty
  * @param reasonFinder returns a more specific reason why a text does not match, or an empty string if it knows none
  */
-public record TextRule(Pattern pattern, int maxLength, String description, String example, Function<String, String> reasonFinder) {
+public record TextRule(
+        Pattern pattern, int maxLength, String description, String example, Function<String, String> reasonFinder) {
 
     /** Creates a rule without specific reasons. */
     public static TextRule of(String regex, int maxLength, String description, String example) {

@@ -66,7 +66,9 @@ class InstanceRoutesTest {
         Map<String, Device> devices = new LinkedHashMap<>();
         List.of("far", "me")
                 .forEach(name -> devices.put(
-                        name, new Device(name, "192.0.2.1", 22, "", "", "/aion", Device.DEFAULT_AION_PORT, 0, List.of(), "")));
+                        name,
+                        new Device(
+                                name, "192.0.2.1", 22, "", "", "/aion", Device.DEFAULT_AION_PORT, 0, List.of(), "")));
         assertThat(InstanceRoutes.of(new ServicesFile("me", false, devices, Map.of()))
                         .otherDevices())
                 .containsExactly("far");

@@ -147,7 +147,8 @@ class ExpressionTest {
         Expression times =
                 new Expression("x", "[$now('[H]'), $toMillis('2026-03-02T17:00:00'), $toMillis('17:00', '[H]:[m]')]");
 
-        assertThat(times.evaluateToJson(Map.of(), new ExpressionScope(RuleBench.ZERO, "", ZoneId.of("Asia/Tokyo"), new WorkBudget())))
+        assertThat(times.evaluateToJson(
+                        Map.of(), new ExpressionScope(RuleBench.ZERO, "", ZoneId.of("Asia/Tokyo"), new WorkBudget())))
                 .isEqualTo(List.of("17", RuleBench.ZERO, RuleBench.ZERO));
     }
 
@@ -194,7 +195,8 @@ class ExpressionTest {
 
     private static @Nullable Object value(String text) {
         return new Expression("x", text)
-                .evaluateToJson(KANBAN.metadata(), new ExpressionScope(RuleBench.ZERO, "m1", ZoneOffset.UTC, new WorkBudget()));
+                .evaluateToJson(
+                        KANBAN.metadata(), new ExpressionScope(RuleBench.ZERO, "m1", ZoneOffset.UTC, new WorkBudget()));
     }
 
     private static boolean holds(String text) {

@@ -59,7 +59,8 @@ class ScheduleRuleTest {
     private static List<String> times(String cron, String from) {
         Rule rule = RuleBench.rule("schedule: {cron: '" + cron + "', timeZone: Europe/Berlin}");
         RuleRunner run = new RuleRunner(rule, Map.of(), Instant.parse(from).toEpochMilli());
-        return Stream.generate(() -> run.advance(run.nextDueTime().orElseThrow()).getFirst())
+        return Stream.generate(
+                        () -> run.advance(run.nextDueTime().orElseThrow()).getFirst())
                 .limit(3)
                 .map(output -> Instant.ofEpochMilli(output.time()).toString())
                 .toList();

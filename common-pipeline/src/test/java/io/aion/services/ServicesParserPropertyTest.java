@@ -57,7 +57,8 @@ class ServicesParserPropertyTest {
                 assertThat(fault.message()).isNotEmpty();
             });
             parsed.file()
-                    .ifPresent(file -> assertThat(ServicesDiff.between(file, file)).isEmpty());
+                    .ifPresent(
+                            file -> assertThat(ServicesDiff.between(file, file)).isEmpty());
             return !errors;
         } catch (RuntimeException | AssertionError e) {
             throw new AssertionError(e + "\nThe file:\n" + text, e);

@@ -49,6 +49,7 @@ final class BatchingSocketFactory extends SocketFactory {
     private final long delayNanos;
     /** The number of callers that have disabled the delay and not yet enabled it again. */
     private final AtomicInteger disableCount = new AtomicInteger();
+
     private final AtomicLong pendingBytes = new AtomicLong();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition delayDisabled = lock.newCondition();
@@ -143,7 +144,8 @@ final class BatchingSocketFactory extends SocketFactory {
                 delay(BACKLOG_POLL_NANOS);
             }
             if (disableCount.get() == 0 && in.available() < length) {
-                long nanos = bytesSinceDelay < HIGH_TRAFFIC_BYTES ? delayNanos : Math.min(delayNanos, SHORT_DELAY_NANOS);
+                long nanos =
+                        bytesSinceDelay < HIGH_TRAFFIC_BYTES ? delayNanos : Math.min(delayNanos, SHORT_DELAY_NANOS);
                 bytesSinceDelay = 0;
                 delay(nanos);
                 if (in.available() < LOW_TRAFFIC_BYTES) {

@@ -29,6 +29,8 @@ public final class DirectCopy {
     /** Returns the target microservice, or an empty string if the entry is not such a copy. */
     public static String targetOf(LogEntry entry) {
         String exchange = entry.header(TARGET_HEADER);
-        return exchange.startsWith(Names.BEFORE_PREFIX) ? Names.unescape(exchange.substring(Names.BEFORE_PREFIX.length())) : "";
+        return exchange.startsWith(Names.BEFORE_PREFIX)
+                ? Names.unescape(exchange.substring(Names.BEFORE_PREFIX.length()))
+                : "";
     }
 }

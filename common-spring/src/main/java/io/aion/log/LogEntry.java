@@ -9,8 +9,8 @@ import io.aion.kanban.Trail;
 import io.aion.messaging.message.LogBatch;
 import io.aion.messaging.message.Receipt;
 import io.aion.messaging.message.TrailHeaders;
-import io.aion.topology.OutputRoutingKey;
 import io.aion.topology.Names;
+import io.aion.topology.OutputRoutingKey;
 import java.lang.ref.WeakReference;
 import java.time.Clock;
 import java.util.Arrays;
@@ -49,15 +49,21 @@ public final class LogEntry {
     private @Nullable WeakReference<List<LogEntry>> cachedBatch;
 
     public LogEntry(
-            long offset, long deliveryTag, AMQP.BasicProperties properties, String exchange, String routingKey, byte[] body) {
+            long offset,
+            long deliveryTag,
+            AMQP.BasicProperties properties,
+            String exchange,
+            String routingKey,
+            byte[] body) {
         this.offset = offset;
         this.deliveryTag = deliveryTag;
         this.properties = properties;
         // Batches of machine readings are published to a common exchange, with the routing key <service>.<number>. Give
         // them the exchange and routing key of any other batch from that sender. OutputRoutingKey parses
         // <connectionKey>.<number>, so here its connectionKey() is the sender's name.
-        OutputRoutingKey sender =
-                exchange.equals(Names.BATCH_EXCHANGE) ? OutputRoutingKey.parse(routingKey).orElse(null) : null;
+        OutputRoutingKey sender = exchange.equals(Names.BATCH_EXCHANGE)
+                ? OutputRoutingKey.parse(routingKey).orElse(null)
+                : null;
         this.exchange = sender == null ? exchange : Names.afterExchange(sender.connectionKey());
         this.routingKey = sender == null ? routingKey : Names.batchKey(sender.number());
         wasQueuedInBatch = sender != null;

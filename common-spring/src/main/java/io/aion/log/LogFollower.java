@@ -43,8 +43,8 @@ public final class LogFollower implements AutoCloseable {
     public LogFollower(LogReader reader, LogHandler handler, Clock clock) {
         this.reader = reader;
         this.handler = handler;
-        this.backoff =
-                new Backoff(reader.settings().initialBackoff(), reader.settings().maxBackoff(), 2);
+        this.backoff = new Backoff(
+                reader.settings().initialBackoff(), reader.settings().maxBackoff(), 2);
         this.clock = clock;
         // Use a platform thread. On a virtual thread, a long computation would block a carrier thread that rules and
         // HTTP requests need.
@@ -113,7 +113,8 @@ public final class LogFollower implements AutoCloseable {
      * Reads with a consumer of its own until it can join a {@link SharedLog}. Returns null if the follower is closed
      * first.
      */
-    private @Nullable TailListener readWithOwnConsumer() throws LogUnavailableException, IOException, InterruptedException {
+    private @Nullable TailListener readWithOwnConsumer()
+            throws LogUnavailableException, IOException, InterruptedException {
         LogStart start = handler.startPoint();
         try (LogSubscription subscription = reader.open(start)) {
             if (subscription.wasRecreated()) {

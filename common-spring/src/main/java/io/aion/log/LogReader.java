@@ -114,7 +114,8 @@ public final class LogReader implements AutoCloseable {
      * Subscribes at the last processed entry. The first entry received shows whether the stream is intact, trimmed or
      * recreated.
      */
-    private LogSubscription resume(LogPosition last, LogStart fallback) throws LogUnavailableException, InterruptedException {
+    private LogSubscription resume(LogPosition last, LogStart fallback)
+            throws LogUnavailableException, InterruptedException {
         LogSubscription subscription = subscribe(connect(), last.offset());
         try {
             LogEntry first = subscription.peek(settings.firstEntryTimeout());

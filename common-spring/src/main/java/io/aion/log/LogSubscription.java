@@ -27,7 +27,8 @@ public final class LogSubscription implements AutoCloseable {
 
     /** A delivered message, or the end of the subscription. */
     private sealed interface StreamEvent {
-        record Message(Envelope envelope, AMQP.BasicProperties properties, Spool.SpooledBody body) implements StreamEvent {}
+        record Message(Envelope envelope, AMQP.BasicProperties properties, Spool.SpooledBody body)
+                implements StreamEvent {}
 
         record End(String reason) implements StreamEvent {}
     }
@@ -66,8 +67,7 @@ public final class LogSubscription implements AutoCloseable {
 
             @Override
             public void handleShutdownSignal(String consumerTag, ShutdownSignalException signal) {
-                events.add(
-                        new StreamEvent.End("RabbitMQ closed the connection: " + BrokerConnection.describe(signal)));
+                events.add(new StreamEvent.End("RabbitMQ closed the connection: " + BrokerConnection.describe(signal)));
             }
         });
     }

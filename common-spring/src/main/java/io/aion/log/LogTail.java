@@ -65,7 +65,8 @@ final class LogTail implements LogHandler {
         entriesSinceJoin += entries.size();
         // Keeping entries burdens the garbage collector. If no follower has tried to join for a while, keep only the
         // newest entry.
-        int maxKept = entriesSinceJoin > MAX_BACKLOG_ENTRIES || bytesSinceJoin > MAX_BACKLOG_BYTES ? 1 : MAX_RECENT_ENTRIES;
+        int maxKept =
+                entriesSinceJoin > MAX_BACKLOG_ENTRIES || bytesSinceJoin > MAX_BACKLOG_BYTES ? 1 : MAX_RECENT_ENTRIES;
         while (recent.entries.size() > 1 && recent.exceeds(maxKept, MAX_RECENT_BYTES)) {
             recent.remove();
         }
@@ -93,7 +94,8 @@ final class LogTail implements LogHandler {
         List<LogEntry> entriesFromLast = recent.entries.stream()
                 .dropWhile(entry -> entry.offset() != last.offset())
                 .toList();
-        if (entriesFromLast.isEmpty() || !LogPosition.of(entriesFromLast.getFirst()).equals(last)) {
+        if (entriesFromLast.isEmpty()
+                || !LogPosition.of(entriesFromLast.getFirst()).equals(last)) {
             return null;
         }
         TailListener listener = new TailListener(settings);
@@ -120,14 +122,17 @@ final class LogTail implements LogHandler {
          * @return null if the listener has fallen behind, so that the caller must read the stream itself
          * @throws LogUnavailableException if the shared consumer has ended
          */
-        synchronized @Nullable List<LogEntry> next(Duration timeout) throws LogUnavailableException, InterruptedException {
+        synchronized @Nullable List<LogEntry> next(Duration timeout)
+                throws LogUnavailableException, InterruptedException {
             Monitors.await(this, timeout, () -> detached || !backlog.entries.isEmpty());
             if (!backlog.entries.isEmpty()) {
                 // Wait for more entries as long as the follower's own consumer would. That is the longer of its linger
                 // time and its socket read delay.
                 boolean isLingerLonger = settings.linger().compareTo(settings.readDelay()) > 0;
                 Monitors.await(
-                        this, isLingerLonger ? settings.linger() : settings.readDelay(), () -> detached || hasFullBatch());
+                        this,
+                        isLingerLonger ? settings.linger() : settings.readDelay(),
+                        () -> detached || hasFullBatch());
             }
             if (failed) {
                 throw new LogUnavailableException("the shared consumer of the log was interrupted", null);

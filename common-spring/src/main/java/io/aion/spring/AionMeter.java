@@ -321,7 +321,8 @@ public enum AionMeter {
     }
 
     /** Registers a counter that reads its value from an object. The value must never decrease. */
-    public <T> FunctionCounter counter(MeterRegistry registry, T source, ToDoubleFunction<T> value, String... tagValues) {
+    public <T> FunctionCounter counter(
+            MeterRegistry registry, T source, ToDoubleFunction<T> value, String... tagValues) {
         return FunctionCounter.builder(requireKind(Kind.COUNTER), source, value)
                 .description(description)
                 .tags(tags(tagValues))
@@ -363,7 +364,8 @@ public enum AionMeter {
 
     private Tags tags(String... tagValues) {
         if (tagValues.length != tags.size()) {
-            throw new IllegalArgumentException(meterName + " has the tags " + tags + ", not " + tagValues.length + " values");
+            throw new IllegalArgumentException(
+                    meterName + " has the tags " + tags + ", not " + tagValues.length + " values");
         }
         Tags result = Tags.empty();
         for (int i = 0; i < tagValues.length; i++) {

@@ -69,10 +69,11 @@ public record AionService(
     static AionService parseLine(String line) {
         Matcher columns = LINE.matcher(line.strip());
         if (!columns.matches()) {
-            throw new IllegalArgumentException("config/" + FILE_NAME + ": a line is 'service image http actuator further"
-                    + " memory configuration', as its beginning explains,"
-                    + " and not: "
-                    + line);
+            throw new IllegalArgumentException(
+                    "config/" + FILE_NAME + ": a line is 'service image http actuator further"
+                            + " memory configuration', as its beginning explains,"
+                            + " and not: "
+                            + line);
         }
         Map<String, Integer> otherPorts = new TreeMap<>();
         Matcher port = NAMED_PORT.matcher(columns.group("further"));

@@ -54,7 +54,8 @@ public final class ApiGuard extends OncePerRequestFilter {
         response.setCharacterEncoding("UTF-8");
         response.getWriter()
                 .write("{\"status\":%d,\"title\":\"%s\",\"detail\":\"%s\"}"
-                        .formatted(rejection.status().value(), rejection.status().getReasonPhrase(), rejection.detail()));
+                        .formatted(
+                                rejection.status().value(), rejection.status().getReasonPhrase(), rejection.detail()));
     }
 
     /** Returns whether the request has a read-only method. */

@@ -55,7 +55,9 @@ public final class BootConnections {
         connections.derive("aion.rabbitmq.url", RABBITMQ_PREFIX, connections::rabbitMqUrl);
         connections.derive("aion.redis.url", REDIS_PREFIX, connections::redisUrl);
         connections.derive("aion.mongodb.url", MONGODB_PREFIX, connections::mongoDbUrl);
-        context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("bootConnections", connections.derivedUrls));
+        context.getEnvironment()
+                .getPropertySources()
+                .addFirst(new MapPropertySource("bootConnections", connections.derivedUrls));
     }
 
     private void derive(String property, String prefix, Supplier<String> url) {
@@ -82,12 +84,15 @@ public final class BootConnections {
             throw new IllegalArgumentException(
                     "AION connects to one RabbitMQ; name only one in " + RABBITMQ_PREFIX + ".addresses");
         }
-        String address = addresses.length == 1 ? addresses[0] : hostAndPort(RABBITMQ_PREFIX, isTlsEnabled(RABBITMQ_PREFIX) ? 5671 : 5672);
+        String address = addresses.length == 1
+                ? addresses[0]
+                : hostAndPort(RABBITMQ_PREFIX, isTlsEnabled(RABBITMQ_PREFIX) ? 5671 : 5672);
         UriComponentsBuilder url = UriComponentsBuilder.fromUriString(
                 address.contains("://") ? address : (isTlsEnabled(RABBITMQ_PREFIX) ? "amqps://" : "amqp://") + address);
         UriComponents parsed = url.build();
         if (parsed.getUserInfo() == null) {
-            url.userInfo(encodedProperty(RABBITMQ_PREFIX + ".username", "guest") + ":" + encodedProperty(RABBITMQ_PREFIX + ".password", "guest"));
+            url.userInfo(encodedProperty(RABBITMQ_PREFIX + ".username", "guest") + ":"
+                    + encodedProperty(RABBITMQ_PREFIX + ".password", "guest"));
         }
         if (parsed.getPathSegments().isEmpty()) {
             url.replacePath("/" + encodedProperty(RABBITMQ_PREFIX + ".virtual-host", "aion"));
@@ -100,16 +105,21 @@ public final class BootConnections {
 
     private String redisUrl() {
         String url = propertyOrDefault(
-                REDIS_PREFIX + ".url", "redis://" + userInfoPrefix(REDIS_PREFIX) + hostAndPort(REDIS_PREFIX, 6379) + "/" + propertyOrDefault(REDIS_PREFIX + ".database", "0"));
+                REDIS_PREFIX + ".url",
+                "redis://" + userInfoPrefix(REDIS_PREFIX) + hostAndPort(REDIS_PREFIX, 6379) + "/"
+                        + propertyOrDefault(REDIS_PREFIX + ".database", "0"));
         return isTlsEnabled(REDIS_PREFIX) ? url.replaceFirst("^redis:", "rediss:") : url;
     }
 
     private String mongoDbUrl() {
         String protocol = propertyOrDefault(MONGODB_PREFIX + ".protocol", "mongodb");
-        String host = protocol.endsWith("+srv") ? propertyOrDefault(MONGODB_PREFIX + ".host", "") : hostAndPort(MONGODB_PREFIX, 27017);
+        String host = protocol.endsWith("+srv")
+                ? propertyOrDefault(MONGODB_PREFIX + ".host", "")
+                : hostAndPort(MONGODB_PREFIX, 27017);
         String url = propertyOrDefault(
                 MONGODB_PREFIX + ".uri",
-                protocol + "://" + userInfoPrefix(MONGODB_PREFIX) + host + "/" + encodedProperty(MONGODB_PREFIX + ".database", "aion"));
+                protocol + "://" + userInfoPrefix(MONGODB_PREFIX) + host + "/"
+                        + encodedProperty(MONGODB_PREFIX + ".database", "aion"));
         url = withOption(url, "authSource", "authentication-database");
         return withOption(withOption(url, "replicaSet", "replica-set-name"), "tls", "ssl.enabled");
     }
@@ -124,7 +134,8 @@ public final class BootConnections {
     }
 
     private String hostAndPort(String prefix, int defaultPort) {
-        return propertyOrDefault(prefix + ".host", "localhost") + ":" + propertyOrDefault(prefix + ".port", Integer.toString(defaultPort));
+        return propertyOrDefault(prefix + ".host", "localhost") + ":"
+                + propertyOrDefault(prefix + ".port", Integer.toString(defaultPort));
     }
 
     /** Returns {@code user:password@}, or an empty string if neither is set. */

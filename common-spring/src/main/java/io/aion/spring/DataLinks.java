@@ -31,8 +31,8 @@ public final class DataLinks {
     public String urlFor(String path) {
         // Expire at the end of tomorrow, in UTC.
         long expiryEpochSecond = (clock.instant().getEpochSecond() / SECONDS_PER_DAY + 2) * SECONDS_PER_DAY;
-        return "/api/data?path=" + URLEncoder.encode(path, StandardCharsets.UTF_8) + "&until=" + expiryEpochSecond + "&proof="
-                + sign(path, expiryEpochSecond);
+        return "/api/data?path=" + URLEncoder.encode(path, StandardCharsets.UTF_8) + "&until=" + expiryEpochSecond
+                + "&proof=" + sign(path, expiryEpochSecond);
     }
 
     /** Returns whether the signature is correct and has not expired. */

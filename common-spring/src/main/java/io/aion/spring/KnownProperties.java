@@ -57,8 +57,8 @@ final class KnownProperties implements BeanFactoryPostProcessor, EnvironmentAwar
                 for (String name : enumerable.getPropertyNames()) {
                     String canonicalName = canonicalize(name);
                     if (canonicalName.startsWith(PREFIX) && !knownNames.contains(canonicalName)) {
-                        errors.add(
-                                name + " (" + source.getName() + "): did you mean " + suggestion(canonicalName, knownNames) + "?");
+                        errors.add(name + " (" + source.getName() + "): did you mean "
+                                + suggestion(canonicalName, knownNames) + "?");
                     }
                 }
             }
@@ -76,13 +76,15 @@ final class KnownProperties implements BeanFactoryPostProcessor, EnvironmentAwar
     static List<String> variableErrors(Set<String> variables, Set<String> knownNames) {
         Set<String> validVariables =
                 knownNames.stream().map(KnownProperties::toVariableName).collect(Collectors.toCollection(TreeSet::new));
-        List<String> prefixes =
-                servicePrefixes(knownNames).map(service -> toVariableName(service) + "_").toList();
+        List<String> prefixes = servicePrefixes(knownNames)
+                .map(service -> toVariableName(service) + "_")
+                .toList();
         return variables.stream()
                 .filter(name -> prefixes.stream().anyMatch(name::startsWith))
                 .filter(name -> !validVariables.contains(withoutIndex(name)))
                 .sorted()
-                .map(name -> name + " (environment): did you mean " + suggestion(withoutIndex(name), validVariables) + "?")
+                .map(name ->
+                        name + " (environment): did you mean " + suggestion(withoutIndex(name), validVariables) + "?")
                 .toList();
     }
 

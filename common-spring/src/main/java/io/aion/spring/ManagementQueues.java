@@ -36,7 +36,12 @@ public final class ManagementQueues {
      * @param consumeRate the number of kanban consumed per second
      */
     public record QueueStats(
-            boolean hasCounts, long ready, long unacknowledged, long consumed, boolean hasSingleActiveConsumer, double consumeRate) {}
+            boolean hasCounts,
+            long ready,
+            long unacknowledged,
+            long consumed,
+            boolean hasSingleActiveConsumer,
+            double consumeRate) {}
 
     private final URI managementUrl;
     private final URI apiUrl;

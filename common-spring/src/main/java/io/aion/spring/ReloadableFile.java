@@ -123,7 +123,8 @@ public final class ReloadableFile<T> {
     private void apply(byte[] content) {
         ParseResult<T> result = parser.apply(content);
         faults = result.faults();
-        String faultText = String.join("\n  ", faults.stream().map(Fault::toString).toList());
+        String faultText =
+                String.join("\n  ", faults.stream().map(Fault::toString).toList());
         if (result.value().isEmpty()) {
             log.error("{} has errors and changes nothing:\n  {}", file, faultText);
             return;

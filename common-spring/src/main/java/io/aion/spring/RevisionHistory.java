@@ -48,7 +48,8 @@ public final class RevisionHistory {
                 byte[] content = Files.readAllBytes(ownPartFile(folder, name));
                 // After the first match, every later revision is returned, whatever its text.
                 if (!lastReadName.isEmpty()
-                        || startPattern.matcher(new String(content, StandardCharsets.UTF_8))
+                        || startPattern
+                                .matcher(new String(content, StandardCharsets.UTF_8))
                                 .find()) {
                     lastReadName = name;
                     ServicesParser.parseAccepted(content, name).file().ifPresent(files::add);
@@ -77,7 +78,8 @@ public final class RevisionHistory {
 
     static Stream<String> revisionNames(Path folder) {
         return Stream.ofNullable(folder.toFile()
-                        .list((_, name) -> ServicesView.REVISION_NAME.matcher(name).matches()))
+                        .list((_, name) ->
+                                ServicesView.REVISION_NAME.matcher(name).matches()))
                 .flatMap(Arrays::stream);
     }
 

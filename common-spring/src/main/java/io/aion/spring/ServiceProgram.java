@@ -54,7 +54,8 @@ public final class ServiceProgram {
     public static String readinessProperty(Collection<AionService> services) {
         return "management.endpoint.health.group.readiness.include=readinessState,"
                 + services.stream()
-                        .map(service -> DASH_AND_LETTER.matcher(service.name())
+                        .map(service -> DASH_AND_LETTER
+                                .matcher(service.name())
                                 .replaceAll(dash -> dash.group(1).toUpperCase(Locale.ROOT)))
                         .collect(Collectors.joining(","));
     }

@@ -33,7 +33,7 @@ public final class TimeParameter {
     /** Parses a value, and rejects the request if it is invalid. */
     public static Instant parseOrReject(String parameterName, String value, Instant now) {
         return parse(value, now)
-                .orElseThrow(
-                        () -> ProblemException.badRequest(parameterName + " must be " + FORMATS + "; not \"" + value + "\""));
+                .orElseThrow(() ->
+                        ProblemException.badRequest(parameterName + " must be " + FORMATS + "; not \"" + value + "\""));
     }
 }

@@ -35,10 +35,12 @@ public final class TroubleReader {
      */
     public List<DeviceTrouble> read() {
         if (baseUrl.get().orElse(null) instanceof URI uri) {
-            try (ServiceResponse response = new ServiceRequest("GET", uri + "/api/health?readDead=false", TIMEOUT).send()) {
+            try (ServiceResponse response =
+                    new ServiceRequest("GET", uri + "/api/health?readDead=false", TIMEOUT).send()) {
                 lastAlerts = response.orThrow().readJson(HealthResponse.class).troubles();
             } catch (IOException e) {
-                DeviceTrouble alert = PipelineTrouble.UNKNOWN.createAlert("send-anything", String.valueOf(e.getMessage()));
+                DeviceTrouble alert =
+                        PipelineTrouble.UNKNOWN.createAlert("send-anything", String.valueOf(e.getMessage()));
                 return Stream.concat(Stream.of(alert), lastAlerts.stream()).toList();
             }
         }

@@ -73,7 +73,8 @@ public record WorkerReport(
             return Optional.ofNullable(failedUpgrade)
                     .filter(failure -> part.releaseId().orElse("installed").equals(failure.id()))
                     .map(failure -> "can't run the AION in "
-                            + (part.releaseId().isEmpty() ? "its package" : part.aionArchives()) + ": " + failure.reason());
+                            + (part.releaseId().isEmpty() ? "its package" : part.aionArchives()) + ": "
+                            + failure.reason());
         }
     }
 

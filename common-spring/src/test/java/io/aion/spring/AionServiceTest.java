@@ -40,7 +40,8 @@ class AionServiceTest {
 
     @Test
     void aProcessIsReadyWhenItsServicesAre() {
-        assertThat(ServiceProgram.readinessProperty(List.of(AionService.parseLine(LINE), AionService.named("status-kanban"))))
+        assertThat(ServiceProgram.readinessProperty(
+                        List.of(AionService.parseLine(LINE), AionService.named("status-kanban"))))
                 .endsWith("=readinessState,aB,statusKanban");
     }
 }

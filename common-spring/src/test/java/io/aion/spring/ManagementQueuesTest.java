@@ -42,8 +42,11 @@ class ManagementQueuesTest {
             [{"name": "full", "messages_ready": 3, "messages_unacknowledged": 2, "arguments": {"x-single-active-consumer": true},
               "message_stats": {"ack": 10, "get_no_ack": 1}},
              {"name": "new", "arguments": {}}]"""))
-                .isEqualTo(
-                        Map.of("full", new QueueStats(true, 3, 2, 11, true, 0), "new", new QueueStats(false, 0, 0, 0, false, 0)));
+                .isEqualTo(Map.of(
+                        "full",
+                        new QueueStats(true, 3, 2, 11, true, 0),
+                        "new",
+                        new QueueStats(false, 0, 0, 0, false, 0)));
     }
 
     @Test

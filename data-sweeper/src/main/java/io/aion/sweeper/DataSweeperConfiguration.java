@@ -97,7 +97,8 @@ public class DataSweeperConfiguration {
             ApiToken token,
             BrokerAddress address,
             Clock clock) {
-        IgnoreTableReader tableReader = new IgnoreTableReader(home.root().resolve(Sweeper.SECRETS_DIR), new DataPaths(home.root()));
+        IgnoreTableReader tableReader =
+                new IgnoreTableReader(home.root().resolve(Sweeper.SECRETS_DIR), new DataPaths(home.root()));
         FileEraser fileEraser = new FileEraser(
                 home.root(),
                 kept,

@@ -41,6 +41,7 @@ final class DamagedFile {
             throw new StoreUnavailableException(file + " is damaged and can't be renamed (" + e + "); move it away", e);
         }
         Throwable cause = failure instanceof StoreUnavailableException ? failure.getCause() : failure;
-        log.error("{} is damaged ({}). It was moved to {}, and the log of kanban begins anew", file, cause, damagedPath);
+        log.error(
+                "{} is damaged ({}). It was moved to {}, and the log of kanban begins anew", file, cause, damagedPath);
     }
 }

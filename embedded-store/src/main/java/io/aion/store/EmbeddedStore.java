@@ -73,7 +73,8 @@ public final class EmbeddedStore implements AutoCloseable {
             server = new MongoServer(new StoreBackend(file));
         } catch (RuntimeException e) {
             file.close();
-            throw new StoreUnavailableException("can't read the data in " + options.dataFolder() + ": " + e.getMessage(), e);
+            throw new StoreUnavailableException(
+                    "can't read the data in " + options.dataFolder() + ": " + e.getMessage(), e);
         }
         try {
             // The 1 is the number of threads that accept connections.

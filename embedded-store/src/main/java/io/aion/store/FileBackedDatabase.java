@@ -72,7 +72,8 @@ final class FileBackedDatabase extends AbstractSynchronizedMongoDatabase<Long> {
     public void drop(Oplog oplog) {
         super.drop(oplog);
         for (String name : file.mapNames()) {
-            if (name.startsWith(DOCUMENTS_PREFIX + databaseName + ".") || name.startsWith(INDEX_PREFIX + databaseName + ".")) {
+            if (name.startsWith(DOCUMENTS_PREFIX + databaseName + ".")
+                    || name.startsWith(INDEX_PREFIX + databaseName + ".")) {
                 file.removeMap(name);
             }
         }

@@ -96,8 +96,9 @@ record IndexScan(StoreIndex index, List<Range> ranges, boolean isOrdered, boolea
         if (!isUseful) {
             return null;
         }
-        List<Range> ranges =
-                prefixes.stream().map(prefix -> prefix.range(lowerBound, upperBound)).toList();
+        List<Range> ranges = prefixes.stream()
+                .map(prefix -> prefix.range(lowerBound, upperBound))
+                .toList();
         return new IndexScan(index, ranges, direction != Direction.NONE, direction == Direction.BACKWARDS);
     }
 
@@ -157,8 +158,12 @@ record IndexScan(StoreIndex index, List<Range> ranges, boolean isOrdered, boolea
             if (lowerBound == null && upperBound == null) {
                 return new Range(encode().toBytes(), encode().endOfPrefix());
             }
-            byte[] from = lowerBound != null ? encode().add(lowerBound).toBytes() : encode().startOfType(Objects.requireNonNull(upperBound));
-            byte[] to = upperBound != null ? encode().add(upperBound).endOfPrefix() : encode().endOfType(Objects.requireNonNull(lowerBound));
+            byte[] from = lowerBound != null
+                    ? encode().add(lowerBound).toBytes()
+                    : encode().startOfType(Objects.requireNonNull(upperBound));
+            byte[] to = upperBound != null
+                    ? encode().add(upperBound).endOfPrefix()
+                    : encode().endOfType(Objects.requireNonNull(lowerBound));
             return new Range(from, to);
         }
 

@@ -47,6 +47,7 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
     private final String sizeKey;
     /** The indexes that are completely built, and that queries may therefore use. */
     private volatile List<StoreIndex> readyIndexes = List.of();
+
     private long nextPosition;
 
     StoreCollection(
@@ -138,8 +139,8 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
         if (query == null || query.isEmpty()) {
             return super.count(query, skip, limit);
         }
-        Stream<StoredDocument> matches =
-                findMatches(query, IndexScan.plan(readyIndexes, query, null), false).skip(skip);
+        Stream<StoredDocument> matches = findMatches(query, IndexScan.plan(readyIndexes, query, null), false)
+                .skip(skip);
         return (int) (limit > 0 ? matches.limit(limit) : matches).count();
     }
 
@@ -240,7 +241,8 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
     /** Streams all documents, for building an index. */
     @Override
     protected Stream<DocumentWithPosition<Long>> streamAllDocumentsWithPosition() {
-        return findCandidates(null, false).map(stored -> new DocumentWithPosition<>(stored.document(), stored.position()));
+        return findCandidates(null, false)
+                .map(stored -> new DocumentWithPosition<>(stored.document(), stored.position()));
     }
 
     @Override

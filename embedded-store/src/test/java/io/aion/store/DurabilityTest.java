@@ -187,7 +187,8 @@ class DurabilityTest {
         Path data = Files.createTempDirectory(folder, "copy");
         Files.copy(file, data.resolve(StoreFile.FILE_NAME));
         try (StoreFile copy = StoreFile.open(StoreOptions.inFolder(data), _ -> {})) {
-            return copy.openDocumentMap(FileBackedDatabase.DOCUMENTS_PREFIX + "d.c").size();
+            return copy.openDocumentMap(FileBackedDatabase.DOCUMENTS_PREFIX + "d.c")
+                    .size();
         }
     }
 

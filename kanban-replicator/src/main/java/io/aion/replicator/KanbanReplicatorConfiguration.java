@@ -106,7 +106,9 @@ public class KanbanReplicatorConfiguration {
         RetentionTask task = new RetentionTask(
                 store,
                 new RetentionLimits(
-                        retention.maxAge(), retention.maxKanban(), retention.maxSize().toBytes()),
+                        retention.maxAge(),
+                        retention.maxKanban(),
+                        retention.maxSize().toBytes()),
                 retention.every(),
                 clock);
         AionMeter.REMOVED.counter(registry, task, RetentionTask::removedCount);

@@ -3,10 +3,10 @@ package io.aion.replicator;
 import io.aion.log.LogEntry;
 import io.aion.log.LogFollower;
 import io.aion.log.LogHandler;
-import io.aion.log.LogReader;
-import io.aion.log.LogState;
 import io.aion.log.LogPosition;
+import io.aion.log.LogReader;
 import io.aion.log.LogStart;
+import io.aion.log.LogState;
 import io.aion.messaging.message.KanbanLogLine;
 import io.aion.messaging.message.Micros;
 import io.aion.replicator.query.LogLag;
@@ -95,7 +95,9 @@ public final class Replicator implements AutoCloseable {
                 store.prepare();
                 flush();
                 LogPosition storedPosition = store.position(streamName);
-                return storedPosition == null ? new LogStart.Oldest() : new LogStart.After(storedPosition, new LogStart.Oldest());
+                return storedPosition == null
+                        ? new LogStart.Oldest()
+                        : new LogStart.After(storedPosition, new LogStart.Oldest());
             } catch (DataAccessException e) {
                 throw storeFailure(e);
             }
@@ -194,7 +196,8 @@ public final class Replicator implements AutoCloseable {
     }
 
     private static LoggingEventBuilder warningFor(LogEntry entry) {
-        return KanbanLogLine.withIds(log.atWarn(), entry.id(), entry.properties().getCorrelationId());
+        return KanbanLogLine.withIds(
+                log.atWarn(), entry.id(), entry.properties().getCorrelationId());
     }
 
     /** Flushes and stops. Anything that could not be stored is read again at the next start. */

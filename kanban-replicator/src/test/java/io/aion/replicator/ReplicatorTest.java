@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.AMQP;
 import io.aion.log.LogEntry;
-import io.aion.log.LogState;
 import io.aion.log.LogPosition;
+import io.aion.log.LogState;
 import io.aion.replicator.store.LogSelection;
 import io.aion.replicator.store.StoredKanban;
 import io.aion.spring.AionMeter;
@@ -66,7 +66,8 @@ class ReplicatorTest {
 
     private static void awaitStored(Running running, int count) {
         await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(running.store().size().kanbanCount()).isEqualTo(count));
+                .untilAsserted(
+                        () -> assertThat(running.store().size().kanbanCount()).isEqualTo(count));
     }
 
     private static void assertAll(Running running, int count) {

@@ -56,8 +56,11 @@ class StoreKillTest {
                 stream.publish(sent, sent += AT_ONCE);
                 await().atMost(Duration.ofSeconds(120))
                         .ignoreExceptions()
-                        .until(() ->
-                                running.store().find(LogSelection.ALL, 1).kanban().size() == 1);
+                        .until(() -> running.store()
+                                        .find(LogSelection.ALL, 1)
+                                        .kanban()
+                                        .size()
+                                == 1);
                 for (int kill = 1; kill <= KILLS; kill++) {
                     long end = System.nanoTime()
                             + Duration.ofMillis(500 + random.nextInt(1_000)).toNanos();

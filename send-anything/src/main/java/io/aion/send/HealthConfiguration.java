@@ -82,8 +82,8 @@ class HealthConfiguration {
             Clock clock) {
         AlertPublisher publisher =
                 new AlertPublisher(address, new ManagementQueues(aion.rabbitmq().managementUrl(), address), clock);
-        AlertNotifier notifier =
-                new AlertNotifier(health, homeWatch, home, device.servicesView()::current, device::name, publisher, clock);
+        AlertNotifier notifier = new AlertNotifier(
+                health, homeWatch, home, device.servicesView()::current, device::name, publisher, clock);
         if (!properties.proxy().isEmpty()) {
             notifier.useProxy(new HttpProxy(properties.proxy()));
         }

@@ -31,14 +31,17 @@ record LocalDeviceView(ServicesView servicesView, String fallbackName) {
      * @param isWorker whether a master manages this device
      * @param refusalDelay postpones the refusal of kanban for unknown microservices
      */
-    Optional<LocalDevice> toLocalDevice(TrustedDevices trustedDevices, boolean allowsPlainText, boolean isWorker, RefusalDelay refusalDelay) {
+    Optional<LocalDevice> toLocalDevice(
+            TrustedDevices trustedDevices, boolean allowsPlainText, boolean isWorker, RefusalDelay refusalDelay) {
         if (!servicesView.isLoaded()) {
             return Optional.empty();
         }
         ServicesFile file = servicesView.current();
         return Optional.of(new LocalDevice(
                 name(),
-                trustedDevices.joinedDevices().stream().map(TrustedDevice::knownAs).collect(Collectors.toUnmodifiableSet()),
+                trustedDevices.joinedDevices().stream()
+                        .map(TrustedDevice::knownAs)
+                        .collect(Collectors.toUnmodifiableSet()),
                 new Permits(trustedDevices.permits().allowedByDevice(), allowsPlainText),
                 file,
                 isWorker,

@@ -87,7 +87,8 @@ public class SendAnythingConfiguration {
             BrokerAddress address) {
         QueueCounts counts =
                 new QueueCounts(new ManagementQueues(aion.rabbitmq().managementUrl(), address));
-        return new TransferList(() -> device.servicesView().current().devices().keySet(), senders, transfers, counts::total);
+        return new TransferList(
+                () -> device.servicesView().current().devices().keySet(), senders, transfers, counts::total);
     }
 
     @Bean

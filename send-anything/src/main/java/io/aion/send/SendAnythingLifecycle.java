@@ -71,7 +71,8 @@ final class SendAnythingLifecycle implements SmartLifecycle, TrustController.Dev
         servicesView.onChange(_ -> applyServicesFile());
         originalListener.start();
         long intervalMillis = properties.fileEvery().toMillis();
-        scheduler.scheduleWithFixedDelay(this::reloadServicesFile, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
+        scheduler.scheduleWithFixedDelay(
+                this::reloadServicesFile, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
         scheduler.scheduleAtFixedRate(() -> transfers.sample(System.nanoTime()), 1, 1, TimeUnit.SECONDS);
         running = true;
     }

@@ -53,7 +53,8 @@ final class TransferMeters implements MeterSource {
 
     @Override
     public void refresh() {
-        figuresByDevice = transferList.listDevices().stream().collect(Collectors.toUnmodifiableMap(DeviceView::device, Function.identity()));
+        figuresByDevice = transferList.listDevices().stream()
+                .collect(Collectors.toUnmodifiableMap(DeviceView::device, Function.identity()));
         Map<String, DeviceSenderStatus> senderStatuses = senders.statuses();
         long nowMicros = Micros.now(clock);
         oldestSentMicros.keySet().retainAll(figuresByDevice.keySet());
@@ -78,7 +79,8 @@ final class TransferMeters implements MeterSource {
 
     private List<Meter> createMeters(String device) {
         return List.of(
-                AionMeter.BYTES_TO_DEVICE.counter(registry, transfers.traffic(device), traffic -> traffic.sentBytes(), device),
+                AionMeter.BYTES_TO_DEVICE.counter(
+                        registry, transfers.traffic(device), traffic -> traffic.sentBytes(), device),
                 AionMeter.BYTES_FROM_DEVICE.counter(
                         registry, transfers.traffic(device), traffic -> traffic.receivedBytes(), device),
                 AionMeter.DEVICE_WAITING.gauge(
@@ -87,7 +89,9 @@ final class TransferMeters implements MeterSource {
                         device),
                 AionMeter.DEVICE_AGE.gauge(registry, () -> backlogAgeSeconds.getOrDefault(device, 0.0), device),
                 AionMeter.TRANSFERS.gauge(
-                        registry, () -> metricValue(device, figures -> figures.transfers().size()), device));
+                        registry,
+                        () -> metricValue(device, figures -> figures.transfers().size()),
+                        device));
     }
 
     private double metricValue(String device, ToDoubleFunction<DeviceView> metric) {

@@ -22,7 +22,11 @@ final class TroubleMeters implements MeterSource {
     private long refreshedAtNanos = System.nanoTime();
     private volatile double alertCount = Double.NaN;
 
-    TroubleMeters(Supplier<List<DeviceTrouble>> alertSupplier, Duration refreshInterval, MeterRegistry registry, int maxMeters) {
+    TroubleMeters(
+            Supplier<List<DeviceTrouble>> alertSupplier,
+            Duration refreshInterval,
+            MeterRegistry registry,
+            int maxMeters) {
         this.alertSupplier = alertSupplier;
         this.refreshInterval = refreshInterval;
         meters = new BoundedMeters<>(

@@ -73,7 +73,8 @@ class WorkerLinkConfiguration {
     @Bean
     WorkerLinks workerLinks(TrustedSockets sockets, ServiceBrokerClient broker, DeviceApi api, LinkSettings settings) {
         WorkerLinks links = new WorkerLinks(sockets.devices(), broker, api, settings);
-        sockets.setWorkerHandler(accepted -> links.serve(accepted.socket(), accepted.device(), accepted.refusalReason()));
+        sockets.setWorkerHandler(
+                accepted -> links.serve(accepted.socket(), accepted.device(), accepted.refusalReason()));
         return links;
     }
 

@@ -44,13 +44,15 @@ final class BrokerMeters implements MeterSource {
         samples = views.stream()
                 .collect(Collectors.toUnmodifiableMap(
                         BrokerMeters::instanceOf, InstanceSample::of, InstanceSample::merge));
-        instanceMeters.update(views.stream().map(BrokerMeters::instanceOf).distinct().toList());
+        instanceMeters.update(
+                views.stream().map(BrokerMeters::instanceOf).distinct().toList());
     }
 
     private List<Meter> createMeters(Instance instance) {
         String number = Integer.toString(instance.number());
         return List.of(
-                AionMeter.RUNNING.gauge(registry, () -> sampleOf(instance).running() ? 1 : 0, instance.service(), number),
+                AionMeter.RUNNING.gauge(
+                        registry, () -> sampleOf(instance).running() ? 1 : 0, instance.service(), number),
                 AionMeter.RESTARTS.counter(
                         registry, this, meters -> meters.sampleOf(instance).restarts(), instance.service(), number));
     }

@@ -27,7 +27,10 @@ import java.util.function.Function;
  * @param bridgeWaitReason returns why the intermediate queues are not ready, or empty if they are
  */
 record DelayingLaunchResolver(
-        LaunchResolver delegate, OwnRabbit ownRabbit, Function<Bridges, Optional<String>> bridgeWaitReason, BatchGates batchGates)
+        LaunchResolver delegate,
+        OwnRabbit ownRabbit,
+        Function<Bridges, Optional<String>> bridgeWaitReason,
+        BatchGates batchGates)
         implements LaunchResolver {
 
     @Override
@@ -48,7 +51,8 @@ record DelayingLaunchResolver(
             return resolved;
         }
         try {
-            return bridgeWaitReason.apply(Bridges.of(
+            return bridgeWaitReason
+                    .apply(Bridges.of(
                             ownRabbit,
                             service,
                             number,

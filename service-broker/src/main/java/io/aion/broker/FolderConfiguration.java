@@ -30,16 +30,25 @@ class FolderConfiguration {
 
     @Bean
     UploadController uploadController(
-            ServiceBrokerProperties properties, DesiredFile file, ServicesDir servicesDir, AionHome home) throws IOException {
+            ServiceBrokerProperties properties, DesiredFile file, ServicesDir servicesDir, AionHome home)
+            throws IOException {
         // AION may write uploads only to its own config folder, and only if services.yml is not in a ConfigMap.
-        boolean isConfigFolder = Files.exists(servicesDir.folder()) && Files.isSameFile(servicesDir.folder(), home.config());
+        boolean isConfigFolder =
+                Files.exists(servicesDir.folder()) && Files.isSameFile(servicesDir.folder(), home.config());
         return new UploadController(
-                file, servicesDir, isConfigFolder && properties.servicesConfigMap().isEmpty());
+                file,
+                servicesDir,
+                isConfigFolder && properties.servicesConfigMap().isEmpty());
     }
 
     @Bean
     PublishedPorts publishedPorts(
-            ServicesDir servicesDir, DesiredFile file, Leadership leadership, ObjectProvider<KubernetesSupport> kubernetes) {
-        return servicesDir.runsLocalProcesses() ? PublishedPorts.NONE : kubernetes.getObject().publishPorts(file, leadership);
+            ServicesDir servicesDir,
+            DesiredFile file,
+            Leadership leadership,
+            ObjectProvider<KubernetesSupport> kubernetes) {
+        return servicesDir.runsLocalProcesses()
+                ? PublishedPorts.NONE
+                : kubernetes.getObject().publishPorts(file, leadership);
     }
 }

@@ -5,15 +5,15 @@ import io.aion.broker.explain.CauseSource;
 import io.aion.broker.explain.Explainer;
 import io.aion.broker.explain.FullQueueEffects;
 import io.aion.broker.explain.RabbitFacts;
-import io.aion.broker.instances.InstanceState;
 import io.aion.broker.instances.InstanceLimits;
+import io.aion.broker.instances.InstanceState;
 import io.aion.broker.leadership.Leadership;
 import io.aion.broker.named.Bridges;
 import io.aion.broker.named.InstanceEnv;
 import io.aion.broker.named.OwnRabbit;
 import io.aion.broker.rabbit.NamedQueueMonitor;
-import io.aion.broker.rabbit.NamedQueuesReconciler;
 import io.aion.broker.rabbit.NamedQueueSettings;
+import io.aion.broker.rabbit.NamedQueuesReconciler;
 import io.aion.broker.rabbit.QueueState;
 import io.aion.broker.rabbit.SpillReport;
 import io.aion.broker.rabbit.TopologyReconciler;
@@ -109,7 +109,9 @@ class InstanceConfiguration {
                             Bridges.of(rabbit, service, number, variables).envOverrides());
                     // When the instance's files change, so does this variable. That restarts the instance, which then
                     // reads the new files.
-                    deliveredFiles.versionOf(NamedFiles.of(service)).ifPresent(id -> overrides.put("AION_FILES_VERSION", id));
+                    deliveredFiles
+                            .versionOf(NamedFiles.of(service))
+                            .ifPresent(id -> overrides.put("AION_FILES_VERSION", id));
                     return overrides;
                 });
         return switch (properties.runtime()) {

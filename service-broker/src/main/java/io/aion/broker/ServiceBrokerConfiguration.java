@@ -42,11 +42,11 @@ import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.DesiredSettings;
 import io.aion.fleet.desired.ServicesDir;
 import io.aion.fleet.master.FleetStore;
-import io.aion.fleet.master.TrialStarter;
 import io.aion.fleet.master.NonApiChangeAuditor;
 import io.aion.fleet.master.ProgramApplier;
 import io.aion.fleet.master.ProgramSweeper;
 import io.aion.fleet.master.TrialRunner;
+import io.aion.fleet.master.TrialStarter;
 import io.aion.fleet.master.Workers;
 import io.aion.fleet.programs.DeliveredFiles;
 import io.aion.fleet.programs.ProgramSnapshots;
@@ -133,7 +133,9 @@ public class ServiceBrokerConfiguration {
 
     @Bean
     Leadership leadership(ServiceBrokerProperties properties, ObjectProvider<KubernetesSupport> kubernetes) {
-        return properties.leaderElection().enabled() ? kubernetes.getObject().createLeadership() : Leadership.alwaysLeader();
+        return properties.leaderElection().enabled()
+                ? kubernetes.getObject().createLeadership()
+                : Leadership.alwaysLeader();
     }
 
     @Bean
@@ -215,7 +217,10 @@ public class ServiceBrokerConfiguration {
                 configMap.isEmpty()
                         ? settings.createFolderSource()
                         : new DeliveringSource(
-                                kubernetes.getObject().createConfigMapSource(configMap), servicesDir, deliveredFiles, fleet),
+                                kubernetes.getObject().createConfigMapSource(configMap),
+                                servicesDir,
+                                deliveredFiles,
+                                fleet),
                 settings,
                 fleet,
                 split -> collectWarnings(split, properties, topology, launchResolver),
@@ -326,7 +331,10 @@ public class ServiceBrokerConfiguration {
      * messages that would be left without a consumer, and the runtime.
      */
     private static List<Fault> collectWarnings(
-            SplitFile split, ServiceBrokerProperties properties, TopologyReconciler topology, LaunchResolver launchResolver) {
+            SplitFile split,
+            ServiceBrokerProperties properties,
+            TopologyReconciler topology,
+            LaunchResolver launchResolver) {
         ServicesFile services = split.masterFile().orElseThrow();
         Map<String, Long> unconsumedCounts = topology.queues().stream()
                 .filter(queue -> queue.consumers() == 0)

@@ -39,7 +39,11 @@ class BoardConfiguration {
     LiveBoard liveBoard(StatusKanbanProperties properties, ServicesView file, Clock clock) {
         StatusKanbanProperties.Board boardProperties = properties.board();
         LiveBoard liveBoard = new LiveBoard(
-                new Board.MemoryLimits(Board.MemoryLimits.DEFAULT.maxUnlistedInstances(), boardProperties.ids(), boardProperties.expected(), boardProperties.grace()),
+                new Board.MemoryLimits(
+                        Board.MemoryLimits.DEFAULT.maxUnlistedInstances(),
+                        boardProperties.ids(),
+                        boardProperties.expected(),
+                        boardProperties.grace()),
                 clock);
         file.onChange(liveBoard::updateRoutes);
         return liveBoard;

@@ -69,9 +69,17 @@ final class BoardMeters implements MeterSource {
                 AionMeter.AGE.gauge(
                         registry, () -> valueOrZero(instance, line -> orNaN(line.ageMs()) / 1_000), service, number),
                 AionMeter.HOP.gauge(
-                        registry, () -> valueOrZero(instance, line -> toSeconds(line.hopP50Ms())), service, number, "0.5"),
+                        registry,
+                        () -> valueOrZero(instance, line -> toSeconds(line.hopP50Ms())),
+                        service,
+                        number,
+                        "0.5"),
                 AionMeter.HOP.gauge(
-                        registry, () -> valueOrZero(instance, line -> toSeconds(line.hopP99Ms())), service, number, "0.99"));
+                        registry,
+                        () -> valueOrZero(instance, line -> toSeconds(line.hopP99Ms())),
+                        service,
+                        number,
+                        "0.99"));
     }
 
     private double valueOrZero(Instance instance, ToDoubleFunction<Line> getter) {

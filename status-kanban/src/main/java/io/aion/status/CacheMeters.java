@@ -15,6 +15,7 @@ final class CacheMeters implements MeterSource {
     private volatile Optional<CacheUsage> usage = Optional.empty();
     /** The evictions that Redis counted before its last restart. */
     private volatile long evictedBeforeRestart;
+
     private volatile long evictedSinceRestart;
 
     /**

@@ -45,7 +45,8 @@ final class CycleMetrics implements MeterSource {
         // The goal is a percentage with up to three decimals, and is reported as a fraction: 99.9 becomes 0.999.
         // Rounding it first avoids floating-point noise.
         List<Meter> meters = new ArrayList<>(List.of(
-                AionMeter.CYCLE_ON_TIME.gauge(registry, () -> valueOrNaN(instance, CycleMetrics::onTimeFraction), service, number),
+                AionMeter.CYCLE_ON_TIME.gauge(
+                        registry, () -> valueOrNaN(instance, CycleMetrics::onTimeFraction), service, number),
                 AionMeter.CYCLE_GOAL.gauge(
                         registry,
                         () -> valueOrNaN(instance, state -> Math.round(state.goal() * 1_000) / 100_000.0),
@@ -55,7 +56,11 @@ final class CycleMetrics implements MeterSource {
                         registry, () -> valueOrNaN(instance, CycleMetrics::longestDelaySeconds), service, number)));
         for (DelayCause cause : DelayCause.values()) {
             meters.add(AionMeter.CYCLE_LATE.gauge(
-                    registry, () -> valueOrNaN(instance, state -> state.lateCount(cause)), service, number, cause.apiName()));
+                    registry,
+                    () -> valueOrNaN(instance, state -> state.lateCount(cause)),
+                    service,
+                    number,
+                    cause.apiName()));
         }
         return meters;
     }

@@ -10,10 +10,10 @@ import io.aion.status.api.KanbanController;
 import io.aion.status.gateway.DirectSender;
 import io.aion.status.gateway.GatewayConnections;
 import io.aion.status.gateway.GatewayInstances;
-import io.aion.status.gateway.OutputDispatcher;
 import io.aion.status.gateway.GatewaySettings;
 import io.aion.status.gateway.GrpcServer;
 import io.aion.status.gateway.KanbanGrpcService;
+import io.aion.status.gateway.OutputDispatcher;
 import io.aion.status.gateway.UnlistedSenders;
 import io.aion.status.statics.StaticStore;
 import io.aion.status.statics.StaticTopics;
@@ -83,8 +83,10 @@ class KanbanGatewayConfiguration {
     }
 
     @Bean(destroyMethod = "")
-    DirectSender directSend(GatewayConnections connections, AionProperties aion, BrokerAddress address, ServicesView file) {
-        return new DirectSender(connections, new ManagementQueues(aion.rabbitmq().managementUrl(), address), file);
+    DirectSender directSend(
+            GatewayConnections connections, AionProperties aion, BrokerAddress address, ServicesView file) {
+        return new DirectSender(
+                connections, new ManagementQueues(aion.rabbitmq().managementUrl(), address), file);
     }
 
     @Bean(destroyMethod = "")
@@ -106,7 +108,8 @@ class KanbanGatewayConfiguration {
                         grpc.permitPingsEvery(),
                         grpc.pingAfter(),
                         grpc.pingTimeout()),
-                new KanbanGrpcService(instances, new OutputDispatcher(instances, strangers, file, settings), staticStore, topics),
+                new KanbanGrpcService(
+                        instances, new OutputDispatcher(instances, strangers, file, settings), staticStore, topics),
                 List.of(new MetricCollectingServerInterceptor(registry)));
     }
 }

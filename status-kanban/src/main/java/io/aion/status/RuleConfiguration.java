@@ -52,7 +52,11 @@ class RuleConfiguration {
         String servicesDir = environment.getProperty("aion.service-broker.services-dir", "");
         RuleHost host = new RuleHost(
                 new RuleHost.Settings(
-                        address, home, servicesDir.isEmpty() ? home.config() : Path.of(servicesDir), aion.deviceName(), cache),
+                        address,
+                        home,
+                        servicesDir.isEmpty() ? home.config() : Path.of(servicesDir),
+                        aion.deviceName(),
+                        cache),
                 file,
                 template,
                 board::oldestUnfinishedFlowStart,

@@ -33,7 +33,9 @@ class CacheMetersTest {
             answer = Optional.of(new CacheUsage(1, 2, evicted, 0));
             meters.refresh();
         }
-        assertThat(registry.get(AionMeter.CACHE_EVICTED.meterName()).functionCounter().count())
+        assertThat(registry.get(AionMeter.CACHE_EVICTED.meterName())
+                        .functionCounter()
+                        .count())
                 .isEqualTo(8 + 3);
     }
 

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.aion.kanban.Kanban;
 import io.aion.kanban.Trail;
-import io.aion.spring.erase.Person;
 import io.aion.spring.erase.ErasureCriteria;
+import io.aion.spring.erase.Person;
 import io.aion.status.gateway.Wires;
 import io.aion.testing.OnRabbitMq;
 import java.nio.file.Path;
@@ -60,7 +60,8 @@ class SnapshotsTest {
                         Instant.now().plusSeconds(60),
                         List.of(),
                         false);
-                Service.json(service.post(ErasureCriteria.RULE_STATES_PATH, JsonMapper.shared().writeValueAsString(person)));
+                Service.json(service.post(
+                        ErasureCriteria.RULE_STATES_PATH, JsonMapper.shared().writeValueAsString(person)));
 
                 assertThat(service.get(last).body())
                         .contains("\"order\":340123450000000017")

@@ -3,10 +3,10 @@ package io.aion.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.kanban.Kanban;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.spring.erase.ErasureResponse;
 import io.aion.spring.erase.Person;
 import io.aion.spring.erase.ServiceTimeRange;
-import io.aion.spring.erase.ErasureCriteria;
 import io.aion.status.api.StaticErasureController;
 import io.aion.status.cache.TestTemplates;
 import io.aion.status.statics.StaticStore;

@@ -63,7 +63,10 @@ public final class AionApi {
     }
 
     private AionApi(
-            ApiAddresses addresses, Supplier<String> tokenSupplier, int timeoutMillis, @Nullable SlowRequestWaiter waiter) {
+            ApiAddresses addresses,
+            Supplier<String> tokenSupplier,
+            int timeoutMillis,
+            @Nullable SlowRequestWaiter waiter) {
         this.waiter = waiter;
         this.addresses = addresses;
         this.tokenSupplier = tokenSupplier;
@@ -76,7 +79,8 @@ public final class AionApi {
      */
     public AionApi forDevice(String device) {
         // Encode "*" too, because the master would read it as "all workers".
-        String proxyUrl = addresses.brokerUrl() + "/api/workers/" + urlEncode(device).replace("*", "%2A");
+        String proxyUrl =
+                addresses.brokerUrl() + "/api/workers/" + urlEncode(device).replace("*", "%2A");
         return new AionApi(new ApiAddresses(proxyUrl, proxyUrl, proxyUrl), tokenSupplier, timeoutMillis, waiter);
     }
 
@@ -86,14 +90,19 @@ public final class AionApi {
      * @param notePrinter receives a note for the user when a request exceeds the timeout
      */
     public AionApi withLongWait(Consumer<String> notePrinter) {
-        return new AionApi(addresses, tokenSupplier, timeoutMillis, new SlowRequestWaiter(notePrinter, "AION is still working on it."));
+        return new AionApi(
+                addresses,
+                tokenSupplier,
+                timeoutMillis,
+                new SlowRequestWaiter(notePrinter, "AION is still working on it."));
     }
 
     /** Returns a client that shows this note during a slow request. Affects only a {@link #withLongWait} client. */
     public AionApi withWaitNote(String note) {
         return waiter == null
                 ? this
-                : new AionApi(addresses, tokenSupplier, timeoutMillis, new SlowRequestWaiter(waiter.notePrinter(), note));
+                : new AionApi(
+                        addresses, tokenSupplier, timeoutMillis, new SlowRequestWaiter(waiter.notePrinter(), note));
     }
 
     /** Sends a GET request, and returns the JSON response. */

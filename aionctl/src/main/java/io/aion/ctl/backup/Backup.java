@@ -44,6 +44,7 @@ public final class Backup {
     private final ZipOutputStream zip;
     /** The permissions and modification time, or the link target, of each entry, by entry name. */
     private final Map<String, Json> attributes = new LinkedHashMap<>();
+
     private final List<String> omissions =
             new ArrayList<>(List.of("kanban that wait or are dead", "the files of kanban in Data, and the cache"));
 
@@ -140,7 +141,9 @@ public final class Backup {
         }
         if (logStoreUrl.isPresent()) {
             try (Closeable _ = LogStoreHold.acquire(logStoreUrl.get())) {
-                addEntry(LOG_STORE_PART + "/store.mv", Files.newInputStream(device.pathOf(LOG_STORE_PART + "/store.mv")));
+                addEntry(
+                        LOG_STORE_PART + "/store.mv",
+                        Files.newInputStream(device.pathOf(LOG_STORE_PART + "/store.mv")));
             }
         }
     }
@@ -207,7 +210,10 @@ public final class Backup {
                     new Json.Obj(Map.of(
                             "mode", Json.of(PosixFilePermissions.toString(fileAttributes.permissions())),
                             "modified",
-                                    Json.of(fileAttributes.lastModifiedTime().toInstant().toString()))));
+                                    Json.of(fileAttributes
+                                            .lastModifiedTime()
+                                            .toInstant()
+                                            .toString()))));
         } catch (NoSuchFileException e) {
             // AION is running, so its temporary files may disappear.
             if (Files.exists(path)) {
@@ -227,7 +233,10 @@ public final class Backup {
     }
 
     private void addJson(String name, Map<String, Json> fields) throws IOException {
-        addEntry(name, new ByteArrayInputStream(JsonWriter.compact(new Json.Obj(fields)).getBytes(UTF_8)));
+        addEntry(
+                name,
+                new ByteArrayInputStream(
+                        JsonWriter.compact(new Json.Obj(fields)).getBytes(UTF_8)));
     }
 
     private void addEntry(String name, InputStream content) throws IOException {

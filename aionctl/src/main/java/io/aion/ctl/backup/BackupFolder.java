@@ -82,8 +82,10 @@ public final class BackupFolder {
         int backupCount = 1;
         for (Path file : DeviceFolders.listSorted(folder).reversed()) {
             String name = file.getFileName().toString();
-            boolean isOtherBackup = name.startsWith(fileNamePrefix) && name.endsWith(SUFFIX) && !file.equals(latestBackup);
-            if ((isOtherBackup && ++backupCount > keepCount) || (name.startsWith("." + fileNamePrefix) && name.endsWith(PARTIAL_SUFFIX))) {
+            boolean isOtherBackup =
+                    name.startsWith(fileNamePrefix) && name.endsWith(SUFFIX) && !file.equals(latestBackup);
+            if ((isOtherBackup && ++backupCount > keepCount)
+                    || (name.startsWith("." + fileNamePrefix) && name.endsWith(PARTIAL_SUFFIX))) {
                 Files.delete(file);
             }
         }

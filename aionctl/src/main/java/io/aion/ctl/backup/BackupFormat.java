@@ -103,7 +103,8 @@ final class BackupFormat {
     }
 
     static boolean isNewerThanAionctl(String version) {
-        return !aionctlVersion().isEmpty() && Arrays.compare(versionNumbers(version), versionNumbers(aionctlVersion())) > 0;
+        return !aionctlVersion().isEmpty()
+                && Arrays.compare(versionNumbers(version), versionNumbers(aionctlVersion())) > 0;
     }
 
     /** Returns the major, minor and patch number of a version. */

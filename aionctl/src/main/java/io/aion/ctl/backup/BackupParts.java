@@ -1,8 +1,8 @@
 package io.aion.ctl.backup;
 
-import io.aion.services.VariableExpansion;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
+import io.aion.services.VariableExpansion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,13 +105,16 @@ final class BackupParts {
                     .map(config -> config.scalarValues().get("url"))
                     .orElse("");
             for (int instanceNumber = 1; instanceNumber <= service.scale(); instanceNumber++) {
-                String expandedUrl = VariableExpansion.expand(url, instanceVariables(device, file, service, instanceNumber));
+                String expandedUrl =
+                        VariableExpansion.expand(url, instanceVariables(device, file, service, instanceNumber));
                 if (!expandedUrl.startsWith(SQLITE_URL_PREFIX)) {
                     continue;
                 }
                 Path database = device.home()
                         .resolve("Data", service.name() + "_" + instanceNumber)
-                        .resolve(expandedUrl.substring(SQLITE_URL_PREFIX.length()).replaceFirst("^//", ""))
+                        .resolve(expandedUrl
+                                .substring(SQLITE_URL_PREFIX.length())
+                                .replaceFirst("^//", ""))
                         .normalize();
                 if (Files.exists(database)) {
                     databases.add(database);

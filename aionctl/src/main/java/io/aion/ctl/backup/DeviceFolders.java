@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  * @param settingsFile the systemd service's {@code aion.properties}, which need not exist
  * @param cluster the cluster's details, if aionctl runs in a pod
  */
-public record DeviceFolders(Path home, Path serversDir, Path servicesDir, Path settingsFile, Optional<Cluster> cluster) {
+public record DeviceFolders(
+        Path home, Path serversDir, Path servicesDir, Path settingsFile, Optional<Cluster> cluster) {
 
     /** The entry name of the settings file in a backup. */
     static final String SETTINGS_ENTRY = "settings/aion.properties";
@@ -91,7 +92,10 @@ public record DeviceFolders(Path home, Path serversDir, Path servicesDir, Path s
     /** Returns the target folders for restoring into a state folder of {@code aion run}. */
     public static DeviceFolders ofRunCommand(Path stateDir) {
         return new DeviceFolders(
-                stateDir.resolve("home"), stateDir, stateDir.resolve("services"), stateDir.resolve("restored.properties"));
+                stateDir.resolve("home"),
+                stateDir,
+                stateDir.resolve("services"),
+                stateDir.resolve("restored.properties"));
     }
 
     /**
@@ -124,7 +128,8 @@ public record DeviceFolders(Path home, Path serversDir, Path servicesDir, Path s
             throw new IOException("'" + name + "' is not the name of a file in a backup");
         }
         // Pods use neither files outside the home nor the embedded log store, so set those aside.
-        boolean isUnused = cluster.isPresent() && (name.startsWith("elsewhere/") || name.startsWith(Backup.LOG_STORE_PART));
+        boolean isUnused =
+                cluster.isPresent() && (name.startsWith("elsewhere/") || name.startsWith(Backup.LOG_STORE_PART));
         return isUnused ? home.resolve(UNUSED_FILES_FOLDER, name) : root.resolve(segments[1]);
     }
 

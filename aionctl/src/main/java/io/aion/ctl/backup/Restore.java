@@ -107,13 +107,15 @@ public final class Restore {
             // The file "provider" records where each server comes from, with Redis under the key "servers". Select the
             // Redis of the system's packages, because a Redis in a container would not read the restored folder.
             Path providerFile = device.serversDir().resolve("provider");
-            String otherLines =
-                    Files.exists(providerFile) ? Files.readString(providerFile).replaceAll("(?m)^servers=.*\n", "") : "";
+            String otherLines = Files.exists(providerFile)
+                    ? Files.readString(providerFile).replaceAll("(?m)^servers=.*\n", "")
+                    : "";
             Files.writeString(providerFile, otherLines + "servers=packages\n");
         }
         // Sync whole file systems instead of single files, because a program may have tens of thousands of files.
         Stream<String> restoredPaths = parts.stream().filter(Files::exists).map(Path::toString);
-        if (new ProcessBuilder(Stream.concat(Stream.of("sync", "-f"), restoredPaths).toList())
+        if (new ProcessBuilder(Stream.concat(Stream.of("sync", "-f"), restoredPaths)
+                                .toList())
                         .start()
                         .onExit()
                         .join()
@@ -151,7 +153,8 @@ public final class Restore {
                     parts.add(device.pathOf(part.text()));
                 }
             }
-            case BackupFormat.ATTRIBUTES_ENTRY -> attributes = JsonReader.read(new String(content.readAllBytes(), UTF_8));
+            case BackupFormat.ATTRIBUTES_ENTRY ->
+                attributes = JsonReader.read(new String(content.readAllBytes(), UTF_8));
             default -> {
                 // Called only for validation: it throws if the entry is outside all parts.
                 targetPath(name);
@@ -196,7 +199,8 @@ public final class Restore {
         try {
             String[] pidAndStartTime = Files.readString(pidFile).strip().split(" ", 2);
             return pidAndStartTime.length == 2
-                    && Files.readString(Path.of("/proc", pidAndStartTime[0], "stat")).contains(" " + pidAndStartTime[1] + " ");
+                    && Files.readString(Path.of("/proc", pidAndStartTime[0], "stat"))
+                            .contains(" " + pidAndStartTime[1] + " ");
         } catch (IOException e) {
             return false;
         }
@@ -218,8 +222,8 @@ public final class Restore {
         oldParts.addAll(BackupParts.partsInHome(device.home()));
         List<Path> renamed = new ArrayList<>();
         for (Path part : oldParts) {
-            for (String fileSuffix :
-                    Stream.concat(Stream.of(""), SqliteCopy.AUXILIARY_SUFFIXES.stream()).toList()) {
+            for (String fileSuffix : Stream.concat(Stream.of(""), SqliteCopy.AUXILIARY_SUFFIXES.stream())
+                    .toList()) {
                 if (Files.exists(Path.of(part + fileSuffix), NOFOLLOW_LINKS)) {
                     renamed.add(Files.move(Path.of(part + fileSuffix), Path.of(part + replacedSuffix + fileSuffix)));
                 }

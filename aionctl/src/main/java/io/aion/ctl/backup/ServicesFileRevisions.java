@@ -22,7 +22,8 @@ record ServicesFileRevisions(DeviceFolders device) {
      * Returns {@code services.yml}, followed by its saved revisions. The list changes whenever a new file is applied.
      */
     List<Path> listNewestFirst() throws IOException {
-        List<Path> files = new ArrayList<>(DeviceFolders.listSorted(device.home().resolve("config/revisions")));
+        List<Path> files =
+                new ArrayList<>(DeviceFolders.listSorted(device.home().resolve("config/revisions")));
         files.add(device.home().resolve("config/services.yml"));
         files.removeIf(file -> !file.toString().endsWith(".yml") || !Files.isReadable(file));
         return files.reversed();

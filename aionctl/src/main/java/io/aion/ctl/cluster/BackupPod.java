@@ -89,9 +89,10 @@ public record BackupPod(Kubectl kubectl) {
         }
         try (InputStream input = new SequenceInputStream(lineAsStream(passphrase), Files.newInputStream(file))) {
             // Standard input has the passphrase on its first line, followed by the backup, which is saved as $1.
-            String script = "IFS= read -r line && cat >\"$1\" && printf '%s\\n' \"$line\" | SUDO_USER=$2 " + AIONCTL_COMMAND
-                    + " restore \"$1\"";
-            return runInPod(script, List.of("/var/tmp/" + file.getFileName(), System.getProperty("user.name")), input, out);
+            String script = "IFS= read -r line && cat >\"$1\" && printf '%s\\n' \"$line\" | SUDO_USER=$2 "
+                    + AIONCTL_COMMAND + " restore \"$1\"";
+            return runInPod(
+                    script, List.of("/var/tmp/" + file.getFileName(), System.getProperty("user.name")), input, out);
         }
     }
 

@@ -79,7 +79,8 @@ public record Kubectl(Env env, String namespace) {
     String run(String input, String... args) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try {
-            SubprocessResult result = SubprocessResult.run(command(args), new ByteArrayInputStream(input.getBytes(UTF_8)), out);
+            SubprocessResult result =
+                    SubprocessResult.run(command(args), new ByteArrayInputStream(input.getBytes(UTF_8)), out);
             if (result.exitCode() != 0) {
                 throw failure(result.stderr());
             }

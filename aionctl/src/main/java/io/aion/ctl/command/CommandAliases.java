@@ -106,7 +106,9 @@ public final class CommandAliases {
             case "apply", "diff" -> addFileOption(words);
             case "explain", "logs", "restart" -> {
                 // Drop the kind before the name: `logs service NAME` becomes `logs NAME`.
-                if (words.size() > 2 && isServiceKind(words.get(1)) && !words.get(2).startsWith("-")) {
+                if (words.size() > 2
+                        && isServiceKind(words.get(1))
+                        && !words.get(2).startsWith("-")) {
                     words.remove(1);
                 }
             }
@@ -150,7 +152,9 @@ public final class CommandAliases {
             return;
         }
         String[] kindAndName = words.get(1).split("/", 2);
-        String kind = isServiceKind(kindAndName[0]) ? "services" : GET_SUBCOMMANDS.getOrDefault(kindAndName[0], kindAndName[0]);
+        String kind = isServiceKind(kindAndName[0])
+                ? "services"
+                : GET_SUBCOMMANDS.getOrDefault(kindAndName[0], kindAndName[0]);
         if (!GET_SUBCOMMANDS.containsValue(kind)) {
             return;
         }

@@ -79,10 +79,13 @@ public final class ConnectionOptions {
                         brokerUrl,
                         firstSet(statusUrl, env.variable("AION_STATUS_URL"), brokerUrl),
                         firstSet(logUrl, env.variable("AION_LOG_URL"), brokerUrl));
-        long timeoutMillis = Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT).toMillis();
+        long timeoutMillis =
+                Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT).toMillis();
         AionApi api = new AionApi(
                 addresses,
-                () -> kubectl.filter(_ -> tokenFile == null).map(this::readToken).orElseGet(() -> readToken(env)),
+                () -> kubectl.filter(_ -> tokenFile == null)
+                        .map(this::readToken)
+                        .orElseGet(() -> readToken(env)),
                 Math.clamp(timeoutMillis, 1, Integer.MAX_VALUE));
         return timeout == null ? api.withLongWait(env::printErr) : api;
     }
@@ -98,7 +101,9 @@ public final class ConnectionOptions {
         Path home = Path.of(firstSet(null, env.variable("AION_HOME"), DEFAULT_HOME));
         String tokenFileVariable = env.variable("AION_TOKEN_FILE");
         // The option takes precedence over the variable, and the variable over the default in the home.
-        Path file = tokenFile != null ? tokenFile : tokenFileVariable.isEmpty() ? home.resolve("token") : Path.of(tokenFileVariable);
+        Path file = tokenFile != null
+                ? tokenFile
+                : tokenFileVariable.isEmpty() ? home.resolve("token") : Path.of(tokenFileVariable);
         try {
             return TextEncoding.decode(Files.readAllBytes(file)).strip();
         } catch (IOException e) {

@@ -42,7 +42,9 @@ public record FleetResponses(List<Json> responses, String failureReason) {
             }
             throw e;
         }
-        return response.status() == OK ? new FleetResponses(api.parseJson(response).items(), "") : ofFailure(api, response.errorMessage());
+        return response.status() == OK
+                ? new FleetResponses(api.parseJson(response).items(), "")
+                : ofFailure(api, response.errorMessage());
     }
 
     /** Returns a result that reports the failure, or {@link #NONE} if the device has no workers anyway. */
@@ -67,7 +69,8 @@ public record FleetResponses(List<Json> responses, String failureReason) {
             return call.apply(device.targetApi(api));
         } catch (CommandFailedException e) {
             // REFUSED may mean "not found". Ask all devices, and continue only if the master answers 404.
-            FleetResponses fleet = e.exitCode() == ExitCode.REFUSED && !e.isDenied() ? device.queryFleet(api, path) : NONE;
+            FleetResponses fleet =
+                    e.exitCode() == ExitCode.REFUSED && !e.isDenied() ? device.queryFleet(api, path) : NONE;
             if (fleet.isEmpty() || fleet.responses.getFirst().at("status").number(0) != NOT_FOUND) {
                 throw e;
             }
@@ -119,7 +122,9 @@ public record FleetResponses(List<Json> responses, String failureReason) {
 
     /** Appends {@link #warning()} to another warning. */
     public String warning(String otherWarning) {
-        return otherWarning.isEmpty() || warning().isEmpty() ? otherWarning + warning() : otherWarning + "\n" + warning();
+        return otherWarning.isEmpty() || warning().isEmpty()
+                ? otherWarning + warning()
+                : otherWarning + "\n" + warning();
     }
 
     public static String unansweredWarning(Json response) {
@@ -131,7 +136,8 @@ public record FleetResponses(List<Json> responses, String failureReason) {
 
     /** Concatenates the lists in the successful responses, and adds the field {@code device} to each item. */
     public Stream<Json> items() {
-        return successful().flatMap(
-                        response -> response.items("body").stream().map(item -> item.with("device", response.at("device"))));
+        return successful()
+                .flatMap(response ->
+                        response.items("body").stream().map(item -> item.with("device", response.at("device"))));
     }
 }

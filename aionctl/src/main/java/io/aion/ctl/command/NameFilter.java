@@ -23,7 +23,8 @@ public final class NameFilter {
             return entries;
         }
         for (String name : names) {
-            if (entries.items().stream().noneMatch(entry -> entry.text(nameField).equals(name))) {
+            if (entries.items().stream()
+                    .noneMatch(entry -> entry.text(nameField).equals(name))) {
                 throw CommandFailedException.refused(
                         "there is no '" + name + "'; 'aionctl " + listCommand + "' lists all");
             }

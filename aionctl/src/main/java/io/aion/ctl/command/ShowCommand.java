@@ -101,7 +101,9 @@ public abstract class ShowCommand extends AionCommand {
             initialFailure = null;
             List<String> currentLines = output.isTable() && !env().outIsTerminal() ? watchLines(response) : List.of();
             if (!currentLines.isEmpty()) {
-                currentLines.stream().filter(line -> !printedLines.contains(line)).forEach(env()::println);
+                currentLines.stream()
+                        .filter(line -> !printedLines.contains(line))
+                        .forEach(env()::println);
                 env().out().flush();
                 printedLines = currentLines;
                 return;

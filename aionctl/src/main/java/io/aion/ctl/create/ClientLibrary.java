@@ -22,7 +22,8 @@ record ClientLibrary(Path folder, String version) {
         try {
             return Files.isRegularFile(folder.resolve(VERSION_FILE))
                     ? Optional.of(new ClientLibrary(
-                            folder, Files.readString(folder.resolve(VERSION_FILE)).strip()))
+                            folder,
+                            Files.readString(folder.resolve(VERSION_FILE)).strip()))
                     : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();

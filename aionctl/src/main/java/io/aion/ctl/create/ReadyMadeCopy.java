@@ -25,8 +25,8 @@ final class ReadyMadeCopy {
     static List<String> validate(String readyMade, String language, String template) {
         List<String> names = ReadyMadeCatalog.programNames();
         if (ReadyMadeCatalog.hasTrait(readyMade, Trait.RULE)) {
-            return List.of(
-                    "'" + readyMade + "' is a rule, and has no program to copy; --from takes " + String.join(", ", names));
+            return List.of("'" + readyMade + "' is a rule, and has no program to copy; --from takes "
+                    + String.join(", ", names));
         }
         if (!names.contains(readyMade)) {
             String hint = Spelling.suggestion(readyMade, names);
@@ -35,12 +35,13 @@ final class ReadyMadeCopy {
         }
         return template.isEmpty() && (language.isEmpty() || language.equals(Language.PYTHON.label()))
                 ? List.of()
-                : List.of(
-                        "the ready-made '" + readyMade + "' is a whole program in python; leave --lang and --template out");
+                : List.of("the ready-made '" + readyMade
+                        + "' is a whole program in python; leave --lang and --template out");
     }
 
     /** Returns the content of each file by path: a Python microservice with the connector's code. */
-    static Map<String, String> renderFiles(Path aionDir, String readyMade, Map<String, String> placeholders) throws IOException {
+    static Map<String, String> renderFiles(Path aionDir, String readyMade, Map<String, String> placeholders)
+            throws IOException {
         Map<String, String> values = new HashMap<>(placeholders);
         values.put("from", readyMade);
         Map<String, String> files = TemplateRenderer.render("ready-made", aionDir, values);

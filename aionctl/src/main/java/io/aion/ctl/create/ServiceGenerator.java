@@ -40,11 +40,13 @@ public final class ServiceGenerator {
      * @param clientsDir the output folder of {@code scripts/clients pack}, or empty if it is unknown
      * @throws CommandFailedException with all validation errors, before anything is created
      */
-    public static GeneratedService generate(Path parent, String name, String languageOption, String templateOption, String clientsDir)
+    public static GeneratedService generate(
+            Path parent, String name, String languageOption, String templateOption, String clientsDir)
             throws IOException {
         List<String> errors = new ArrayList<>(nameErrors(name));
         Optional<StarterTemplate> starter = StarterTemplate.of(templateOption);
-        Optional<Language> language = languageOption.isEmpty() ? starter.map(StarterTemplate::language) : Language.of(languageOption);
+        Optional<Language> language =
+                languageOption.isEmpty() ? starter.map(StarterTemplate::language) : Language.of(languageOption);
         errors.addAll(optionErrors(languageOption, language, templateOption, starter));
         boolean isUsageError = !errors.isEmpty();
         ServicesFileEditor editor = ServicesFileEditor.read(parent);
@@ -52,18 +54,23 @@ public final class ServiceGenerator {
             errors.addAll(conflictErrors(parent, name, editor));
         }
         errors.addAll(editor.validate(name));
-        Optional<ClientLibrary> existingLibrary = language.flatMap(selected -> findClient(clientsDir, selected, errors));
+        Optional<ClientLibrary> existingLibrary =
+                language.flatMap(selected -> findClient(clientsDir, selected, errors));
         Optional<Path> aionDir = starter.flatMap(selected -> selected.findInstallDir(clientsDir));
         if (starter.isPresent() && aionDir.isEmpty() && !clientsDir.isEmpty()) {
-            errors.add("the template '" + templateOption + "' needs " + starter.get().exampleFolder()
+            errors.add("the template '" + templateOption + "' needs "
+                    + starter.get().exampleFolder()
                     + ", which a clone of AION and its package have; there is none beside " + clientsDir);
         }
         failOnErrors(errors, isUsageError);
-        ClientLibrary library = existingLibrary.isPresent() ? existingLibrary.get() : ClientLibraryBuild.run(Path.of(clientsDir), language.orElseThrow());
+        ClientLibrary library = existingLibrary.isPresent()
+                ? existingLibrary.get()
+                : ClientLibraryBuild.run(Path.of(clientsDir), language.orElseThrow());
         String templateLabel = starter.map(StarterTemplate::label).orElse(languageOption);
         Map<String, String> values = placeholders(
                 name, library, starter.map(StarterTemplate::setupLines).orElse(""));
-        Path folder = createFolder(parent, name, TemplateRenderer.render(templateLabel, aionDir.orElse(parent), values), library);
+        Path folder = createFolder(
+                parent, name, TemplateRenderer.render(templateLabel, aionDir.orElse(parent), values), library);
         List<String> entry = starter.map(selected -> selected.entryLines(name))
                 .orElseGet(() -> ServicesFileEditor.defaultEntryLines(name, language.orElseThrow()));
         return new GeneratedService(folder, editor.file(), editor.appendEntry(name, entry) ? List.of() : entry, false);
@@ -77,7 +84,8 @@ public final class ServiceGenerator {
      * @throws CommandFailedException with all validation errors, before anything is created
      */
     public static GeneratedService copy(
-            Path parent, String name, String readyMade, String languageOption, String templateOption, String clientsDir) throws IOException {
+            Path parent, String name, String readyMade, String languageOption, String templateOption, String clientsDir)
+            throws IOException {
         List<String> errors = new ArrayList<>(nameErrors(name));
         errors.addAll(ReadyMadeCopy.validate(readyMade, languageOption, templateOption));
         boolean isUsageError = !errors.isEmpty();
@@ -96,7 +104,9 @@ public final class ServiceGenerator {
                     + ", which a clone of AION and its package have; there is none beside " + clientsDir);
         }
         failOnErrors(errors, isUsageError);
-        ClientLibrary library = existingLibrary.isPresent() ? existingLibrary.get() : ClientLibraryBuild.run(Path.of(clientsDir), Language.PYTHON);
+        ClientLibrary library = existingLibrary.isPresent()
+                ? existingLibrary.get()
+                : ClientLibraryBuild.run(Path.of(clientsDir), Language.PYTHON);
         Path folder = createFolder(
                 parent,
                 name,
@@ -124,7 +134,8 @@ public final class ServiceGenerator {
 
     /** Finds the client library. Adds an error if it is missing and can't be built. */
     private static Optional<ClientLibrary> findClient(String clientsDir, Language language, List<String> errors) {
-        Optional<ClientLibrary> client = clientsDir.isEmpty() ? Optional.empty() : ClientLibrary.find(Path.of(clientsDir), language);
+        Optional<ClientLibrary> client =
+                clientsDir.isEmpty() ? Optional.empty() : ClientLibrary.find(Path.of(clientsDir), language);
         if (client.isEmpty() && !ClientLibraryBuild.isPossible(clientsDir)) {
             errors.add(missingClientError(clientsDir, language));
         }
@@ -148,7 +159,10 @@ public final class ServiceGenerator {
     }
 
     private static List<String> optionErrors(
-            String languageOption, Optional<Language> language, String templateOption, Optional<StarterTemplate> starter) {
+            String languageOption,
+            Optional<Language> language,
+            String templateOption,
+            Optional<StarterTemplate> starter) {
         List<String> errors = new ArrayList<>();
         if (language.isEmpty() && !languageOption.isEmpty()) {
             errors.add(Language.unknownMessage(languageOption));

@@ -40,7 +40,8 @@ final class ServicesFileEditor {
         Path services = folder.resolve("services.yml");
         Path project = folder.resolve("project.yml");
         Path file = !Files.exists(services) && Files.exists(project) ? project : services;
-        return new ServicesFileEditor(file, Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty());
+        return new ServicesFileEditor(
+                file, Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty());
     }
 
     Path file() {
@@ -72,7 +73,10 @@ final class ServicesFileEditor {
     /** Returns the default entry for services.yml. The first line is not indented. */
     static List<String> defaultEntryLines(String name, Language language) {
         List<String> lines = new ArrayList<>(List.of(
-                MicroserviceAppender.toYamlKey(name) + ":", "  command: [./" + name + "/run]", STARTUP_LINE, "  always: yes"));
+                MicroserviceAppender.toYamlKey(name) + ":",
+                "  command: [./" + name + "/run]",
+                STARTUP_LINE,
+                "  always: yes"));
         if (language == Language.PYTHON) {
             lines.add("  fromFolder: yes   # on Kubernetes. Remove it to use an image of its own");
         }

@@ -79,7 +79,10 @@ enum StarterTemplate {
      */
     static Optional<Path> findInstallDir(String clientsDir, String subfolder) {
         return Stream.of("../..", "..")
-                .map(relativePath -> Path.of(clientsDir).toAbsolutePath().resolve(relativePath).normalize())
+                .map(relativePath -> Path.of(clientsDir)
+                        .toAbsolutePath()
+                        .resolve(relativePath)
+                        .normalize())
                 .filter(candidate -> !clientsDir.isEmpty() && Files.isDirectory(candidate.resolve(subfolder)))
                 .findFirst();
     }

@@ -43,7 +43,8 @@ public final class YamlWriter {
                     out.append('\n');
                     writeItems(arr.values(), indent, out);
                 }
-                default -> out.append(' ').append(formatScalar(field.getValue())).append('\n');
+                default ->
+                    out.append(' ').append(formatScalar(field.getValue())).append('\n');
             }
         }
     }
@@ -77,7 +78,8 @@ public final class YamlWriter {
     }
 
     private static String quoteIfNeeded(String text) {
-        boolean isPlain = PLAIN_SCALAR.matcher(text).matches() && !KEYWORD.matcher(text).matches();
+        boolean isPlain =
+                PLAIN_SCALAR.matcher(text).matches() && !KEYWORD.matcher(text).matches();
         return isPlain ? text : JsonWriter.compact(new Json.Text(text));
     }
 }

@@ -176,7 +176,8 @@ public final class CommandTree {
         }
         List<String> subcommands = SUBCOMMANDS.getOrDefault(args[0], List.of());
         boolean hasKnownSubcommand = args.length > 1 && subcommands.contains(args[1]);
-        CommandLine command = withSubcommands(createCommand(args[0]), args[0] + " ", hasKnownSubcommand ? List.of(args[1]) : subcommands);
+        CommandLine command = withSubcommands(
+                createCommand(args[0]), args[0] + " ", hasKnownSubcommand ? List.of(args[1]) : subcommands);
         return configure(env, new CommandLine(new RootCommand(env)).addSubcommand(args[0], command));
     }
 
@@ -184,7 +185,8 @@ public final class CommandTree {
         CommandLine commandLine = new CommandLine(command);
         for (String name : names) {
             List<String> subcommands = SUBCOMMANDS.getOrDefault(prefix + name, List.of());
-            commandLine.addSubcommand(name, withSubcommands(createCommand(prefix + name), prefix + name + " ", subcommands));
+            commandLine.addSubcommand(
+                    name, withSubcommands(createCommand(prefix + name), prefix + name + " ", subcommands));
         }
         return commandLine;
     }

@@ -23,8 +23,8 @@ record NamespaceOption(Env env, List<String> remainingArgs) {
             String value = hasInlineValue ? nameAndValue[1] : i + 1 < args.length ? args[i + 1] : "";
             // As the first argument, -n is always the namespace. Elsewhere, -n with a number selects an instance by
             // that number.
-            boolean isNamespace =
-                    nameAndValue[0].equals("--namespace") || (nameAndValue[0].equals("-n") && (i == 0 || !value.matches("\\d+")));
+            boolean isNamespace = nameAndValue[0].equals("--namespace")
+                    || (nameAndValue[0].equals("-n") && (i == 0 || !value.matches("\\d+")));
             if (isNamespace && value.matches("[a-z0-9][a-z0-9-]*") && !remainingArgs.contains("--")) {
                 variables.put(Kubectl.NAMESPACE_VARIABLE, value);
                 // Skip the value if it is a separate argument.

@@ -46,7 +46,8 @@ final class UsageAdvice {
 
     private static final String APPLY_HINT_SUFFIX = " in services.yml, then: aionctl apply -f services.yml";
     private static final String STOP_HINT = "to end a microservice, remove it" + APPLY_HINT_SUFFIX;
-    private static final String START_HINT = "to start a microservice with AION, add 'startup: yes'" + APPLY_HINT_SUFFIX;
+    private static final String START_HINT =
+            "to start a microservice with AION, add 'startup: yes'" + APPLY_HINT_SUFFIX;
     private static final String ADD_HINT =
             "add the microservice" + APPLY_HINT_SUFFIX + ". 'aionctl new service' writes a new one";
     private static final String EXEC_HINT =
@@ -116,8 +117,10 @@ final class UsageAdvice {
         String prefix = (command.qualifiedName() + " ").substring("aionctl ".length());
         if (word.startsWith("-")) {
             String option = word.replaceFirst("=.*", "");
-            Optional<String> advice = Optional.ofNullable(OPTION_HINTS.getOrDefault(prefix + option, OPTION_HINTS.get(option)))
-                    .or(() -> nearest(option, longOptions(command)).map(suggestion -> "did you mean " + suggestion + "?"));
+            Optional<String> advice = Optional.ofNullable(
+                            OPTION_HINTS.getOrDefault(prefix + option, OPTION_HINTS.get(option)))
+                    .or(() -> nearest(option, longOptions(command))
+                            .map(suggestion -> "did you mean " + suggestion + "?"));
             return formatError("'" + command.qualifiedName() + "' has no option '" + option + "'", advice, help);
         }
         if (command.subcommands().isEmpty()) {

@@ -22,7 +22,9 @@ public final class CycleText {
     public static String onTimePercent(Json cycle) {
         return cycle.isNull()
                 ? ""
-                : cycle.at("onTime").isNull() ? "-" : formatNumber(cycle.at("onTime").number(0)) + "%";
+                : cycle.at("onTime").isNull()
+                        ? "-"
+                        : formatNumber(cycle.at("onTime").number(0)) + "%";
     }
 
     /** Returns whether more cycles are late than the goal allows. */
@@ -58,7 +60,8 @@ public final class CycleText {
         Json delays = cycle.at("delays");
         if (!delays.isNull()) {
             lines.add(cycle.text("late") + " of " + cycle.text("cycles") + " cycles late in the last "
-                    + TimeText.duration(Duration.ofSeconds((long) cycle.at("seconds").number(0)))
+                    + TimeText.duration(
+                            Duration.ofSeconds((long) cycle.at("seconds").number(0)))
                     + "; delay p50 " + formatMillis(delays.at("p50Ms")) + ", p99 " + formatMillis(delays.at("p99Ms"))
                     + ", p99.9 " + formatMillis(delays.at("p999Ms")) + "; longest at "
                     + TimeText.timeOfDay(delays.text("longestAt")));
@@ -118,7 +121,9 @@ public final class CycleText {
             case "handler" -> "waited for its handler";
             case "program" -> "were sent late by the program itself";
             case "standstill" -> "passed while it stood still";
-            case "core" -> "had no free core" + (busiestProgram.isEmpty() ? "" : "; the busiest other program was " + busiestProgram);
+            case "core" ->
+                "had no free core"
+                        + (busiestProgram.isEmpty() ? "" : "; the busiest other program was " + busiestProgram);
             case "collector" -> "waited for its garbage collector";
             default -> code;
         };

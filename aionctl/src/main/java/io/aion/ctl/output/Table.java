@@ -83,8 +83,9 @@ public final class Table {
         int excess = totalWidth(widths) - maxWidth;
         while (excess > 0) {
             int last = widths.length - 1;
-            boolean canShrinkLast =
-                    widths[last] > MIN_COLUMN_WIDTH && !isRightAligned(headers.get(last)) && !isFixed(headers.get(last));
+            boolean canShrinkLast = widths[last] > MIN_COLUMN_WIDTH
+                    && !isRightAligned(headers.get(last))
+                    && !isFixed(headers.get(last));
             int column = canShrinkLast ? last : widestShrinkableColumn(widths);
             int reduction = column < 0 ? 0 : Math.min(excess, widths[column] - MIN_COLUMN_WIDTH);
             if (reduction <= 0) {

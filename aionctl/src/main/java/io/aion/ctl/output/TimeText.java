@@ -26,7 +26,9 @@ public final class TimeText {
     public static String timeOfDay(String isoTime) {
         int separatorIndex = isoTime.indexOf('T');
         // The "T" and the 12 characters of HH:mm:ss.SSS add up to 13.
-        return separatorIndex >= 0 && isoTime.length() >= separatorIndex + 13 ? isoTime.substring(separatorIndex + 1, separatorIndex + 13) : isoTime;
+        return separatorIndex >= 0 && isoTime.length() >= separatorIndex + 13
+                ? isoTime.substring(separatorIndex + 1, separatorIndex + 13)
+                : isoTime;
     }
 
     /** Returns the milliseconds between two ISO 8601 times, or {@code NaN} if either is missing or invalid. */

@@ -1,11 +1,11 @@
 package io.aion.ctl.top;
 
 import io.aion.ctl.json.Json;
-import io.aion.ctl.output.TimeText;
 import io.aion.ctl.output.CycleText;
 import io.aion.ctl.output.NamedQueueText;
 import io.aion.ctl.output.Table;
 import io.aion.ctl.output.Terminal;
+import io.aion.ctl.output.TimeText;
 import io.aion.ctl.output.UnreportedText;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -129,7 +129,8 @@ public final class BoardView {
                         > 0;
         // The totals are red if kanban may be lost or have failed, yellow for other problems, and otherwise green.
         lines.add(colourize(
-                Table.truncate(totalsLine(board), size.width()), BOLD + (hasFailedKanban ? RED : problems.isEmpty() ? GREEN : YELLOW)));
+                Table.truncate(totalsLine(board), size.width()),
+                BOLD + (hasFailedKanban ? RED : problems.isEmpty() ? GREEN : YELLOW)));
         lines.add(colourize(Table.truncate(tableLines.getFirst(), size.width()), BOLD));
         int maxRows = Math.max(1, size.height() - 3 - problems.size() - footer.size());
         for (int i = 0; i < rows.size() && i < maxRows; i++) {
@@ -150,7 +151,10 @@ public final class BoardView {
                 Comparator.comparingDouble(queue -> -queue.at("messages").number(0));
         List<Json> shownQueues = queues.size() <= maxLines
                 ? queues
-                : queues.stream().sorted(mostMessagesFirst).limit(Math.max(0, maxLines - 1)).toList();
+                : queues.stream()
+                        .sorted(mostMessagesFirst)
+                        .limit(Math.max(0, maxLines - 1))
+                        .toList();
         for (Json queue : shownQueues) {
             String state = queue.text("state");
             lines.add(colourize(
@@ -182,9 +186,11 @@ public final class BoardView {
                     orDash(row.at("waiting")),
                     row.at("ageMs").isNull()
                             ? "-"
-                            : TimeText.duration(Duration.ofMillis((long) row.at("ageMs").number(0))));
+                            : TimeText.duration(
+                                    Duration.ofMillis((long) row.at("ageMs").number(0))));
         }
-        return table.keepColumnsIf(width >= WIDE_TERMINAL_WIDTH, "IN>", "IN/S>").keepColumnsIf(width >= MEDIUM_TERMINAL_WIDTH, "STATE", "P50 MS>", "AGE>");
+        return table.keepColumnsIf(width >= WIDE_TERMINAL_WIDTH, "IN>", "IN/S>")
+                .keepColumnsIf(width >= MEDIUM_TERMINAL_WIDTH, "STATE", "P50 MS>", "AGE>");
     }
 
     /** Returns the warning for a row whose queue keeps growing. */
@@ -271,6 +277,8 @@ public final class BoardView {
         String text = isoTime.text();
         int separatorIndex = text.indexOf('T');
         // The "T" and the 8 characters of HH:mm:ss add up to 9.
-        return separatorIndex >= 0 && text.length() >= separatorIndex + 9 ? text.substring(separatorIndex + 1, separatorIndex + 9) : text;
+        return separatorIndex >= 0 && text.length() >= separatorIndex + 9
+                ? text.substring(separatorIndex + 1, separatorIndex + 9)
+                : text;
     }
 }

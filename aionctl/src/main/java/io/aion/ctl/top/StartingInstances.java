@@ -39,7 +39,8 @@ public final class StartingInstances {
                 if (lines.size() < MAX_SHOWN
                         && instance.text("state").equals("running")
                         && isStillStarting(board, name, number)) {
-                    String lastMessage = extractMessage(reader.read(name, number).strip());
+                    String lastMessage =
+                            extractMessage(reader.read(name, number).strip());
                     if (!lastMessage.isEmpty()) {
                         lines.add(Table.printable(name + "-" + number + " last printed: " + lastMessage));
                     }

@@ -50,7 +50,8 @@ class NarrowTerminalTest {
                 .last()
                 .asString()
                 .startsWith("119s  host-sensor  default  " + FLOW + "  {\"");
-        assertThat(command.formatLines(answer, 1_000).getLast()).contains(FLOW, ID, "2026-11-22T11:58:00.000001Z", "日本");
+        assertThat(command.formatLines(answer, 1_000).getLast())
+                .contains(FLOW, ID, "2026-11-22T11:58:00.000001Z", "日本");
     }
 
     @Test

@@ -31,6 +31,7 @@ class StartingInstancesTest {
     private static List<String> lines(int flowed, int waiting, int handled, String output) {
         String board = """
                 {"totals": {"kanban": %d}, "services": [{"service": "eyes", "number": 1, "waiting": %d, "in": %d, "out": 0}]}""".formatted(flowed, waiting, handled);
-        return StartingInstances.lastOutputLines(JsonReader.read(board), JsonReader.read(SERVICES), (service, number) -> output);
+        return StartingInstances.lastOutputLines(
+                JsonReader.read(board), JsonReader.read(SERVICES), (service, number) -> output);
     }
 }

@@ -12,4 +12,8 @@ import java.util.Map;
  * @param idleTimeout the longest pause within a response
  */
 public record ApiGatewaySettings(
-        Map<String, URI> addresses, int maxConcurrentRequests, Duration connectTimeout, Duration responseTimeout, Duration idleTimeout) {}
+        Map<String, URI> addresses,
+        int maxConcurrentRequests,
+        Duration connectTimeout,
+        Duration responseTimeout,
+        Duration idleTimeout) {}

@@ -3,8 +3,8 @@ package io.aion.avis.gateway;
 import io.aion.spring.ApiGuard;
 import io.aion.spring.CallerHeaders;
 import io.aion.spring.ProblemException;
-import io.aion.spring.ServiceResponse;
 import io.aion.spring.ServiceRequest;
+import io.aion.spring.ServiceResponse;
 import io.aion.spring.audit.AuditFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -83,7 +83,8 @@ public final class GatewayController {
             // The target service writes the audit entry.
             AuditFilter.skip(request);
             response.setStatus(upstreamResponse.status());
-            RESPONSE_HEADERS.forEach(name -> upstreamResponse.header(name).ifPresent(value -> response.setHeader(name, value)));
+            RESPONSE_HEADERS.forEach(
+                    name -> upstreamResponse.header(name).ifPresent(value -> response.setHeader(name, value)));
             copyBody(upstreamResponse.body(), response, service);
         } finally {
             activeRequests.unregister();
@@ -93,7 +94,8 @@ public final class GatewayController {
     private ServiceRequest buildRequest(HttpServletRequest request, URI address, String path) throws IOException {
         String query = request.getQueryString() == null ? "" : "?" + request.getQueryString();
         // Buffer the body, because the services require its length. It is already limited to aion.api.max-body-bytes.
-        ServiceRequest upstreamRequest = new ServiceRequest(request.getMethod(), address + path + query, settings.responseTimeout())
+        ServiceRequest upstreamRequest = new ServiceRequest(
+                        request.getMethod(), address + path + query, settings.responseTimeout())
                 .connectTimeout(settings.connectTimeout())
                 .readTimeout(settings.idleTimeout())
                 .body(request.getInputStream().readAllBytes());

@@ -53,7 +53,8 @@ public class LogsConfiguration {
     @Bean(initMethod = "start")
     LogWriter logWriter(
             LogStore store, BlockIndex index, LogRetention retention, List<LineListener> listeners, Clock clock) {
-        return new LogWriter(store, index, retention, clock, lines -> listeners.forEach(listener -> listener.accept(lines)));
+        return new LogWriter(
+                store, index, retention, clock, lines -> listeners.forEach(listener -> listener.accept(lines)));
     }
 
     @Bean(initMethod = "start")

@@ -31,7 +31,8 @@ public final class PageFiles {
     /**
      * Matches a file path without {@code ..} segments. Possessive quantifiers prevent a stack overflow on long paths.
      */
-    private static final Pattern FILE_PATH = Pattern.compile("(?:[\\w-][\\w.-]*+/)*+[\\w-][\\w.-]*\\.(?<ending>[a-z0-9]+)");
+    private static final Pattern FILE_PATH =
+            Pattern.compile("(?:[\\w-][\\w.-]*+/)*+[\\w-][\\w.-]*\\.(?<ending>[a-z0-9]+)");
 
     private static final Map<String, String> CONTENT_TYPES = Map.ofEntries(
             Map.entry("html", "text/html;charset=UTF-8"),

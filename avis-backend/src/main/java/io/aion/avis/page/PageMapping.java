@@ -36,7 +36,8 @@ public final class PageMapping extends AbstractHandlerMapping {
     }
 
     private static PageFile fallbackPage() {
-        try (InputStream in = Objects.requireNonNull(PageMapping.class.getResourceAsStream(FALLBACK_PAGE), FALLBACK_PAGE)) {
+        try (InputStream in =
+                Objects.requireNonNull(PageMapping.class.getResourceAsStream(FALLBACK_PAGE), FALLBACK_PAGE)) {
             // No gzipped version, and not cacheable.
             return new PageFile("text/html;charset=UTF-8", in.readAllBytes(), new byte[0], false);
         } catch (IOException e) {

@@ -1,8 +1,8 @@
 package io.aion.avis.picks;
 
 import io.aion.avis.gateway.ServiceLocations;
-import io.aion.spring.ServiceResponse;
 import io.aion.spring.ServiceRequest;
+import io.aion.spring.ServiceResponse;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

@@ -89,6 +89,9 @@ public final class LineFeed implements LineListener {
     }
 
     private void awaitBytes(long timeoutMillis, int minBytes) throws InterruptedException {
-        Monitors.await(this, Duration.ofMillis(timeoutMillis), () -> bufferedBytes >= minBytes || hasMissedLines || wakeRequested);
+        Monitors.await(
+                this,
+                Duration.ofMillis(timeoutMillis),
+                () -> bufferedBytes >= minBytes || hasMissedLines || wakeRequested);
     }
 }

@@ -100,7 +100,9 @@ final class LineHistory {
      */
     static long plausibleTimestamp(Block block, StoredLine line) {
         long timestamp = line.line().timestamp();
-        return timestamp > block.arrivedAt() - MAX_PLAUSIBLE_AGE_MILLIS && timestamp < block.arrivedAt() ? timestamp : block.arrivedAt();
+        return timestamp > block.arrivedAt() - MAX_PLAUSIBLE_AGE_MILLIS && timestamp < block.arrivedAt()
+                ? timestamp
+                : block.arrivedAt();
     }
 
     /**
@@ -116,7 +118,9 @@ final class LineHistory {
         List<Block> blocks = index.find(block -> block.service().equals(service) && block.minTimestamp() <= end);
         for (Block block : blocks.subList(0, Math.min(MAX_BLOCKS_BEFORE_EXIT, blocks.size()))) {
             for (StoredLine line : readLines(block).reversed()) {
-                if (line.line().instanceNumber() == instanceNumber && line.line().timestamp() <= end && lastLines.size() < MAX_LINES_BEFORE_EXIT) {
+                if (line.line().instanceNumber() == instanceNumber
+                        && line.line().timestamp() <= end
+                        && lastLines.size() < MAX_LINES_BEFORE_EXIT) {
                     lastLines.addFirst(line);
                 }
             }

@@ -5,10 +5,10 @@ import io.aion.avis.picks.state.PickChanges;
 import io.aion.avis.picks.state.PickChanges.InvalidPickChangeException;
 import io.aion.avis.picks.state.PickView;
 import io.aion.services.TimeSpans;
-import io.aion.spring.ResponseType;
-import io.aion.spring.ProblemException;
-import io.aion.spring.TimeParameter;
 import io.aion.spring.EventSubscribers;
+import io.aion.spring.ProblemException;
+import io.aion.spring.ResponseType;
+import io.aion.spring.TimeParameter;
 import jakarta.servlet.http.HttpServletResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -68,7 +68,9 @@ public final class PickController {
         requireLoaded();
         Instant now = clock.instant();
         PickView.Period period = new PickView.Period(
-                parseTime("from", from, now, now.minus(DEFAULT_PERIOD)), parseTime("to", to, now, now.plusMillis(1)), now.toEpochMilli());
+                parseTime("from", from, now, now.minus(DEFAULT_PERIOD)),
+                parseTime("to", to, now, now.plusMillis(1)),
+                now.toEpochMilli());
         if (period.from() >= period.to()) {
             throw ProblemException.badRequest("from must be before to");
         }
@@ -189,6 +191,9 @@ public final class PickController {
     @ResponseType(mediaType = "text/event-stream")
     void events(HttpServletResponse response) throws InterruptedException {
         eventStreams.serveChanges(
-                response, picker.version(), picker::version, (events, version) -> events.sendNamed("picks", CHANGE_EVENT_BODY));
+                response,
+                picker.version(),
+                picker::version,
+                (events, version) -> events.sendNamed("picks", CHANGE_EVENT_BODY));
     }
 }

@@ -132,9 +132,11 @@ public final class PickNotifier implements AutoCloseable {
             // Query under this lock, or a notification that finishes meanwhile would be sent twice. This can't
             // deadlock, because no thread takes this lock while holding the picker's.
             Map<String, PendingNotification> pending = new LinkedHashMap<>();
-            picker.query(picks -> picks.pendingNotifications(lastDay)).forEach(notification -> pending.put(keyOf(notification), notification));
+            picker.query(picks -> picks.pendingNotifications(lastDay))
+                    .forEach(notification -> pending.put(keyOf(notification), notification));
             // A new occurrence of a pick resets its retries.
-            awaitingRetry.entrySet()
+            awaitingRetry
+                    .entrySet()
                     .removeIf(entry -> !pending.containsKey(entry.getKey())
                             || !entry.getValue().isFor(pending.get(entry.getKey())));
             hasPostponed = false;
@@ -185,11 +187,18 @@ public final class PickNotifier implements AutoCloseable {
                             notification.rule().name(),
                             "its webhook",
                             () -> NotificationRequest.post(
-                                    expandSecrets(target.webhook()), expandSecrets(target.token()), webhookBody, retryPolicy.attemptTimeout()));
+                                    expandSecrets(target.webhook()),
+                                    expandSecrets(target.token()),
+                                    webhookBody,
+                                    retryPolicy.attemptTimeout()));
             byte[] kanbanBody = json.writeValueAsBytes(Map.of("metadata", notification.pick()));
             state.isServiceDone = state.isServiceDone
                     || target.service().isEmpty()
-                    || trySend(state, notification.rule().name(), target.service(), () -> sendKanban(target.service(), kanbanBody));
+                    || trySend(
+                            state,
+                            notification.rule().name(),
+                            target.service(),
+                            () -> sendKanban(target.service(), kanbanBody));
             isDone = state.isWebhookDone && state.isServiceDone;
             if (isDone) {
                 // Record success only after both targets, so that a restart causes a duplicate rather than a loss.
@@ -213,12 +222,16 @@ public final class PickNotifier implements AutoCloseable {
     }
 
     private Duration retryDelay(DeliveryState state) {
-        return retryPolicy.delays().get(Math.min(state.attemptCount, retryPolicy.delays().size() - 1));
+        return retryPolicy
+                .delays()
+                .get(Math.min(state.attemptCount, retryPolicy.delays().size() - 1));
     }
 
     /** Sends a kanban to the microservice's first instance, and returns the HTTP status. */
     private int sendKanban(String service, byte[] body) throws IOException, InterruptedException {
-        URI address = serviceLocations.addressOf("status-kanban").orElseThrow(() -> new IOException("AION is still starting"));
+        URI address = serviceLocations
+                .addressOf("status-kanban")
+                .orElseThrow(() -> new IOException("AION is still starting"));
         String token = Files.readString(home.tokenFile()).strip();
         return NotificationRequest.post(
                 address + "/api/services/" + service + "/1/kanban", token, body, retryPolicy.attemptTimeout());
@@ -228,7 +241,8 @@ public final class PickNotifier implements AutoCloseable {
      * Makes one attempt. Returns true if no retry is needed: the notification was delivered, was rejected permanently,
      * or has expired.
      */
-    private boolean trySend(DeliveryState state, String rule, String target, SendAction action) throws InterruptedException {
+    private boolean trySend(DeliveryState state, String rule, String target, SendAction action)
+            throws InterruptedException {
         String problem;
         try {
             int status = action.send();
@@ -244,7 +258,8 @@ public final class PickNotifier implements AutoCloseable {
         } catch (IOException e) {
             problem = String.valueOf(e.getMessage());
         }
-        if (System.nanoTime() - state.firstAttemptNanos >= retryPolicy.giveUpAfter().toNanos()) {
+        if (System.nanoTime() - state.firstAttemptNanos
+                >= retryPolicy.giveUpAfter().toNanos()) {
             LOG.warn(
                     "{} was not told of a pick of the rule '{}'. AION has tried for {} hours and gives up: {}",
                     target,

@@ -34,7 +34,12 @@ public final class PickScheduler implements AutoCloseable {
 
     private long lastVersion = -1;
 
-    PickScheduler(Picker picker, PickRules rules, CrashPoller crashPoller, TroublePoller troublePoller, PickNotifier notifier) {
+    PickScheduler(
+            Picker picker,
+            PickRules rules,
+            CrashPoller crashPoller,
+            TroublePoller troublePoller,
+            PickNotifier notifier) {
         this.picker = picker;
         this.rules = rules;
         this.crashPoller = crashPoller;

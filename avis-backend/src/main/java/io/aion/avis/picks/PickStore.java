@@ -72,7 +72,8 @@ final class PickStore {
         int readInPage;
         do {
             readInPage = 0;
-            Query page = query(where(ID_FIELD).gt(lastName)).with(Sort.by(ID_FIELD)).limit(PAGE_SIZE);
+            Query page =
+                    query(where(ID_FIELD).gt(lastName)).with(Sort.by(ID_FIELD)).limit(PAGE_SIZE);
             for (PackedService document : mongo.find(page, PackedService.class)) {
                 lastName = document.name();
                 decodeInto(document, services);
@@ -80,7 +81,8 @@ final class PickStore {
             }
         } while (readInPage == PAGE_SIZE);
         // Measure age from the newest entry, because the clock may not be set yet.
-        long newestTime = services.stream().mapToLong(StoredService::lastTime).max().orElse(0);
+        long newestTime =
+                services.stream().mapToLong(StoredService::lastTime).max().orElse(0);
         List<String> expiredNames = services.stream()
                 .filter(service -> service.lastTime() < newestTime - MAX_AGE_MILLIS)
                 .map(StoredService::name)

@@ -145,8 +145,10 @@ public final class Picker implements AutoCloseable {
             if (feed.hasMissedLines()) {
                 catchUp();
             }
-            List<StoredLine> lines =
-                    feed.poll(now().monotonicMillis() - lastLineMillis < IDLE_AFTER_MILLIS ? TICK_INTERVAL_MILLIS : IDLE_TICK_INTERVAL_MILLIS);
+            List<StoredLine> lines = feed.poll(
+                    now().monotonicMillis() - lastLineMillis < IDLE_AFTER_MILLIS
+                            ? TICK_INTERVAL_MILLIS
+                            : IDLE_TICK_INTERVAL_MILLIS);
             PickTime now = now();
             lastLineMillis = lines.isEmpty() ? lastLineMillis : now.monotonicMillis();
             synchronized (this) {
@@ -157,7 +159,9 @@ public final class Picker implements AutoCloseable {
                     picks.tick(now, this::isStopped, history.isStoreFailing());
                 }
             }
-            if (saveRequested || now.monotonicMillis() - lastSaveMillis >= SAVE_INTERVAL_MILLIS || unsavedLines >= MAX_UNSAVED_LINES) {
+            if (saveRequested
+                    || now.monotonicMillis() - lastSaveMillis >= SAVE_INTERVAL_MILLIS
+                    || unsavedLines >= MAX_UNSAVED_LINES) {
                 save();
             }
         } catch (DataAccessException e) {
@@ -174,7 +178,10 @@ public final class Picker implements AutoCloseable {
         } catch (RuntimeException e) {
             // One bad line must not stop the processing of the others.
             LOG.error(
-                    "line {} of {} was not looked at", line.sequence(), line.line().service(), e);
+                    "line {} of {} was not looked at",
+                    line.sequence(),
+                    line.line().service(),
+                    e);
         }
     }
 
@@ -191,13 +198,14 @@ public final class Picker implements AutoCloseable {
             feed.markMissed();
             return;
         }
-        List<Block> blocks = query(
-                state -> history.newestBlocks(block -> block.lastSequence() >= state.nextSequence(block.service()), MAX_BACKLOG_LINES));
+        List<Block> blocks = query(state -> history.newestBlocks(
+                block -> block.lastSequence() >= state.nextSequence(block.service()), MAX_BACKLOG_LINES));
         for (Block block : blocks) {
             List<StoredLine> lines = history.readLines(block);
             lastLineMillis = now().monotonicMillis();
             synchronized (this) {
-                lines.forEach(line -> processLine(line, new PickTime(LineHistory.plausibleTimestamp(block, line), lastLineMillis)));
+                lines.forEach(line ->
+                        processLine(line, new PickTime(LineHistory.plausibleTimestamp(block, line), lastLineMillis)));
                 unsavedLines += lines.size();
             }
         }
@@ -285,11 +293,14 @@ public final class Picker implements AutoCloseable {
     }
 
     /** Records that an instance crashed at {@code exitTime}, in epoch milliseconds. Ignores a repeated report. */
-    void recordCrash(String service, int instanceNumber, int copy, int exitCode, long exitTime) throws InterruptedException {
+    void recordCrash(String service, int instanceNumber, int copy, int exitCode, long exitTime)
+            throws InterruptedException {
         // An instance may run as several concurrent copies, and each copy needs its own key. The low 16 bits hold the
         // instance number, and the high bits the copy's index. The first copy's key is thus the instance number.
         int instanceKey = (copy - 1) << 16 | instanceNumber;
-        if (loaded && !query(state -> state.isKnownCrash(service, instanceKey, exitTime, now())) && history.awaitStored()) {
+        if (loaded
+                && !query(state -> state.isKnownCrash(service, instanceKey, exitTime, now()))
+                && history.awaitStored()) {
             List<StoredLine> lastLines = history.linesBeforeExit(service, instanceNumber, exitTime);
             change(state -> {
                 state.recordCrash(service, instanceKey, exitCode, exitTime, lastLines, now());

@@ -77,10 +77,12 @@ public final class RuleTrial {
 
     private Result run(List<PickRule> rules, long now, List<PickRules.Line> faults) {
         List<Block> blocks = history.newestBlocks(
-                block -> block.arrivedAt() >= now - DAY_MILLIS && rules.stream().anyMatch(rule -> rule.appliesTo(block.service())),
+                block -> block.arrivedAt() >= now - DAY_MILLIS
+                        && rules.stream().anyMatch(rule -> rule.appliesTo(block.service())),
                 MAX_LINES);
-        long since =
-                Math.max(now - DAY_MILLIS, blocks.stream().mapToLong(Block::minTimestamp).min().orElse(now - DAY_MILLIS));
+        long since = Math.max(
+                now - DAY_MILLIS,
+                blocks.stream().mapToLong(Block::minTimestamp).min().orElse(now - DAY_MILLIS));
         long deadline = System.nanoTime() + TIME_LIMIT_NANOS;
         int lineCount = 0;
         List<PickView> picks = new ArrayList<>();
@@ -88,13 +90,18 @@ public final class RuleTrial {
         Map<String, List<Block>> blocksByService =
                 blocks.stream().collect(Collectors.groupingBy(Block::service, TreeMap::new, Collectors.toList()));
         // A silence rule fires when lines are missing, so include its service even if that has logged nothing.
-        rules.stream().filter(rule -> rule.silenceMillis() > 0).forEach(rule -> blocksByService.putIfAbsent(rule.sourceService(), List.of()));
+        rules.stream()
+                .filter(rule -> rule.silenceMillis() > 0)
+                .forEach(rule -> blocksByService.putIfAbsent(rule.sourceService(), List.of()));
         for (Map.Entry<String, List<Block>> service : blocksByService.entrySet()) {
             // Allow 1,000 groups. Turn off the built-in detection and its learning period, so that only the rules
             // create picks. The rules' CPU budget never runs out, because its clock always returns 0.
             Picks trial = new Picks(new PickLimits(1_000, 0, true), new RuleTimeBudget(() -> 0));
             trial.setRules(
-                    rules.stream().filter(rule -> rule.appliesTo(service.getKey())).toList(), new PickTime(since, since));
+                    rules.stream()
+                            .filter(rule -> rule.appliesTo(service.getKey()))
+                            .toList(),
+                    new PickTime(since, since));
             for (Block block : service.getValue()) {
                 if (System.nanoTime() > deadline) {
                     faults.add(new PickRules.Line(
@@ -111,7 +118,8 @@ public final class RuleTrial {
                     trial.page(new PickView.Period(since, now + 1, now), true).picks());
         }
         picks.sort(Comparator.comparing(PickView::last).reversed());
-        return new Result(faults, formatTimestamp(since), lineCount, picks.subList(0, Math.min(MAX_PICKS, picks.size())));
+        return new Result(
+                faults, formatTimestamp(since), lineCount, picks.subList(0, Math.min(MAX_PICKS, picks.size())));
     }
 
     /** Replays a block's lines from the time {@code since} on, and returns their number. */

@@ -37,7 +37,8 @@ public final class RulesController {
             return rules.content();
         } catch (IOException e) {
             LOG.warn("{} can't be read: {}", PickRulesFile.FILE_NAME, e.toString());
-            throw ProblemException.unavailable(PickRulesFile.FILE_NAME + " can't be read; give AION's user the right to");
+            throw ProblemException.unavailable(
+                    PickRulesFile.FILE_NAME + " can't be read; give AION's user the right to");
         }
     }
 

@@ -105,7 +105,8 @@ public final class SeriesStore {
             Path file = fileOf(field);
             // The field is added back only after a successful write, so a failure causes a full rewrite next time.
             if (appendableFields.remove(field) && Files.exists(file) && Files.size(file) < MAX_FILE_BYTES) {
-                Files.writeString(file, "\n" + timeSeries.encodeChanges(), StandardOpenOption.APPEND, LinkOption.NOFOLLOW_LINKS);
+                Files.writeString(
+                        file, "\n" + timeSeries.encodeChanges(), StandardOpenOption.APPEND, LinkOption.NOFOLLOW_LINKS);
                 appendedFiles.add(file);
             } else {
                 new AtomicFile(file).write(timeSeries.encodeAll());

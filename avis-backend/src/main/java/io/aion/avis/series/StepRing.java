@@ -62,14 +62,16 @@ final class StepRing {
     }
 
     Curve curve(long spanMillis, long now) {
-        int[] slots = LongStream.iterate(stepStart(now - spanMillis), start -> start <= now, start -> start + stepMillis)
+        int[] slots = LongStream.iterate(
+                        stepStart(now - spanMillis), start -> start <= now, start -> start + stepMillis)
                 .filter(start -> startTimes[slotOf(start)] == start && counts[slotOf(start)] > 0)
                 .mapToInt(this::slotOf)
                 .toArray();
         long maxDistance = maxDistanceWithoutGap(slots);
         List<Curve.Point> points = new ArrayList<>();
         for (int slot : slots) {
-            boolean hasGap = !points.isEmpty() && startTimes[slot] - points.getLast().at() > maxDistance;
+            boolean hasGap =
+                    !points.isEmpty() && startTimes[slot] - points.getLast().at() > maxDistance;
             points.add(new Curve.Point(startTimes[slot], mins[slot], means[slot], maxes[slot], hasGap));
         }
         return new Curve(now - spanMillis, now, stepMillis, points);
@@ -85,7 +87,8 @@ final class StepRing {
             return stepMillis;
         }
         return GAP_FACTOR
-                * median(IntStream.range(1, slots.length).mapToLong(i -> startTimes[slots[i]] - startTimes[slots[i - 1]]));
+                * median(IntStream.range(1, slots.length)
+                        .mapToLong(i -> startTimes[slots[i]] - startTimes[slots[i - 1]]));
     }
 
     private static long median(LongStream values) {

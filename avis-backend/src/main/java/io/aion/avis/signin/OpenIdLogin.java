@@ -74,7 +74,8 @@ final class OpenIdLogin {
                 .successHandler(this::signIn)
                 .failureHandler((request, response, reason) -> {
                     LOG.warn("a provider of OpenID Connect did not sign somebody in: {}", reason.getMessage());
-                    audit.recordSignIn("", callers.resolve(request), "OpenID Connect", "refused: the provider signed nobody in");
+                    audit.recordSignIn(
+                            "", callers.resolve(request), "OpenID Connect", "refused: the provider signed nobody in");
                     refuse(response);
                 }));
     }
@@ -138,7 +139,8 @@ final class OpenIdLogin {
         @Override
         public @Nullable OAuth2AuthorizationRequest resolve(HttpServletRequest request) {
             String id = request.getParameter("provider");
-            boolean isStart = request.getRequestURI().equals(request.getContextPath() + START_PATH) && providers.has(id);
+            boolean isStart =
+                    request.getRequestURI().equals(request.getContextPath() + START_PATH) && providers.has(id);
             return isStart ? resolve(request, id) : null;
         }
 

@@ -35,7 +35,9 @@ final class OpenIdRequests implements AuthorizationRequestRepository<OAuth2Autho
 
     @Override
     public synchronized void saveAuthorizationRequest(
-            @Nullable OAuth2AuthorizationRequest request, HttpServletRequest httpRequest, HttpServletResponse response) {
+            @Nullable OAuth2AuthorizationRequest request,
+            HttpServletRequest httpRequest,
+            HttpServletResponse response) {
         if (request == null) {
             removeAuthorizationRequest(httpRequest, response);
             return;

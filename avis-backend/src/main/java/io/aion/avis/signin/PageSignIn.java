@@ -86,7 +86,9 @@ public final class PageSignIn {
     public Optional<Role> role(UserPage page, String sessionId) {
         return page.access() == UserPage.Access.OPEN
                 ? Optional.empty()
-                : sessionsOf(page).findAndTouch(sessionId).map(activeSession -> activeSession.person().role());
+                : sessionsOf(page)
+                        .findAndTouch(sessionId)
+                        .map(activeSession -> activeSession.person().role());
     }
 
     /** Returns whether any user could sign in to the page. */

@@ -31,8 +31,9 @@ final class Passwords {
     String hash(String password) {
         int length = password.codePointCount(0, password.length());
         if (length < MIN_CHARS || byteLength(password) > MAX_BYTES) {
-            throw ProblemException.badRequest("a password needs at least " + MIN_CHARS + " characters, and at most "
-                    + MAX_BYTES + " bytes; this one has " + length + " characters in " + byteLength(password) + " bytes");
+            throw ProblemException.badRequest(
+                    "a password needs at least " + MIN_CHARS + " characters, and at most " + MAX_BYTES
+                            + " bytes; this one has " + length + " characters in " + byteLength(password) + " bytes");
         }
         return runExclusively(() -> encode(password));
     }
@@ -43,7 +44,8 @@ final class Passwords {
             if (dummyHash == null) {
                 dummyHash = encode("nobody has this password");
             }
-            boolean isMatch = byteLength(password) <= MAX_BYTES && encoder.matches(password, hash == null ? dummyHash : hash);
+            boolean isMatch =
+                    byteLength(password) <= MAX_BYTES && encoder.matches(password, hash == null ? dummyHash : hash);
             return isMatch && hash != null;
         });
     }

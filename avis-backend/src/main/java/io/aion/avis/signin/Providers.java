@@ -46,9 +46,9 @@ public final class Providers {
             // The URI must be explicit, because AION does not know its public address behind a proxy.
             if (registration.redirectUri() == null
                     || !registration.redirectUri().endsWith(CALLBACK_PATH)) {
-                throw new IllegalArgumentException(
-                        REGISTRATIONS_PREFIX + "." + id + ".redirect-uri must be the address of the" + " page with "
-                                + CALLBACK_PATH.substring(1) + " at its end, such as https://device.example" + CALLBACK_PATH);
+                throw new IllegalArgumentException(REGISTRATIONS_PREFIX + "." + id
+                        + ".redirect-uri must be the address of the" + " page with " + CALLBACK_PATH.substring(1)
+                        + " at its end, such as https://device.example" + CALLBACK_PATH);
             }
         });
         providers = registrations.entrySet().stream()

@@ -37,7 +37,8 @@ class SecurityConfiguration {
             SignInAudit audit,
             CallerResolver callers) {
         providers.ifAvailable(login -> login.addTo(http));
-        return http.securityContext(context -> context.securityContextRepository(new SessionContextRepository(sessions)))
+        return http.securityContext(
+                        context -> context.securityContextRepository(new SessionContextRepository(sessions)))
                 .csrf(csrf -> csrf.csrfTokenRepository(new SessionCsrfRepository())
                         .csrfTokenRequestHandler(new CsrfTokenRequestAttributeHandler())
                         .requireCsrfProtectionMatcher(SecurityConfiguration::needsCsrf))

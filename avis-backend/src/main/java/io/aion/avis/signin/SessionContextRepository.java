@@ -37,6 +37,9 @@ final class SessionContextRepository implements SecurityContextRepository {
 
     @Override
     public boolean containsContext(HttpServletRequest request) {
-        return SessionCookie.SESSION.read(request).flatMap(sessions::findAndTouch).isPresent();
+        return SessionCookie.SESSION
+                .read(request)
+                .flatMap(sessions::findAndTouch)
+                .isPresent();
     }
 }

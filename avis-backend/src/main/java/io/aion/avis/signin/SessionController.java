@@ -108,7 +108,8 @@ public final class SessionController {
         }
         requireEncryption(caller, settings);
         SignedInPerson person = credentials.code().isEmpty()
-                ? audit.runAudited(credentials.name(), caller, "password", () -> authenticateByPassword(credentials, caller))
+                ? audit.runAudited(
+                        credentials.name(), caller, "password", () -> authenticateByPassword(credentials, caller))
                 : audit.runAudited("", caller, "code", () -> authenticateByCode(credentials.code()));
         SessionAuthentication.currentSession().ifPresent(sessions::end);
         Sessions.OpenedSession opened = sessions.open(person);
@@ -154,7 +155,8 @@ public final class SessionController {
     private SessionView anonymousView(Caller caller) {
         boolean needsEncryption = !caller.encrypted() && !settings.plainText();
         // Name what prevents a sign-in: missing encryption, or else the lack of any user and provider.
-        String obstacle = needsEncryption ? "plain-text" : !users.all().isEmpty() || providers.hasAny() ? "" : "no-users";
+        String obstacle =
+                needsEncryption ? "plain-text" : !users.all().isEmpty() || providers.hasAny() ? "" : "no-users";
         return new SessionView(false, "", "", "", obstacle, providers.all());
     }
 

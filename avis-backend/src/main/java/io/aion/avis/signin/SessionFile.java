@@ -93,8 +93,9 @@ final class SessionFile {
         if (existing != null && idleMillis(existing) < WRITE_INTERVAL.toMillis()) {
             return;
         }
-        Optional<String> userHash =
-                existing == null ? users.find(userName).map(account -> ContentHash.of(account.toLine())) : Optional.of(existing.user());
+        Optional<String> userHash = existing == null
+                ? users.find(userName).map(account -> ContentHash.of(account.toLine()))
+                : Optional.of(existing.user());
         userHash.ifPresent(hash -> {
             sessions.put(key, new StoredSession(hash, clock.millis()));
             write();

@@ -66,7 +66,8 @@ public final class SignInCodes {
         for (int i = 0; i < CODE_LENGTH; i++) {
             code.append(ALPHABET.charAt(random.nextInt(ALPHABET.length())));
         }
-        codes.addLast(new IssuedCode(toBytes(code.toString()), token, clock.get().plus(limits.validFor())));
+        codes.addLast(
+                new IssuedCode(toBytes(code.toString()), token, clock.get().plus(limits.validFor())));
         return code.toString();
     }
 

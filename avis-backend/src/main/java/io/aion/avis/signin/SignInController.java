@@ -90,7 +90,8 @@ public final class SignInController {
     @PostMapping("/sign-in")
     public ResponseEntity<Token> signIn(@RequestBody Code code, HttpServletRequest request) {
         SessionController.requireEncryption(callers.resolve(request), settings);
-        return uncached(new Token(audit.runAudited("", callers.resolve(request), "code", () -> exchange(codes, code.code()))));
+        return uncached(
+                new Token(audit.runAudited("", callers.resolve(request), "code", () -> exchange(codes, code.code()))));
     }
 
     /**

@@ -69,8 +69,8 @@ public final class SignInFilter extends OncePerRequestFilter {
                 .doFilter(
                         request,
                         response,
-                        (admittedRequest, admittedResponse) ->
-                                proceed((HttpServletRequest) admittedRequest, (HttpServletResponse) admittedResponse, chain));
+                        (admittedRequest, admittedResponse) -> proceed(
+                                (HttpServletRequest) admittedRequest, (HttpServletResponse) admittedResponse, chain));
     }
 
     /**
@@ -134,7 +134,10 @@ public final class SignInFilter extends OncePerRequestFilter {
         chain.doFilter(
                 isOperator
                         ? new OperatorRequest(
-                                request, token, session.get().person().name(), SignInAudit.displayAddress(callers.resolve(request)))
+                                request,
+                                token,
+                                session.get().person().name(),
+                                SignInAudit.displayAddress(callers.resolve(request)))
                         : request,
                 new SessionBoundResponse(request, response, session.get()));
     }

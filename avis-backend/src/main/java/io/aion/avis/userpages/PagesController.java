@@ -108,7 +108,8 @@ public final class PagesController {
                             instanceof Map<?, ?> inlineMachines
                     ? inlineMachines.keySet()
                     : LimitsReader.readMachineNames(pages.dependencies().servicesDir(), connector);
-            machineNames.forEach(name -> machines.add(new Machine(connector.name(), LimitTable.MACHINE_FIELD, name.toString())));
+            machineNames.forEach(
+                    name -> machines.add(new Machine(connector.name(), LimitTable.MACHINE_FIELD, name.toString())));
         }
         pages.things()
                 .forEach((repeat, things) -> things.all()

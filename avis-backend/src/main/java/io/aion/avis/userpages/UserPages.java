@@ -1,7 +1,7 @@
 package io.aion.avis.userpages;
 
-import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LineCopyHolder;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
 import io.aion.avis.logs.lines.StandardStream;
 import io.aion.avis.series.SeriesStore;
@@ -99,8 +99,8 @@ public final class UserPages implements SmartLifecycle, LineCopyHolder {
     /** Erases cached kanban, by testing each as if its JSON were a log line of its microservice. */
     @Override
     public void erase(Predicate<LogLine> shouldErase) {
-        eraseCached(kanban -> shouldErase.test(
-                new LogLine(kanban.service(), 0, StandardStream.ANY, LineLevel.NONE, kanban.finished(), kanban.json())));
+        eraseCached(kanban -> shouldErase.test(new LogLine(
+                kanban.service(), 0, StandardStream.ANY, LineLevel.NONE, kanban.finished(), kanban.json())));
     }
 
     /**
@@ -142,7 +142,9 @@ public final class UserPages implements SmartLifecycle, LineCopyHolder {
     }
 
     Set<Integer> ports() {
-        return servicesView.current().pages().values().stream().map(UserPage::port).collect(Collectors.toSet());
+        return servicesView.current().pages().values().stream()
+                .map(UserPage::port)
+                .collect(Collectors.toSet());
     }
 
     @Override
@@ -192,7 +194,8 @@ public final class UserPages implements SmartLifecycle, LineCopyHolder {
         problems.keySet().retainAll(configuredPages.keySet());
         PipelineAccess existing = pipeline;
         if (!configuredPages.isEmpty()) {
-            PipelineAccess access = existing == null ? PipelineAccess.of(dependencies, servicesView::current, series) : existing;
+            PipelineAccess access =
+                    existing == null ? PipelineAccess.of(dependencies, servicesView::current, series) : existing;
             pipeline = access;
             access.feed().tick();
             configuredPages.values().forEach(page -> serve(page, access));
@@ -211,8 +214,9 @@ public final class UserPages implements SmartLifecycle, LineCopyHolder {
             if (currentServer == null || !currentServer.usesPem(pem)) {
                 // Parse the certificate before stopping the old server, so that a half-written file does not take the
                 // page down.
-                Optional<SslBundle> tls =
-                        page.certificate().isEmpty() ? Optional.empty() : Optional.of(PageServer.parseSslBundle(page, pem));
+                Optional<SslBundle> tls = page.certificate().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(PageServer.parseSslBundle(page, pem));
                 if (currentServer != null) {
                     stopServer(currentServer);
                 }

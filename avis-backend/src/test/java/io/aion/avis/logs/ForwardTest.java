@@ -148,7 +148,8 @@ class ForwardTest {
             assertThat(sender.acknowledged()).isEqualTo("a");
         }
         assertThat(of("camera"))
-                .containsExactly(new LogLine("camera", 0, StandardStream.ERR, LineLevel.WARNING, SECOND * 1_000, "WARN dark"));
+                .containsExactly(
+                        new LogLine("camera", 0, StandardStream.ERR, LineLevel.WARNING, SECOND * 1_000, "WARN dark"));
     }
 
     /** Good, bad, good. */
@@ -221,7 +222,12 @@ class ForwardTest {
             assertThat(own.index.serviceCount()).isEqualTo(1_001);
             assertThat(own.stored())
                     .contains(new LogLine(
-                            "others", 0, StandardStream.ANY, LineLevel.NONE, SECOND * 1_000, "tag-" + (count - 1) + ": x"));
+                            "others",
+                            0,
+                            StandardStream.ANY,
+                            LineLevel.NONE,
+                            SECOND * 1_000,
+                            "tag-" + (count - 1) + ": x"));
         }
     }
 

@@ -35,7 +35,8 @@ class LogQueueTest {
     void messagesAreStoredAndABrokenOneIsNamed(TestVirtualHost host) throws Exception {
         try (EmbeddedStore database = EmbeddedStore.open(StoreOptions.inMemory());
                 Logs logs = new Logs(database, "queue");
-                LogQueueConsumer queue = new LogQueueConsumer(new QueueSettings(host.amqp(), QUEUE), logs.writer, Clock.systemUTC());
+                LogQueueConsumer queue =
+                        new LogQueueConsumer(new QueueSettings(host.amqp(), QUEUE), logs.writer, Clock.systemUTC());
                 Connection connection = host.connect();
                 Channel channel = connection.createChannel()) {
             queue.start();
@@ -80,7 +81,8 @@ class LogQueueTest {
     void piecesOfALineBecomeOneLine(TestVirtualHost host) throws Exception {
         try (EmbeddedStore database = EmbeddedStore.open(StoreOptions.inMemory());
                 Logs logs = new Logs(database, "pieces");
-                LogQueueConsumer queue = new LogQueueConsumer(new QueueSettings(host.amqp(), QUEUE), logs.writer, Clock.systemUTC());
+                LogQueueConsumer queue =
+                        new LogQueueConsumer(new QueueSettings(host.amqp(), QUEUE), logs.writer, Clock.systemUTC());
                 Connection connection = host.connect();
                 Channel channel = connection.createChannel()) {
             channel.queueDeclare(QUEUE, true, false, false, null);
@@ -100,7 +102,8 @@ class LogQueueTest {
     void everyDateIsOneThatCanBeRead(TestVirtualHost host) throws Exception {
         try (EmbeddedStore database = EmbeddedStore.open(StoreOptions.inMemory());
                 Logs logs = new Logs(database, "dates");
-                LogQueueConsumer queue = new LogQueueConsumer(new QueueSettings(host.amqp(), QUEUE), logs.writer, Clock.systemUTC());
+                LogQueueConsumer queue =
+                        new LogQueueConsumer(new QueueSettings(host.amqp(), QUEUE), logs.writer, Clock.systemUTC());
                 Connection connection = host.connect();
                 Channel channel = connection.createChannel()) {
             queue.start();

@@ -32,7 +32,8 @@ final class Logs implements AutoCloseable {
 
     Logs(String url, Clock clock) {
         store = new LogStore(StoreDatabase.connect(url, Duration.ofSeconds(10)));
-        writer = new LogWriter(store, index, new LogRetention(Duration.ofDays(1).toMillis(), 100 << 20), clock, this::add);
+        writer = new LogWriter(
+                store, index, new LogRetention(Duration.ofDays(1).toMillis(), 100 << 20), clock, this::add);
         writer.start();
     }
 

@@ -50,7 +50,8 @@ class OutputFeedTest {
                 assertThat(logs.stored().subList(0, 2))
                         .extracting(LogLine::service, LogLine::instanceNumber, LogLine::level, LogLine::text)
                         .containsExactly(
-                                tuple("camera", 2, LineLevel.NONE, "one"), tuple("camera", 2, LineLevel.ERROR, "ERROR two"));
+                                tuple("camera", 2, LineLevel.NONE, "one"),
+                                tuple("camera", 2, LineLevel.ERROR, "ERROR two"));
                 // Closing waits only a moment for the write.
                 logs.writer.flush().get(30, TimeUnit.SECONDS);
             }

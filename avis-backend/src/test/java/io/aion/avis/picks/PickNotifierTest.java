@@ -248,6 +248,7 @@ class PickNotifierTest {
     }
 
     private List<Picks.PendingNotification> due() {
-        return scene.picker.query(picks -> picks.pendingNotifications(new PickView.Period(0, Long.MAX_VALUE / 1_000_000, 0)));
+        return scene.picker.query(
+                picks -> picks.pendingNotifications(new PickView.Period(0, Long.MAX_VALUE / 1_000_000, 0)));
     }
 }

@@ -150,7 +150,10 @@ class PickSchedulerTest {
             await().until(scene.picker::isLoaded);
             PickScheduler rounds = rounds(scene, handOn);
             for (List<DeviceTrouble> now : List.of(
-                    List.of(outage, stop.withStart("2001-01-01T10:00:00Z"), PipelineTrouble.UNKNOWN.createAlert("Redis", "")),
+                    List.of(
+                            outage,
+                            stop.withStart("2001-01-01T10:00:00Z"),
+                            PipelineTrouble.UNKNOWN.createAlert("Redis", "")),
                     List.of(outage, stop.withStart("2999-01-01T10:00:00Z"), down),
                     List.of(cycle, stop.withStart("2999-01-01T10:00:00Z"), down),
                     List.of(cycle, outage, down, outage.withWorker("a-worker")))) {

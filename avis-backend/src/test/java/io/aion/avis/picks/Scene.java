@@ -3,8 +3,8 @@ package io.aion.avis.picks;
 import io.aion.avis.logs.lines.BlockIndex;
 import io.aion.avis.logs.lines.LevelDetector;
 import io.aion.avis.logs.lines.LogLine;
-import io.aion.avis.logs.lines.StandardStream;
 import io.aion.avis.logs.lines.LogRetention;
+import io.aion.avis.logs.lines.StandardStream;
 import io.aion.avis.logs.store.LogStore;
 import io.aion.avis.logs.store.LogWriter;
 import io.aion.avis.picks.state.PickLimits;
@@ -47,7 +47,8 @@ final class Scene implements AutoCloseable {
 
     void say(String... texts) throws Exception {
         List<LogLine> lines = Arrays.stream(texts)
-                .map(text -> new LogLine("reader", 1, StandardStream.ANY, LevelDetector.detect(text), System.currentTimeMillis(), text))
+                .map(text -> new LogLine(
+                        "reader", 1, StandardStream.ANY, LevelDetector.detect(text), System.currentTimeMillis(), text))
                 .toList();
         writer.write(lines).get(30, TimeUnit.SECONDS);
     }

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 class SignInCodesTest {
 
     private Instant now = Instant.EPOCH;
-    private final SignInCodes codes = new SignInCodes(new SignInCodes.CodeLimits(2, Duration.ofMinutes(10), 3), () -> now);
+    private final SignInCodes codes =
+            new SignInCodes(new SignInCodes.CodeLimits(2, Duration.ofMinutes(10), 3), () -> now);
 
     @Test
     void aCodeWorksOnceAndForItsTokenOnly() throws Exception {

@@ -41,7 +41,8 @@ public final class ChannelRecovery {
     }
 
     /** Starts the recovery on a new thread, and returns immediately. */
-    public static ChannelRecovery start(String threadName, BrokerConnection connection, Backoff backoff, ChannelUser user) {
+    public static ChannelRecovery start(
+            String threadName, BrokerConnection connection, Backoff backoff, ChannelUser user) {
         ChannelRecovery recovery = new ChannelRecovery(connection, user, backoff);
         Threads.start(threadName, recovery::reopenUntilStopped);
         return recovery;

@@ -10,10 +10,10 @@ import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.messaging.receiving.KanbanReader;
 import io.aion.messaging.receiving.QueueDelivery;
-import io.aion.messaging.state.StateJournal;
 import io.aion.messaging.state.JournalRecord;
 import io.aion.messaging.state.JournalRecord.StoredOutput;
 import io.aion.messaging.state.JournalRecord.UnsentOutputs;
+import io.aion.messaging.state.StateJournal;
 import io.aion.messaging.state.StoredState;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -90,17 +90,25 @@ final class DurableState {
     /** Returns whether the message only advances the simulated time of a dry run. */
     boolean isTick(QueueDelivery kanban) {
         return dryRun
-                && !TrailHeaders.stringValue(kanban.properties(), TrailHeaders.TICK).isEmpty();
+                && !TrailHeaders.stringValue(kanban.properties(), TrailHeaders.TICK)
+                        .isEmpty();
     }
 
     /** Removes and returns the next outputs that the previous process left unconfirmed. */
     Optional<Resend> pollResend(KanbanReader reader) {
         return Optional.ofNullable(pendingResends.poll()).map(unsentOutputs -> {
-            QueueDelivery parent =
-                    localDelivery(reader, unsentOutputs.id(), unsentOutputs.flow(), TrailHeaders.TRACEPARENT, unsentOutputs.traceparent());
+            QueueDelivery parent = localDelivery(
+                    reader,
+                    unsentOutputs.id(),
+                    unsentOutputs.flow(),
+                    TrailHeaders.TRACEPARENT,
+                    unsentOutputs.traceparent());
             parent.setBeforeAck(() -> markSent(parent));
             return new Resend(
-                    parent, unsentOutputs.outputs().stream().map(this::toHandlerOutput).toList(), unsentOutputs.entered(), unsentOutputs.left());
+                    parent,
+                    unsentOutputs.outputs().stream().map(this::toHandlerOutput).toList(),
+                    unsentOutputs.entered(),
+                    unsentOutputs.left());
         });
     }
 
@@ -108,7 +116,8 @@ final class DurableState {
      * Returns a delivery for the earliest timer, if that timer is due by {@code untilMillis}, in epoch milliseconds.
      */
     Optional<QueueDelivery> dueTimerCall(KanbanReader reader, long untilMillis) {
-        return storedState.nextDueTimer(untilMillis)
+        return storedState
+                .nextDueTimer(untilMillis)
                 .map(timer -> localDelivery(reader, timer.id(), timer.id(), TrailHeaders.TIMER, timer.name()));
     }
 
@@ -158,7 +167,10 @@ final class DurableState {
 
     private HandlerAttempt.EncodedOutput toHandlerOutput(StoredOutput output) {
         return new HandlerAttempt.EncodedOutput(
-                new PublishTarget(settings.exchange(), output.key()), output.body().getBytes(UTF_8), null, null);
+                new PublishTarget(settings.exchange(), output.key()),
+                output.body().getBytes(UTF_8),
+                null,
+                null);
     }
 
     /** Creates a delivery that does not come from RabbitMQ, to serve as the input of a timer call or a resend. */

@@ -192,13 +192,17 @@ final class HandlerAttempt implements Work {
         Kanban numbered = outputRouter.assignInstanceNumber(output);
         PublishTarget target = outputRouter.target(numbered);
         if (payloadsByName.isEmpty()) {
-            finishedOutputs.add(new EncodedOutput(target, sender.encode(numbered), null, referencesToForward(numbered)));
+            finishedOutputs.add(
+                    new EncodedOutput(target, sender.encode(numbered), null, referencesToForward(numbered)));
             return;
         }
         Attachment attachment = attach(numbered, payloadsByName);
         Kanban withReferences = attachment.kanban();
         finishedOutputs.add(new EncodedOutput(
-                target, sender.encode(withReferences), attachment.hasBytes() ? attachment : null, referencesToForward(withReferences)));
+                target,
+                sender.encode(withReferences),
+                attachment.hasBytes() ? attachment : null,
+                referencesToForward(withReferences)));
     }
 
     /** Returns an output's payload references, which matter only if the input has payloads to free. */

@@ -12,8 +12,9 @@ final class HandlerFailures {
     /** The maximum message length, which leaves space for stack frames in a dead letter's reason. */
     private static final int MAX_MESSAGE_LENGTH = 3_000;
     /** Matches the classes between the receiver and the user's handler: the JDK, this client, and Spring's proxies. */
-    private static final Pattern FRAMEWORK_CLASS_PATTERN = Pattern.compile("(java|jdk|sun|org\\.springframework)\\..*|.*\\$\\$.*"
-            + "|io\\.aion\\.(client\\.MicroserviceClient|spring\\.client\\.ListenerMethod)(\\$.*)?");
+    private static final Pattern FRAMEWORK_CLASS_PATTERN =
+            Pattern.compile("(java|jdk|sun|org\\.springframework)\\..*|.*\\$\\$.*"
+                    + "|io\\.aion\\.(client\\.MicroserviceClient|spring\\.client\\.ListenerMethod)(\\$.*)?");
 
     private HandlerFailures() {}
 
@@ -42,7 +43,8 @@ final class HandlerFailures {
     private static List<StackTraceElement> userFrames(Throwable failure, Class<?> caller) {
         List<StackTraceElement> frames = Arrays.stream(failure.getStackTrace())
                 .takeWhile(frame -> !frame.getClassName().equals(caller.getName()))
-                .filter(frame -> !FRAMEWORK_CLASS_PATTERN.matcher(frame.getClassName()).matches())
+                .filter(frame ->
+                        !FRAMEWORK_CLASS_PATTERN.matcher(frame.getClassName()).matches())
                 .toList();
         return frames.stream()
                 .filter(frame -> packagePrefix(frame).equals(packagePrefix(frames.get(frames.size() - 1))))

@@ -54,7 +54,8 @@ public final class KanbanOutputs {
             throw new KanbanRefused("the finished kanban has processNumber " + number + ", but " + settings.service()
                     + " has " + allowed + "; leave processNumber as it was received");
         }
-        return PublishTarget.forOutput(settings.exchange(), output, settings.reader().deviceName());
+        return PublishTarget.forOutput(
+                settings.exchange(), output, settings.reader().deviceName());
     }
 
     /**

@@ -48,6 +48,7 @@ public final class KanbanReceiver implements AutoCloseable {
     private static final Duration INTERRUPT_TIMEOUT = Duration.ofSeconds(2);
     /** How long a timer is delayed, so that an earlier kanban that is still in transit comes first. */
     private static final Duration TIMER_DELAY = Duration.ofSeconds(1);
+
     private static final long TIMER_POLL_INTERVAL_MILLIS = 200;
 
     private final OutputSender sender;
@@ -93,7 +94,8 @@ public final class KanbanReceiver implements AutoCloseable {
         progressSender = new ProgressSender(sender.sender(), settings);
         crashMarks = new CrashMarks(settings.marks());
         state = new DurableState(settings);
-        publisher = new OutputPublisher(sender, outputRouter, new ReceiptSender(sender.sender(), settings, receiptDelay), state);
+        publisher = new OutputPublisher(
+                sender, outputRouter, new ReceiptSender(sender.sender(), settings, receiptDelay), state);
         retries = new HandlerRetries(settings, state, stopSignal, KanbanReceiver.class);
         // With null, the reader opens its own sender for dead letters, so a full dead-letter queue blocks no output.
         reader = KanbanReader.open(connection, null, queue, settings.reader(), this::onDelivery, clock);
@@ -176,7 +178,9 @@ public final class KanbanReceiver implements AutoCloseable {
             handlerInterrupted = true;
             handlerThread.interrupt();
             if (!handlerLock.awaitUnlocked(INTERRUPT_TIMEOUT)) {
-                LOG.warn("the handler of {} goes on although it was interrupted; its kanban comes again", instanceName());
+                LOG.warn(
+                        "the handler of {} goes on although it was interrupted; its kanban comes again",
+                        instanceName());
             }
         }
         state.sync();
@@ -215,10 +219,13 @@ public final class KanbanReceiver implements AutoCloseable {
             Runnable pollTimers = () -> {
                 while (!isStopping()) {
                     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(TIMER_POLL_INTERVAL_MILLIS));
-                    handlerLock.runExclusively(() -> resendAndFireTimers(clock.instant().minus(TIMER_DELAY), () -> reader.isIdle(TIMER_DELAY)));
+                    handlerLock.runExclusively(() ->
+                            resendAndFireTimers(clock.instant().minus(TIMER_DELAY), () -> reader.isIdle(TIMER_DELAY)));
                 }
             };
-            Threads.daemonFactory("timers-" + instanceName() + "-").newThread(pollTimers).start();
+            Threads.daemonFactory("timers-" + instanceName() + "-")
+                    .newThread(pollTimers)
+                    .start();
         }
     }
 
@@ -234,7 +241,8 @@ public final class KanbanReceiver implements AutoCloseable {
                 publisher.publish(resend.parent(), resend.outputs(), resend.startMicros(), resend.endMicros());
                 continue;
             }
-            QueueDelivery timerCall = state.dueTimerCall(reader, until.toEpochMilli()).orElse(null);
+            QueueDelivery timerCall =
+                    state.dueTimerCall(reader, until.toEpochMilli()).orElse(null);
             if (timerCall == null) {
                 return;
             }
@@ -258,7 +266,8 @@ public final class KanbanReceiver implements AutoCloseable {
             if (crashCount >= settings.attempts()) {
                 state.deadLetter(
                         kanban,
-                        "the process of " + instanceName() + " ended " + crashCount + " times while it handled this kanban");
+                        "the process of " + instanceName() + " ended " + crashCount
+                                + " times while it handled this kanban");
             } else {
                 handle(kanban);
             }

@@ -28,7 +28,8 @@ record OutputPublisher(OutputSender sender, KanbanOutputs outputRouter, ReceiptS
      * @param startMicros when its handler started, in epoch microseconds
      * @param endMicros when its handler returned, in epoch microseconds
      */
-    void publish(QueueDelivery kanban, List<HandlerAttempt.EncodedOutput> encodedOutputs, long startMicros, long endMicros) {
+    void publish(
+            QueueDelivery kanban, List<HandlerAttempt.EncodedOutput> encodedOutputs, long startMicros, long endMicros) {
         if (encodedOutputs.isEmpty()) {
             receipts.add(kanban, outputRouter.trail(kanban.trail(), 0, startMicros, endMicros));
             return;

@@ -30,7 +30,8 @@ public record PublishTarget(String exchange, String routingKey) {
     }
 
     /** Returns the target of an output for another device. Such an output bypasses the routes of its connection key. */
-    public static PublishTarget onAfterExchange(String service, String connectionKey, int instanceNumber, String device) {
+    public static PublishTarget onAfterExchange(
+            String service, String connectionKey, int instanceNumber, String device) {
         return new PublishTarget(Names.afterExchange(service), Names.afterKey(connectionKey, instanceNumber, device));
     }
 
@@ -70,8 +71,8 @@ public record PublishTarget(String exchange, String routingKey) {
     private static void checkLength(String subject, String value) {
         // A char takes at most three bytes in UTF-8, so a short value need not be encoded.
         if (value.length() * 3 > MAX_NAME_BYTES && value.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES) {
-            throw new KanbanRefused("the " + subject + " '" + value.substring(0, 40) + "...' has more than " + MAX_NAME_BYTES
-                    + " bytes, AMQP's limit; use a shorter connection key or name");
+            throw new KanbanRefused("the " + subject + " '" + value.substring(0, 40) + "...' has more than "
+                    + MAX_NAME_BYTES + " bytes, AMQP's limit; use a shorter connection key or name");
         }
     }
 }

@@ -116,7 +116,16 @@ public final class Receipt {
         // The id and the parent are required. The flow defaults to the parent.
         expect(!strings[0].isEmpty() && !strings[2].isEmpty());
         String flow = strings[1].isEmpty() ? strings[2] : strings[1];
-        return new Trail(strings[0], flow, List.of(strings[2]), service, instanceNumber, sentMicros, times[0], times[1], strings[3]);
+        return new Trail(
+                strings[0],
+                flow,
+                List.of(strings[2]),
+                service,
+                instanceNumber,
+                sentMicros,
+                times[0],
+                times[1],
+                strings[3]);
     }
 
     private static String readString(JsonParser in) {

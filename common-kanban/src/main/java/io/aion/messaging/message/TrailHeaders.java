@@ -72,7 +72,8 @@ public final class TrailHeaders {
         return toProperties(trail, contentType, unknownFields, PERSISTENT_MODE);
     }
 
-    private static AMQP.BasicProperties toProperties(Trail trail, String contentType, byte[] unknownFields, int deliveryMode) {
+    private static AMQP.BasicProperties toProperties(
+            Trail trail, String contentType, byte[] unknownFields, int deliveryMode) {
         Map<String, Object> headers = new HashMap<>(8);
         if (!trail.parents().isEmpty()) {
             headers.put(PARENT, String.join(",", trail.parents()));
@@ -102,7 +103,8 @@ public final class TrailHeaders {
     }
 
     /** Returns the properties of a receipt or progress report. The send time is in epoch microseconds. */
-    public static AMQP.BasicProperties toProperties(String service, int instanceNumber, long sentMicros, String contentType) {
+    public static AMQP.BasicProperties toProperties(
+            String service, int instanceNumber, long sentMicros, String contentType) {
         return new AMQP.BasicProperties.Builder()
                 .contentType(contentType)
                 .deliveryMode(PERSISTENT_MODE)

@@ -74,7 +74,8 @@ final class DeadLetterPublisher {
         this.queue = queue;
         this.instance = instance;
         this.maxBackoff = settings.longestPause();
-        this.oversizedBodyFolder = settings.folder() == null ? null : settings.folder().resolve("dead");
+        this.oversizedBodyFolder =
+                settings.folder() == null ? null : settings.folder().resolve("dead");
         this.clock = clock;
     }
 
@@ -113,7 +114,8 @@ final class DeadLetterPublisher {
      * @param previousAttemptDone opens when the preceding dead letter has had its first attempt
      * @param firstAttemptDone opened here after this message's first attempt
      */
-    private boolean publishWithRetry(DeadMessage message, CountDownLatch previousAttemptDone, CountDownLatch firstAttemptDone) {
+    private boolean publishWithRetry(
+            DeadMessage message, CountDownLatch previousAttemptDone, CountDownLatch firstAttemptDone) {
         Backoff backoff = new Backoff(INITIAL_BACKOFF, maxBackoff, 2);
         try {
             previousAttemptDone.await();
@@ -155,7 +157,8 @@ final class DeadLetterPublisher {
     private boolean tryPublish(DeadMessage message) throws InterruptedException, ExecutionException, IOException {
         publishLock.lockInterruptibly();
         try {
-            getOrOpenSender().forward(PublishTarget.forDeadLetters(queue), message.properties(), message.body())
+            getOrOpenSender()
+                    .forward(PublishTarget.forDeadLetters(queue), message.properties(), message.body())
                     .get();
             return true;
         } catch (ExecutionException e) {

@@ -33,7 +33,11 @@ final class DeadMessage {
      *
      * @param oversizedBodyFolder the folder for an oversized body, created on demand; null for none
      */
-    DeadMessage(AMQP.BasicProperties properties, Spool.SpooledBody body, DeadHeaders.FailureInfo failure, @Nullable Path oversizedBodyFolder) {
+    DeadMessage(
+            AMQP.BasicProperties properties,
+            Spool.SpooledBody body,
+            DeadHeaders.FailureInfo failure,
+            @Nullable Path oversizedBodyFolder) {
         this.properties = properties;
         this.body = body;
         this.failure = failure;
@@ -43,7 +47,9 @@ final class DeadMessage {
     AMQP.BasicProperties properties() {
         String reason = DeadHeaders.joinReason(failure.reason(), reasonSuffix);
         return DeadHeaders.toDeadLetterProperties(
-                properties, new DeadHeaders.FailureInfo(reason, failure.queue(), failure.service(), failure.number(), failure.at()));
+                properties,
+                new DeadHeaders.FailureInfo(
+                        reason, failure.queue(), failure.service(), failure.number(), failure.at()));
     }
 
     byte[] body() {
@@ -62,7 +68,8 @@ final class DeadMessage {
         }
         String id = TrailHeaders.messageId(properties);
         // Hash the ID, because third-party IDs may contain characters that are invalid in a file name.
-        Path file = oversizedBodyFolder.resolve(id == null ? UUID.randomUUID().toString() : KanbanId.derive(id, "", 0, 0));
+        Path file =
+                oversizedBodyFolder.resolve(id == null ? UUID.randomUUID().toString() : KanbanId.derive(id, "", 0, 0));
         Files.createDirectories(oversizedBodyFolder);
         byte[] bodyBytes = body.bytes();
         Files.write(file, bodyBytes);

@@ -175,7 +175,8 @@ public final class KanbanReader implements AutoCloseable {
         return new QueueDelivery(
                 new ReceiveWindow(0),
                 deadLetters,
-                new WindowSlot(TrailHeaders.messageId(properties), null, isRedelivered, false, () -> new byte[] {'{', '}'}),
+                new WindowSlot(
+                        TrailHeaders.messageId(properties), null, isRedelivered, false, () -> new byte[] {'{', '}'}),
                 withLocalAddress(Kanban.empty()),
                 bytes -> withLocalAddress(Kanban.empty()),
                 TrailHeaders.read(properties, clock),
@@ -249,7 +250,8 @@ public final class KanbanReader implements AutoCloseable {
     }
 
     /** Receives each kanban of a message, which holds either one kanban or a batch of machine readings. */
-    private void receive(QueueSubscription source, Envelope envelope, AMQP.BasicProperties properties, Spool.SpooledBody body) {
+    private void receive(
+            QueueSubscription source, Envelope envelope, AMQP.BasicProperties properties, Spool.SpooledBody body) {
         if (!ReadingBatch.isBatch(properties)) {
             receiveKanban(source, source.newTag(envelope, 1), properties, body, -1);
             return;
@@ -268,7 +270,11 @@ public final class KanbanReader implements AutoCloseable {
      * @param batchIndex the kanban's position in its batch, or -1 if it came alone
      */
     private void receiveKanban(
-            QueueSubscription source, DeliveryTag tag, AMQP.BasicProperties properties, Spool.SpooledBody body, int batchIndex) {
+            QueueSubscription source,
+            DeliveryTag tag,
+            AMQP.BasicProperties properties,
+            Spool.SpooledBody body,
+            int batchIndex) {
         // A message is still a batch here only if it could not be unpacked.
         String errorReason = ReadingBatch.isBatch(properties) ? "it is a damaged batch of readings" : "";
         KanbanCodec.DecodedBody decoded = null;

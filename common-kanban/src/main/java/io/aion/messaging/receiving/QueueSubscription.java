@@ -64,7 +64,8 @@ final class QueueSubscription {
     private final List<Runnable> afterFlushCallbacks = new ArrayList<>(0);
     private int unflushedCallCount;
 
-    QueueSubscription(Channel channel, long epoch, String queue, ReaderSettings settings, SubscriptionListener listener) {
+    QueueSubscription(
+            Channel channel, long epoch, String queue, ReaderSettings settings, SubscriptionListener listener) {
         this.channel = channel;
         this.epoch = epoch;
         this.queue = queue;
@@ -88,7 +89,8 @@ final class QueueSubscription {
     }
 
     DeliveryTag newTag(Envelope envelope, int kanbanCount) {
-        return new DeliveryTag(epoch, envelope.getDeliveryTag(), envelope.isRedeliver(), new AtomicInteger(kanbanCount));
+        return new DeliveryTag(
+                epoch, envelope.getDeliveryTag(), envelope.isRedeliver(), new AtomicInteger(kanbanCount));
     }
 
     /**
@@ -163,7 +165,8 @@ final class QueueSubscription {
 
     /** Closes the channel like {@link #closeAsync}, and waits for RabbitMQ's answer. */
     void closeAndWait() {
-        Thread closeThread = Threads.daemonFactory("close-channel-").newThread(() -> BrokerConnection.abortChannel(channel));
+        Thread closeThread =
+                Threads.daemonFactory("close-channel-").newThread(() -> BrokerConnection.abortChannel(channel));
         closeThread.start();
         try {
             closeThread.join(CLOSE_TIMEOUT_MILLIS);

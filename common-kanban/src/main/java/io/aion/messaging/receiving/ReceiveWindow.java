@@ -61,7 +61,11 @@ final class ReceiveWindow {
         int batchIndex = -1;
 
         WindowSlot(
-                @Nullable String id, @Nullable DeliveryTag tag, boolean redelivered, boolean isForeign, Spool.SpooledBody body) {
+                @Nullable String id,
+                @Nullable DeliveryTag tag,
+                boolean redelivered,
+                boolean isForeign,
+                Spool.SpooledBody body) {
             this.body = body;
             this.id = id;
             this.redelivered = redelivered;
@@ -123,7 +127,8 @@ final class ReceiveWindow {
             // A message with the ID of an unsettled kanban is normally a duplicate. The exception is a kanban that is
             // being dead-lettered, because an operator may already have resent it from the dead-letter queue. The
             // message then counts as a duplicate only if it is that kanban's first redelivery on a new channel.
-            if (original != null && (!original.isDeadLettering || (slot.redelivered && !source.ownsAnyTag(original.tags)))) {
+            if (original != null
+                    && (!original.isDeadLettering || (slot.redelivered && !source.ownsAnyTag(original.tags)))) {
                 duplicateCount++;
                 original.tags.addAll(slot.tags);
                 return Admission.COPY;
@@ -258,7 +263,8 @@ final class ReceiveWindow {
     synchronized boolean awaitIdle(Duration idleTime) throws InterruptedException {
         while (!closing) {
             boolean isEmpty = isReading && unsettled.isEmpty();
-            long remainingNanos = isEmpty ? idleTime.toNanos() - (System.nanoTime() - lastActivityNanos) : idleTime.toNanos();
+            long remainingNanos =
+                    isEmpty ? idleTime.toNanos() - (System.nanoTime() - lastActivityNanos) : idleTime.toNanos();
             if (remainingNanos <= 0) {
                 return true;
             }
@@ -281,7 +287,14 @@ final class ReceiveWindow {
 
     synchronized ReaderStats stats() {
         return new ReaderStats(
-                deliveredCount, handledCount, deadLetteredCount, duplicateCount, redeliveredCount, foreignCount, subscriptionCount, unsettled.size());
+                deliveredCount,
+                handledCount,
+                deadLetteredCount,
+                duplicateCount,
+                redeliveredCount,
+                foreignCount,
+                subscriptionCount,
+                unsettled.size());
     }
 
     /** Stops admitting messages. */

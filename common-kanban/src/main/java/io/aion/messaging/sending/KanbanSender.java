@@ -113,7 +113,8 @@ public final class KanbanSender implements AutoCloseable {
      * @return empty if the window stayed full, in which case nothing was sent
      */
     public Optional<CompletableFuture<Void>> trySend(
-            PublishTarget target, Kanban kanban, byte[] unknownFields, Trail trail, Duration timeout) throws InterruptedException {
+            PublishTarget target, Kanban kanban, byte[] unknownFields, Trail trail, Duration timeout)
+            throws InterruptedException {
         byte[] body = encode(kanban);
         TrailHeaders.checkLengths(trail);
         return Optional.ofNullable(publish(target, () -> properties(trail, unknownFields), body, timeout.toNanos()));
@@ -142,20 +143,29 @@ public final class KanbanSender implements AutoCloseable {
     }
 
     /** Forwards a message without blocking. Returns false, and sends nothing, if the window is full. */
-    public boolean tryForward(PublishTarget target, AMQP.BasicProperties properties, byte[] body) throws InterruptedException {
+    public boolean tryForward(PublishTarget target, AMQP.BasicProperties properties, byte[] body)
+            throws InterruptedException {
         return publish(target, () -> properties, body, 0) != null;
     }
 
     /** Sends a notice for the log, such as a receipt or a progress report. Blocks while the window is full. */
-    public CompletableFuture<Void> sendNotice(PublishTarget target, String service, int instanceNumber, String contentType, byte[] body)
+    public CompletableFuture<Void> sendNotice(
+            PublishTarget target, String service, int instanceNumber, String contentType, byte[] body)
             throws InterruptedException {
-        return publish(target, () -> TrailHeaders.toProperties(service, instanceNumber, Micros.now(clock), contentType), body);
+        return publish(
+                target, () -> TrailHeaders.toProperties(service, instanceNumber, Micros.now(clock), contentType), body);
     }
 
     /** Sends a notice without blocking. Returns false, and sends nothing, if the window is full. */
-    public boolean trySendNotice(PublishTarget target, String service, int instanceNumber, String contentType, byte[] body)
+    public boolean trySendNotice(
+            PublishTarget target, String service, int instanceNumber, String contentType, byte[] body)
             throws InterruptedException {
-        return publish(target, () -> TrailHeaders.toProperties(service, instanceNumber, Micros.now(clock), contentType), body, 0) != null;
+        return publish(
+                        target,
+                        () -> TrailHeaders.toProperties(service, instanceNumber, Micros.now(clock), contentType),
+                        body,
+                        0)
+                != null;
     }
 
     /** Encodes a kanban. Throws {@link KanbanRefused} if it exceeds this sender's limits. */
@@ -205,8 +215,8 @@ public final class KanbanSender implements AutoCloseable {
         return TrailHeaders.toProperties(sentTrail, KanbanCodec.JSON_CONTENT_TYPE, unknownFields);
     }
 
-    private CompletableFuture<Void> publish(PublishTarget target, Supplier<AMQP.BasicProperties> properties, byte[] body)
-            throws InterruptedException {
+    private CompletableFuture<Void> publish(
+            PublishTarget target, Supplier<AMQP.BasicProperties> properties, byte[] body) throws InterruptedException {
         return Objects.requireNonNull(publish(target, properties, body, SendWindow.NO_TIMEOUT));
     }
 
@@ -219,7 +229,9 @@ public final class KanbanSender implements AutoCloseable {
             PublishTarget target, Supplier<AMQP.BasicProperties> properties, byte[] body, long timeoutNanos)
             throws InterruptedException {
         long deadline = System.nanoTime() + timeoutNanos;
-        for (long remainingNanos = timeoutNanos; ; remainingNanos = timeoutNanos == SendWindow.NO_TIMEOUT ? timeoutNanos : deadline - System.nanoTime()) {
+        for (long remainingNanos = timeoutNanos;
+                ;
+                remainingNanos = timeoutNanos == SendWindow.NO_TIMEOUT ? timeoutNanos : deadline - System.nanoTime()) {
             Channel channel = window.acquire(remainingNanos);
             if (channel == null) {
                 return null;
@@ -285,7 +297,8 @@ public final class KanbanSender implements AutoCloseable {
             }
             // Add this listener only after the window knows the channel. If the channel is already closed, the RabbitMQ
             // client calls the listener immediately.
-            channel.addShutdownListener(cause -> window.onChannelLost(epoch, cause).forEach(OutgoingMessage::complete));
+            channel.addShutdownListener(
+                    cause -> window.onChannelLost(epoch, cause).forEach(OutgoingMessage::complete));
             resendUntilLost(channel);
             return window.wasAnswered();
         }

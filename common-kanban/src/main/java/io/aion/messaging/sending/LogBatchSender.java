@@ -102,7 +102,10 @@ final class LogBatchSender implements AutoCloseable {
         isSenderThreadRunning = !openBatch.copies.isEmpty();
         try {
             Duration remaining = LINGER.minusNanos(System.nanoTime() - lastSentNanos);
-            Monitors.await(this, remaining, () -> !isSenderThreadRunning || openBatch.flushRequested || openBatch.fillsBatches(1));
+            Monitors.await(
+                    this,
+                    remaining,
+                    () -> !isSenderThreadRunning || openBatch.flushRequested || openBatch.fillsBatches(1));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

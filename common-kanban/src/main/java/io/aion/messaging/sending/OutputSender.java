@@ -41,7 +41,8 @@ public final class OutputSender implements AutoCloseable {
     private final String routeExchange;
     private final @Nullable LogBatchSender logBatchSender;
 
-    private OutputSender(KanbanSender sender, InMemoryKeys inMemoryKeys, String service, @Nullable LogBatchSender logBatchSender) {
+    private OutputSender(
+            KanbanSender sender, InMemoryKeys inMemoryKeys, String service, @Nullable LogBatchSender logBatchSender) {
         this.sender = sender;
         this.inMemoryKeys = inMemoryKeys;
         this.logBatchSender = logBatchSender;
@@ -71,12 +72,16 @@ public final class OutputSender implements AutoCloseable {
 
     /** Sends like {@link KanbanSender#send(PublishTarget, byte[], Trail)}, but also blocks while the log is stalled. */
     public SendResult send(PublishTarget target, byte[] body, Trail trail) throws InterruptedException {
-        if (logBatchSender == null || !target.exchange().equals(afterExchange) || !inMemoryKeys.isInMemory(target.routingKey())) {
+        if (logBatchSender == null
+                || !target.exchange().equals(afterExchange)
+                || !inMemoryKeys.isInMemory(target.routingKey())) {
             CompletableFuture<Void> confirmed = sender.send(target, body, trail);
             return new SendResult(confirmed, confirmed);
         }
-        KanbanSender.TransientMessage sent = sender.sendTransient(new PublishTarget(routeExchange, target.routingKey()), body, trail);
-        CompletableFuture<Void> batchLogged = logBatchSender.add(new LogBatch.KanbanCopy(target.routingKey(), sent.trail(), body));
+        KanbanSender.TransientMessage sent =
+                sender.sendTransient(new PublishTarget(routeExchange, target.routingKey()), body, trail);
+        CompletableFuture<Void> batchLogged =
+                logBatchSender.add(new LogBatch.KanbanCopy(target.routingKey(), sent.trail(), body));
         return new SendResult(sent.confirmed(), CompletableFuture.allOf(sent.confirmed(), batchLogged));
     }
 

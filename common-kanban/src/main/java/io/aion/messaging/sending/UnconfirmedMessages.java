@@ -70,7 +70,8 @@ final class UnconfirmedMessages {
         }
 
         private boolean isAnsweredBy(long answeredSequence, boolean multiple) {
-            return state == MessageState.IN_FLIGHT && (sequence == answeredSequence || (multiple && sequence < answeredSequence));
+            return state == MessageState.IN_FLIGHT
+                    && (sequence == answeredSequence || (multiple && sequence < answeredSequence));
         }
     }
 
@@ -200,7 +201,10 @@ final class UnconfirmedMessages {
      * @return the messages for that exchange, which are refused instead
      */
     List<OutgoingMessage> onChannelLost(String refusedExchange, String reason) {
-        return onChannelLost(message -> !refusedExchange.isEmpty() && message.target.exchange().equals(refusedExchange), reason);
+        return onChannelLost(
+                message ->
+                        !refusedExchange.isEmpty() && message.target.exchange().equals(refusedExchange),
+                reason);
     }
 
     /**
@@ -275,7 +279,14 @@ final class UnconfirmedMessages {
     SenderStats stats(long channelCount) {
         int outstanding = pendingCount + inFlightCount;
         return new SenderStats(
-                confirmedCount + refusedCount + outstanding, confirmedCount, refusedCount, nackedCount, resentCount, reorderedCount, channelCount, outstanding);
+                confirmedCount + refusedCount + outstanding,
+                confirmedCount,
+                refusedCount,
+                nackedCount,
+                resentCount,
+                reorderedCount,
+                channelCount,
+                outstanding);
     }
 
     private List<OutgoingMessage> onChannelLost(Predicate<OutgoingMessage> isRefused, String reason) {

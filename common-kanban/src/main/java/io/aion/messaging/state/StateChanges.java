@@ -116,7 +116,8 @@ public final class StateChanges implements State {
 
     private static String checkName(String name) {
         if (name.isEmpty() || name.getBytes(UTF_8).length > MAX_NAME_BYTES) {
-            throw new KanbanRefused("the name of an entry or a timer must be a text of 1 to " + MAX_NAME_BYTES + " bytes");
+            throw new KanbanRefused(
+                    "the name of an entry or a timer must be a text of 1 to " + MAX_NAME_BYTES + " bytes");
         }
         return name;
     }

@@ -86,7 +86,9 @@ public final class StoredState {
 
     /** Returns the earliest timer, if that timer is due by {@code untilMillis}, in epoch milliseconds. */
     public Optional<StoredTimer> nextDueTimer(long untilMillis) {
-        return hasTimers() && timersByDueTime.first().dueTimeMillis() <= untilMillis ? Optional.of(timersByDueTime.first()) : Optional.empty();
+        return hasTimers() && timersByDueTime.first().dueTimeMillis() <= untilMillis
+                ? Optional.of(timersByDueTime.first())
+                : Optional.empty();
     }
 
     /** Returns the outputs that RabbitMQ has not confirmed, oldest first. */
@@ -103,7 +105,8 @@ public final class StoredState {
         checkCount("entries", entries, record.state());
         checkCount("timers", timers, record.timers());
         if (totalBytes + growthInBytes(record.state()) > MAX_TOTAL_BYTES) {
-            throw new KanbanRefused("the state would have more than " + MAX_TOTAL_BYTES + " bytes; keep large data in files");
+            throw new KanbanRefused(
+                    "the state would have more than " + MAX_TOTAL_BYTES + " bytes; keep large data in files");
         }
         if (journal != null) {
             journal.append(record);
@@ -197,7 +200,8 @@ public final class StoredState {
     /** Throws {@link KanbanRefused} if the changes would leave too many entries or timers. */
     private static void checkCount(String subject, Map<String, ?> existing, Map<String, @Nullable String> changes) {
         int netAdded = changes.entrySet().stream()
-                .mapToInt(change -> (change.getValue() == null ? 0 : 1) - (existing.containsKey(change.getKey()) ? 1 : 0))
+                .mapToInt(
+                        change -> (change.getValue() == null ? 0 : 1) - (existing.containsKey(change.getKey()) ? 1 : 0))
                 .sum();
         if (existing.size() + netAdded > MAX_ENTRIES) {
             throw new KanbanRefused("the state would have more than " + MAX_ENTRIES + " " + subject

@@ -63,24 +63,25 @@ class ChannelRecoveryTest {
             CountDownLatch third = new CountDownLatch(1);
             CountDownLatch stopped = new CountDownLatch(1);
             Backoff backoff = new Backoff(Duration.ofMillis(1), Duration.ofMillis(1), 2);
-            ChannelRecovery recovery = ChannelRecovery.start("test", connection, backoff, new ChannelRecovery.ChannelUser() {
-                @Override
-                public boolean useChannel(Channel channel, long epoch) throws InterruptedException {
-                    channels.add(channel);
-                    if (channels.size() < 3) {
-                        throw new OutOfMemoryError("using it");
-                    }
-                    third.countDown();
-                    stopped.await();
-                    return true;
-                }
+            ChannelRecovery recovery =
+                    ChannelRecovery.start("test", connection, backoff, new ChannelRecovery.ChannelUser() {
+                        @Override
+                        public boolean useChannel(Channel channel, long epoch) throws InterruptedException {
+                            channels.add(channel);
+                            if (channels.size() < 3) {
+                                throw new OutOfMemoryError("using it");
+                            }
+                            third.countDown();
+                            stopped.await();
+                            return true;
+                        }
 
-                @Override
-                public void onChannelFailure(String reason) {
-                    reasons.add(reason);
-                    throw new OutOfMemoryError("saying so");
-                }
-            });
+                        @Override
+                        public void onChannelFailure(String reason) {
+                            reasons.add(reason);
+                            throw new OutOfMemoryError("saying so");
+                        }
+                    });
             assertThat(third.await(BrokerScene.SOON.toSeconds(), TimeUnit.SECONDS))
                     .isTrue();
             recovery.stop();

@@ -57,7 +57,8 @@ class QueueDepthsTest {
 
             channel.basicQos(1);
             channel.basicConsume(QUEUE, false, (tag, delivery) -> {}, tag -> {});
-            BrokerScene.soon().until(() -> QueueDepths.readWhileConsuming(channel, QUEUE).orElse(-1) == 0);
+            BrokerScene.soon()
+                    .until(() -> QueueDepths.readWhileConsuming(channel, QUEUE).orElse(-1) == 0);
         }
     }
 }

@@ -18,7 +18,8 @@ class CrashMarksTest {
     @Test
     void countsEachKanbanUntilItsEnd() {
         CrashMarks marks = new CrashMarks(folder.resolve("marks"));
-        assertThat(List.of(marks.markAndCountCrashes("a"), marks.markAndCountCrashes("a"), marks.markAndCountCrashes("b")))
+        assertThat(List.of(
+                        marks.markAndCountCrashes("a"), marks.markAndCountCrashes("a"), marks.markAndCountCrashes("b")))
                 .containsExactly(1, 2, 1);
         marks.removeMark("a");
         assertThat(marks.markAndCountCrashes("a")).isEqualTo(1);
@@ -34,7 +35,8 @@ class CrashMarksTest {
         }
         for (byte[] broken : new byte[][] {{}, {0}, {(byte) 0xff}, {'x'}}) {
             Files.write(mark, broken);
-            assertThat(List.of(marks.markAndCountCrashes("a"), marks.markAndCountCrashes("a"))).containsExactly(1, 2);
+            assertThat(List.of(marks.markAndCountCrashes("a"), marks.markAndCountCrashes("a")))
+                    .containsExactly(1, 2);
         }
     }
 }

@@ -18,7 +18,8 @@ class PublishTargetTest {
         assertThat(key("edge-2", "edge-1")).isEqualTo("default.2.device.edge-2");
         assertThat(key("edge-2", "")).isEqualTo("default.2.device.edge-2");
         assertThat(key("a.*#%b", "a")).isEqualTo("default.2.device.a%2E%2A%23%25b");
-        assertThat(PublishTarget.forOutput("after.a", KANBAN.withConnectionKey("x.y").withNextDeviceName("d"), "me"))
+        assertThat(PublishTarget.forOutput(
+                        "after.a", KANBAN.withConnectionKey("x.y").withNextDeviceName("d"), "me"))
                 .isEqualTo(new PublishTarget("after.a", "x%2Ey.2.device.d"))
                 .isEqualTo(PublishTarget.onAfterExchange("a", "x.y", 2, "d"));
     }

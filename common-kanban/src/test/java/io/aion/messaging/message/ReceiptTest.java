@@ -53,8 +53,8 @@ class ReceiptTest {
 
     @Test
     void moreThanAReceiverCanHoldIsRefused() {
-        List<Trail> many =
-                Collections.nCopies(Receipt.MAX_KANBAN_PER_RECEIPT + 1, new Trail("x", "f", List.of("k"), "b", 2, 0, 1, 2, ""));
+        List<Trail> many = Collections.nCopies(
+                Receipt.MAX_KANBAN_PER_RECEIPT + 1, new Trail("x", "f", List.of("k"), "b", 2, 0, 1, 2, ""));
         assertThatThrownBy(() -> Receipt.read(FROM_B, Receipt.write(many))).isInstanceOf(BadKanban.class);
     }
 }

@@ -174,8 +174,10 @@ class GivenUpTest extends SharedScene {
     /** As {@code aionctl dead resend} does. */
     private void sendAgain(GetResponse dead) throws IOException {
         Map<String, Object> headers = dead.getProps().getHeaders();
-        AMQP.BasicProperties properties =
-                dead.getProps().builder().headers(DeadHeaders.removeFrom(headers)).build();
+        AMQP.BasicProperties properties = dead.getProps()
+                .builder()
+                .headers(DeadHeaders.removeFrom(headers))
+                .build();
         scene.channel.basicPublish("", DeadHeaders.read(headers).queue(), properties, dead.getBody());
     }
 

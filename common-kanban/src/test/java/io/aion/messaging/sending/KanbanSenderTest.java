@@ -44,7 +44,8 @@ class KanbanSenderTest extends SharedScene {
                 6,
                 "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01");
         try (KanbanSender sender = KanbanSender.open(scene.address, SenderSettings.DEFAULT, clock)) {
-            BrokerScene.confirmed(sender.send(PublishTarget.onAfterExchange("trail", "alert", 2), BrokerScene.numbered(7), trail));
+            BrokerScene.confirmed(
+                    sender.send(PublishTarget.onAfterExchange("trail", "alert", 2), BrokerScene.numbered(7), trail));
             GetResponse message = scene.drain(queue, 1).getFirst();
             assertThat(TrailHeaders.read(message.getProps(), clock)).isEqualTo(trail.withSent(1_767_323_045_678_901L));
             assertThat(message.getProps().getDeliveryMode()).isEqualTo(2);
@@ -81,7 +82,8 @@ class KanbanSenderTest extends SharedScene {
     @Test
     void aMissingExchangeIsWaitedForWhereThatIsAsked() throws Exception {
         try (KanbanSender sender = sender(SenderSettings.DEFAULT.withWaitForExchange(true))) {
-            CompletableFuture<Void> sent = sender.send(PublishTarget.onAfterExchange("later", "k", 1), Kanban.empty(), trail("a"));
+            CompletableFuture<Void> sent =
+                    sender.send(PublishTarget.onAfterExchange("later", "k", 1), Kanban.empty(), trail("a"));
             soon().until(() -> sender.stats().connects() > 1);
             assertThat(sent).isNotDone();
             scene.after("later");
@@ -97,11 +99,13 @@ class KanbanSenderTest extends SharedScene {
                     .isThrownBy(() -> sender.send(PublishTarget.forQueue(Names.DEAD), large, trail("a")))
                     .withMessageContaining("the limit is 1048576");
             assertThatExceptionOfType(KanbanRefused.class)
-                    .isThrownBy(() -> sender.send(PublishTarget.forQueue(Names.DEAD), Kanban.empty(), trail("i".repeat(256))))
+                    .isThrownBy(() ->
+                            sender.send(PublishTarget.forQueue(Names.DEAD), Kanban.empty(), trail("i".repeat(256))))
                     .withMessageContaining("255 bytes");
             assertThat(sender.stats().sent()).isZero();
         }
-        assertThatExceptionOfType(KanbanRefused.class).isThrownBy(() -> PublishTarget.onAfterExchange("s", "ü".repeat(200), 1));
+        assertThatExceptionOfType(KanbanRefused.class)
+                .isThrownBy(() -> PublishTarget.onAfterExchange("s", "ü".repeat(200), 1));
     }
 
     @Test
@@ -122,7 +126,11 @@ class KanbanSenderTest extends SharedScene {
         try (KanbanSender sender =
                 KanbanSender.open(new BrokerAddress("amqp://guest:guest@127.0.0.1:1"), SenderSettings.DEFAULT, CLOCK)) {
             assertThat(sender.trySend(
-                            PublishTarget.forQueue("q"), Kanban.empty(), new byte[0], trail("a"), Duration.ofMillis(50)))
+                            PublishTarget.forQueue("q"),
+                            Kanban.empty(),
+                            new byte[0],
+                            trail("a"),
+                            Duration.ofMillis(50)))
                     .isEmpty();
         }
     }

@@ -26,7 +26,8 @@ class SendWindowTest {
             SendWindow window = new SendWindow(SenderSettings.DEFAULT);
             assertThat(window.trySetChannel(first, 1)).isTrue();
             assertThat(window.acquire(0)).isSameAs(first);
-            window.onChannelLost(1, new ShutdownSignalException(false, false, new AMQP.Channel.Close.Builder().build(), first));
+            window.onChannelLost(
+                    1, new ShutdownSignalException(false, false, new AMQP.Channel.Close.Builder().build(), first));
             OutgoingMessage kanban = new OutgoingMessage(
                     new PublishTarget("after.s", "k.1"), new AMQP.BasicProperties(), new byte[] {'{', '}'});
             assertThat(window.register(first, kanban)).isFalse();

@@ -90,7 +90,9 @@ class SenderRecoveryTest {
         try {
             for (int i = 0; i < ALL; i++) {
                 confirms.add(sender.send(
-                        PublishTarget.onAfterExchange("s", "k", 1), BrokerScene.numbered(i), Trail.first("k" + i, "s", 1, 0)));
+                        PublishTarget.onAfterExchange("s", "k", 1),
+                        BrokerScene.numbered(i),
+                        Trail.first("k" + i, "s", 1, 0)));
             }
         } catch (InterruptedException e) {
             throw new CompletionException(e);

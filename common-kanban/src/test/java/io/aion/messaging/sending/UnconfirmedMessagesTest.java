@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class UnconfirmedMessagesTest {
 
-    private static final SendPace.PaceLimits RULES = new SendPace.PaceLimits(4, 3, Duration.ofMillis(50), Duration.ofSeconds(5));
+    private static final SendPace.PaceLimits RULES =
+            new SendPace.PaceLimits(4, 3, Duration.ofMillis(50), Duration.ofSeconds(5));
 
     private long sequence;
 

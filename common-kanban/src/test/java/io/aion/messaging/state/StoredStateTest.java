@@ -83,7 +83,8 @@ class StoredStateTest {
         assertThat(again.entries()).isEqualTo(stored.entries());
         assertThat(again.nextDueTimer(5_000)).isPresent().isEqualTo(stored.nextDueTimer(5_000));
         assertThat(again.unsent()).containsExactly(open);
-        assertThat(List.of(again.wasHandled("id500"), again.wasHandled("id499"))).containsExactly(true, false);
+        assertThat(List.of(again.wasHandled("id500"), again.wasHandled("id499")))
+                .containsExactly(true, false);
     }
 
     @Test

@@ -21,7 +21,8 @@ final class BoundedPattern extends JFunction {
     BoundedPattern(Pattern pattern) {
         // "<x:o>" is the function's signature in JSONata's notation: it takes any value and returns an object.
         super(
-                (_, arguments) -> arguments.getFirst() instanceof String text ? nextMatch(countingMatcher(pattern, text)) : null,
+                (_, arguments) ->
+                        arguments.getFirst() instanceof String text ? nextMatch(countingMatcher(pattern, text)) : null,
                 "<x:o>");
         this.pattern = pattern;
     }

@@ -52,7 +52,10 @@ public final class ExpressionLinter {
         boolean readsInput = nodes.stream()
                 .map(SyntaxTree::type)
                 .anyMatch(Set.of("name", "variable", "wildcard", "descendant")::contains);
-        if (isCondition && !readsInput && linter.findings.isEmpty() && !text.strip().matches("true|false")) {
+        if (isCondition
+                && !readsInput
+                && linter.findings.isEmpty()
+                && !text.strip().matches("true|false")) {
             return List.of(new Finding(0, "names no field, so it is the same for each kanban", BACKTICKS_HINT));
         }
         return linter.findings.stream()
@@ -69,10 +72,13 @@ public final class ExpressionLinter {
     private void collectVariables(Symbol node) {
         switch (SyntaxTree.type(node)) {
             case "bind", "lambda" ->
-                SyntaxTree.children(node, "lhs", "arguments").forEach(name -> definedVariables.add(SyntaxTree.value(name)));
+                SyntaxTree.children(node, "lhs", "arguments")
+                        .forEach(name -> definedVariables.add(SyntaxTree.value(name)));
             case "index" -> definedVariables.add(SyntaxTree.value(node));
             default ->
-                Stream.of(node.focus, node.index).filter(Objects::nonNull).forEach(name -> definedVariables.add(name.toString()));
+                Stream.of(node.focus, node.index)
+                        .filter(Objects::nonNull)
+                        .forEach(name -> definedVariables.add(name.toString()));
         }
     }
 
@@ -82,7 +88,8 @@ public final class ExpressionLinter {
             case "variable" -> {
                 // A built-in function such as $sum also parses as a variable. Evaluating it gives a value, so it is not
                 // reported.
-                if (!definedVariables.contains(value) && Jsonata.jsonata("$" + value).evaluate(null) == null) {
+                if (!definedVariables.contains(value)
+                        && Jsonata.jsonata("$" + value).evaluate(null) == null) {
                     findings.add(new Finding(
                             Math.max(0, SyntaxTree.position(node) - value.length() - 1),
                             "uses $" + value + ", which has no value",
@@ -105,10 +112,14 @@ public final class ExpressionLinter {
     }
 
     private void checkCall(Symbol node) {
-        String field = SyntaxTree.fieldPath(SyntaxTree.children(node, "procedure").getFirst());
+        String field =
+                SyntaxTree.fieldPath(SyntaxTree.children(node, "procedure").getFirst());
         // Calling the field 'next' is valid, because JSONata's regular expression matches have a function of that name.
         if (!field.isEmpty() && !field.equals("next")) {
-            addFinding(node, "calls the field " + field + " like a function", "a function begins with $; " + BACKTICKS_HINT);
+            addFinding(
+                    node,
+                    "calls the field " + field + " like a function",
+                    "a function begins with $; " + BACKTICKS_HINT);
         }
         List<Symbol> arguments = SyntaxTree.children(node, "arguments");
         // The argument count at which the last argument is a time zone, or -1 if the function takes no time zone.
@@ -128,10 +139,15 @@ public final class ExpressionLinter {
         boolean isComparison = StrictComparison.OPERATORS.contains(operator);
         // A string literal is expected only in a concatenation ('&') or in a comparison with a non-literal.
         if (hasStringLiteral && (operator.equals("and") || operator.equals("or"))) {
-            addFinding(node, "has only a text on one side of '" + operator + "'", "as in: state in ['jam', 'fault']; " + BACKTICKS_HINT);
-        } else if (hasStringLiteral && (isComparison ? operands.stream().allMatch(ExpressionLinter::isLiteral) : !operator.equals("&"))) {
+            addFinding(
+                    node,
+                    "has only a text on one side of '" + operator + "'",
+                    "as in: state in ['jam', 'fault']; " + BACKTICKS_HINT);
+        } else if (hasStringLiteral
+                && (isComparison ? operands.stream().allMatch(ExpressionLinter::isLiteral) : !operator.equals("&"))) {
             addFinding(node, "uses '" + operator + "' on a text in quotes, not on a field", BACKTICKS_HINT);
-        } else if (operator.matches("[<>]=?") && StrictComparison.OPERATORS.contains(SyntaxTree.operator(operands.getFirst()))) {
+        } else if (operator.matches("[<>]=?")
+                && StrictComparison.OPERATORS.contains(SyntaxTree.operator(operands.getFirst()))) {
             addFinding(node, "compares the result of a comparison", "as in: 2 < x and x < 8");
         }
     }

@@ -22,7 +22,9 @@ final class InputView extends AbstractMap<Object, Object> {
 
     @Override
     public @Nullable Object get(Object key) {
-        return containsKey(key) ? converted.computeIfAbsent(key, _ -> JsonataCorrections.toLibraryValue(source.get(key))) : null;
+        return containsKey(key)
+                ? converted.computeIfAbsent(key, _ -> JsonataCorrections.toLibraryValue(source.get(key)))
+                : null;
     }
 
     @Override
@@ -38,7 +40,8 @@ final class InputView extends AbstractMap<Object, Object> {
     @Override
     public Set<Entry<Object, Object>> entrySet() {
         Map<Object, Object> all = LinkedHashMap.newLinkedHashMap(size());
-        source.forEach((key, value) -> all.put(key, converted.computeIfAbsent(key, _ -> JsonataCorrections.toLibraryValue(value))));
+        source.forEach((key, value) ->
+                all.put(key, converted.computeIfAbsent(key, _ -> JsonataCorrections.toLibraryValue(value))));
         return all.entrySet();
     }
 }

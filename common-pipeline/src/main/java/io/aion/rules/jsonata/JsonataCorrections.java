@@ -87,10 +87,12 @@ public final class JsonataCorrections {
                     node,
                     "value",
                     new BoundedPattern(Pattern.compile(pattern.pattern(), pattern.flags() | Pattern.UNICODE_CASE)));
-        } else if (SyntaxTree.type(node).equals("binary") && StrictComparison.OPERATORS.contains(SyntaxTree.value(node))) {
+        } else if (SyntaxTree.type(node).equals("binary")
+                && StrictComparison.OPERATORS.contains(SyntaxTree.value(node))) {
             // The library has no hook for operators, so the node becomes the call of a literal function.
             List<Symbol> operands = SyntaxTree.children(node, "lhs", "rhs");
-            StrictComparison comparison = new StrictComparison(SyntaxTree.value(node), operands.getFirst(), operands.getLast(), isOptional);
+            StrictComparison comparison =
+                    new StrictComparison(SyntaxTree.value(node), operands.getFirst(), operands.getLast(), isOptional);
             // Any literal node will do, because its value is replaced with the function.
             Symbol literal = new Parser().parse("true");
             SyntaxTree.writeField(
@@ -111,7 +113,8 @@ public final class JsonataCorrections {
     public static Object toLibraryValue(@Nullable Object value) {
         return switch (value) {
             case null -> Jsonata.NULL_VALUE;
-            case List<?> list -> list.stream().map(JsonataCorrections::toLibraryValue).collect(Collectors.toCollection(ArrayList::new));
+            case List<?> list ->
+                list.stream().map(JsonataCorrections::toLibraryValue).collect(Collectors.toCollection(ArrayList::new));
             case Map<?, ?> map -> new InputView(map);
             default -> value;
         };

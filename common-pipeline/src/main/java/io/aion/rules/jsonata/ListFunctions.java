@@ -31,7 +31,8 @@ public final class ListFunctions {
     /**
      * Implements {@code $sort}. The optional comparator returns whether its first argument belongs after its second.
      */
-    public static @Nullable List<Object> sort(@Nullable List<Object> list, @Nullable Object comparator) throws Throwable {
+    public static @Nullable List<Object> sort(@Nullable List<Object> list, @Nullable Object comparator)
+            throws Throwable {
         return list == null ? null : mergeSort(list, comparator);
     }
 

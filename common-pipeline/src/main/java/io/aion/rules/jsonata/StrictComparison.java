@@ -51,8 +51,8 @@ record StrictComparison(String operator, Symbol leftNode, Symbol rightNode, bool
         boolean isExistenceCheck =
                 operator.equals("in") ? left != null : operator.equals("!=") && Jsonata.NULL_VALUE.equals(right);
         if (!allowsUndefined && !isExistenceCheck) {
-            throw new UncomputableException(
-                    operandName(left == null) + " has no value to compare; ask with $exists(...), or give it one with ??");
+            throw new UncomputableException(operandName(left == null)
+                    + " has no value to compare; ask with $exists(...), or give it one with ??");
         }
         // As in JSONata, an ordering is undefined, and any other comparison is false.
         return operator.startsWith("<") || operator.startsWith(">") ? null : Boolean.FALSE;
@@ -70,7 +70,8 @@ record StrictComparison(String operator, Symbol leftNode, Symbol rightNode, bool
             String hint = value instanceof List
                     ? "to search a list, write: value in list"
                     : "$number(...) and $string(...) convert a value";
-            throw new UncomputableException(describeMismatch(value, nonBlank.getFirst()) + ", which it never equals; " + hint);
+            throw new UncomputableException(
+                    describeMismatch(value, nonBlank.getFirst()) + ", which it never equals; " + hint);
         }
         Object normalized = ListFunctions.normalize(value);
         return candidates.stream().map(ListFunctions::normalize).anyMatch(normalized::equals);
@@ -92,7 +93,8 @@ record StrictComparison(String operator, Symbol leftNode, Symbol rightNode, bool
 
     private String operandName(boolean isLeft) {
         Symbol node = isLeft ? leftNode : rightNode;
-        String name = SyntaxTree.type(node).equals("variable") ? "$" + SyntaxTree.value(node) : SyntaxTree.fieldPath(node);
+        String name =
+                SyntaxTree.type(node).equals("variable") ? "$" + SyntaxTree.value(node) : SyntaxTree.fieldPath(node);
         return name.isEmpty() ? "the " + (isLeft ? "left" : "right") + " side of '" + operator + "'" : name;
     }
 

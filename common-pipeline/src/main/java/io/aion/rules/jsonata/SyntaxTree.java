@@ -124,7 +124,8 @@ public final class SyntaxTree {
 
     private static void collect(@Nullable Object value, Set<Symbol> nodes) {
         switch (value) {
-            case Symbol node when nodes.add(node) -> FIELDS.keySet().forEach(name -> collect(readField(node, name), nodes));
+            case Symbol node
+            when nodes.add(node) -> FIELDS.keySet().forEach(name -> collect(readField(node, name), nodes));
             case List<?> list -> list.forEach(element -> collect(element, nodes));
             case Object[] array -> collect(Arrays.asList(array), nodes);
             case null, default -> {}

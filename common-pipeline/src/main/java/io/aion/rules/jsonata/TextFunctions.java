@@ -90,7 +90,8 @@ public final class TextFunctions {
         }
         String fillText = filler == null || filler.isEmpty() ? " " : filler;
         int paddingLength = Math.max(0, Math.abs(width.intValue()) - Functions.length(text));
-        String padding = substring(fillText.repeat(Math.ceilDiv(paddingLength, Functions.length(fillText))), 0, paddingLength);
+        String padding =
+                substring(fillText.repeat(Math.ceilDiv(paddingLength, Functions.length(fillText))), 0, paddingLength);
         return width.intValue() < 0 ? padding + text : text + padding;
     }
 

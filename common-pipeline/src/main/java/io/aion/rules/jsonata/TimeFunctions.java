@@ -31,13 +31,15 @@ public final class TimeFunctions {
 
     /** Matches a picture's marker for the fraction of a second, such as {@code [f001]}. */
     private static final Pattern FRACTION_MARKER = Pattern.compile("\\[f[^]]*]");
+
     private static final Pattern FRACTION_DIGITS = Pattern.compile("(?<=[.,:])[0-9]+");
     private static final Pattern ISO_TIME_WITH_OFFSET = Pattern.compile("(?i)T.*[-+Z]");
 
     /** The maximum number of digit groups that are tried as the fraction of a second. */
     private static final int MAX_FRACTION_CANDIDATES = 10;
 
-    private static final long YEAR_100_MILLIS = Instant.parse("0100-01-01T00:00:00Z").toEpochMilli();
+    private static final long YEAR_100_MILLIS =
+            Instant.parse("0100-01-01T00:00:00Z").toEpochMilli();
 
     private TimeFunctions() {}
 
@@ -58,7 +60,8 @@ public final class TimeFunctions {
             return null;
         }
         ZoneId defaultZone = picture == null ? ZoneOffset.UTC : CallContext.current().zone;
-        ZonedDateTime time = Instant.ofEpochMilli(millis.longValue()).atZone(zone == null ? defaultZone : parseZone(zone));
+        ZonedDateTime time =
+                Instant.ofEpochMilli(millis.longValue()).atZone(zone == null ? defaultZone : parseZone(zone));
         // The library takes the offset as a number in the form HHMM, such as 530 for +05:30.
         int offsetMinutes = time.getOffset().getTotalSeconds() / 60;
         return Functions.dateTimeFromMillis(
@@ -165,7 +168,8 @@ public final class TimeFunctions {
     private static @Nullable Long parseWithFraction(String text, String picture) throws ParseException {
         Matcher marker = FRACTION_MARKER.matcher(picture);
         if (marker.find()) {
-            for (String digits : FRACTION_DIGITS.matcher(text)
+            for (String digits : FRACTION_DIGITS
+                    .matcher(text)
                     .results()
                     .limit(MAX_FRACTION_CANDIDATES)
                     .map(MatchResult::group)

@@ -67,7 +67,8 @@ public final class MicroserviceAppender {
         if (after.isEmpty() || before.microservices().containsKey(name)) {
             return false;
         }
-        Map<String, Microservice> otherServices = new LinkedHashMap<>(after.get().microservices());
+        Map<String, Microservice> otherServices =
+                new LinkedHashMap<>(after.get().microservices());
         return otherServices.remove(name) != null
                 && before.equals(new ServicesFile(
                         after.get().deviceName(),
@@ -90,7 +91,8 @@ public final class MicroserviceAppender {
             return Optional.empty();
         }
         NodeTuple lastEntry = file.getValue().getLast();
-        if (!(lastEntry.getKeyNode() instanceof ScalarNode key) || !key.getValue().equals("microservices")) {
+        if (!(lastEntry.getKeyNode() instanceof ScalarNode key)
+                || !key.getValue().equals("microservices")) {
             return Optional.empty();
         }
         return switch (lastEntry.getValueNode()) {
@@ -111,7 +113,8 @@ public final class MicroserviceAppender {
         String text = new String(content, charset);
         String lineEnd = text.contains("\r\n") ? "\r\n" : "\n";
         StringBuilder addedText = new StringBuilder(text.endsWith("\n") ? "" : lineEnd);
-        entryLines.forEach(line -> addedText.append(" ".repeat(indent)).append(line).append(lineEnd));
+        entryLines.forEach(
+                line -> addedText.append(" ".repeat(indent)).append(line).append(lineEnd));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.writeBytes(content);
         out.writeBytes(addedText.toString().getBytes(charset));

@@ -34,7 +34,8 @@ import java.util.stream.Collectors;
  * @param bypassed the microservices whose backlog would take too long to drain, each with the reason. AION does not
  *     hold back the sources for these microservices
  */
-public record MovedEdges(Set<String> sources, Set<String> intermediates, Set<String> senders, Map<String, BacklogReason> bypassed) {
+public record MovedEdges(
+        Set<String> sources, Set<String> intermediates, Set<String> senders, Map<String, BacklogReason> bypassed) {
 
     /** Why a microservice will not finish its kanban soon. */
     public enum BacklogReason {
@@ -59,7 +60,8 @@ public record MovedEdges(Set<String> sources, Set<String> intermediates, Set<Str
     }
 
     /** Returns the moved edges, given the microservices that will not finish their backlog soon. */
-    public static Optional<MovedEdges> of(ServicesFile before, ServicesFile after, Map<String, BacklogReason> backlogs) {
+    public static Optional<MovedEdges> of(
+            ServicesFile before, ServicesFile after, Map<String, BacklogReason> backlogs) {
         SenderGraph oldGraph = SenderGraph.of(before, name -> name);
         SenderGraph newGraph = SenderGraph.withFormerNames(before, after);
         // The microservices and remote targets that exist in both files.
@@ -91,9 +93,11 @@ public record MovedEdges(Set<String> sources, Set<String> intermediates, Set<Str
                     isSource.or(isBlocked.and(commonUpstream::contains).and(keptNames::contains));
             Set<String> servicesOnPaths = oldGraph.upstream(minus(oldSenders, newSenders), isPathStart);
             servicesOnPaths.addAll(oldGraph.upstream(minus(newSenders, oldSenders), isPathStart));
-            List<String> pathStarts = servicesOnPaths.stream().filter(isPathStart).toList();
-            List<String> blockedServices =
-                    servicesOnPaths.stream().filter(isBlocked.and(isPathStart.negate())).toList();
+            List<String> pathStarts =
+                    servicesOnPaths.stream().filter(isPathStart).toList();
+            List<String> blockedServices = servicesOnPaths.stream()
+                    .filter(isBlocked.and(isPathStart.negate()))
+                    .toList();
             blockedServices.forEach(name -> bypassed.put(name, backlogs.get(name)));
             senders.addAll(pathStarts);
             if (blockedServices.isEmpty()) {
@@ -126,8 +130,10 @@ public record MovedEdges(Set<String> sources, Set<String> intermediates, Set<Str
         Set<String> senders = new TreeSet<>();
         for (String target : keptNames) {
             // The microservices that reach the target through both a removed and an added edge.
-            Set<String> reroutedSenders = oldGraph.upstream(minus(oldGraph.directSenders(target), newGraph.directSenders(target)), keptNames::contains);
-            reroutedSenders.retainAll(newGraph.upstream(minus(newGraph.directSenders(target), oldGraph.directSenders(target)), keptNames::contains));
+            Set<String> reroutedSenders = oldGraph.upstream(
+                    minus(oldGraph.directSenders(target), newGraph.directSenders(target)), keptNames::contains);
+            reroutedSenders.retainAll(newGraph.upstream(
+                    minus(newGraph.directSenders(target), oldGraph.directSenders(target)), keptNames::contains));
             senders.addAll(reroutedSenders);
         }
         return senders.isEmpty()

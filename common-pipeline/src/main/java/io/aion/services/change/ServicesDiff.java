@@ -112,7 +112,8 @@ public final class ServicesDiff {
     private static Map<String, Value> programVersions(ServicesFile file, Microservice service) {
         Map<String, Value> values = new LinkedHashMap<>();
         ProgramFolders.pinsOf(service, file.programs())
-                .forEach((folder, id) -> values.put("program " + folder, new Value(id, id.substring(0, SHORT_ID_LENGTH))));
+                .forEach((folder, id) ->
+                        values.put("program " + folder, new Value(id, id.substring(0, SHORT_ID_LENGTH))));
         return values;
     }
 

@@ -31,10 +31,11 @@ public final class ServicesEdits {
     public static Optional<byte[]> removeMicroservices(byte[] content, Set<String> names) {
         return YamlNodes.parseRoot(content)
                 .flatMap(root -> YamlNodes.find(root, MICROSERVICES_KEY)
-                        .filter(services ->
-                                !Collections.disjoint(YamlNodes.entries(services).keySet(), names))
+                        .filter(services -> !Collections.disjoint(
+                                YamlNodes.entries(services).keySet(), names))
                         .map(services -> YamlNodes.mapEntries(
-                                services, (name, service) -> names.contains(name) ? Optional.empty() : Optional.of(service)))
+                                services,
+                                (name, service) -> names.contains(name) ? Optional.empty() : Optional.of(service)))
                         .map(remaining -> YamlNodes.write(YamlNodes.with(root, MICROSERVICES_KEY, remaining))
                                 .getBytes(StandardCharsets.UTF_8)));
     }

@@ -70,13 +70,16 @@ final class SettingsFlattener {
                                 : "");
             case ShowItem.Repeat widget ->
                 widget.kind() + " " + widget.by() + " as " + widget.label() + " "
-                        + widget.show().stream().map(SettingsFlattener::describe).toList();
+                        + widget.show().stream()
+                                .map(SettingsFlattener::describe)
+                                .toList();
             case ShowItem.Tags widget -> "tags " + widget.service();
             case ShowItem.Alarms widget -> "alarms " + widget.services();
             case ShowItem.Input widget ->
                 "input " + widget.field() + " as " + (widget.label() + " " + widget.unit()).strip()
                         + (widget.text() ? " with a text" : "");
-            case ShowItem.Lookup widget -> "lookup " + widget.service() + " as " + widget.label() + " " + widget.fields();
+            case ShowItem.Lookup widget ->
+                "lookup " + widget.service() + " as " + widget.label() + " " + widget.fields();
             case ShowItem.Picture widget ->
                 "picture " + widget.service() + " as " + widget.label() + " " + widget.caption()
                         + widget.button()
@@ -112,14 +115,19 @@ final class SettingsFlattener {
                 numberValue(service.interval().map(java.time.Duration::toMillis).orElse(0L)));
         service.env().forEach((key, value) -> values.put("env." + key, Value.of(key, value)));
         values.put(
-                "ports", listValue(service.ports().stream().map(SettingsFlattener::describePort).toList()));
+                "ports",
+                listValue(service.ports().stream()
+                        .map(SettingsFlattener::describePort)
+                        .toList()));
         values.put("network", Value.of(service.network() == Network.NODE_PORT ? "NodePort" : "ClusterIP"));
         values.put("tag", Value.of(service.tag()));
         values.put("position", Value.of(service.position().folder()));
         values.put("directoryPath", Value.of(service.directoryPath()));
         values.put(
                 "volumeMountPathList",
-                listValue(service.volumeMountPathList().stream().map(Volumes::format).toList()));
+                listValue(service.volumeMountPathList().stream()
+                        .map(Volumes::format)
+                        .toList()));
         values.put("privileged", booleanValue(service.privileged()));
         values.put("serviceAccount", Value.of(service.serviceAccount()));
         values.put("withoutKanban", booleanValue(service.withoutKanban()));
@@ -132,7 +140,9 @@ final class SettingsFlattener {
         values.put("gpu", numberValue(service.gpu()));
         values.put(
                 "supplementalGroups",
-                listValue(service.supplementalGroups().stream().map(String::valueOf).toList()));
+                listValue(service.supplementalGroups().stream()
+                        .map(String::valueOf)
+                        .toList()));
         values.put("order", Value.of(service.order() == Order.STRICT ? "strict" : "normal"));
         values.put("fast", booleanValue(service.fast()));
         values.put("inMemory", booleanValue(service.inMemory()));

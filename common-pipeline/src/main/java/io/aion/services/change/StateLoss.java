@@ -74,13 +74,20 @@ public final class StateLoss {
                 .filter(field -> !keptFields(newRule).contains(field))
                 .toList();
         if (!droppedFields.isEmpty()) {
-            return warning(newRule.line(), newRule, "forgets the kept values of " + String.join(", ", droppedFields), RECOVERABLE_HINT);
+            return warning(
+                    newRule.line(),
+                    newRule,
+                    "forgets the kept values of " + String.join(", ", droppedFields),
+                    RECOVERABLE_HINT);
         }
         // A lower scale removes instances together with their state. A window rule loses nothing, because the open
         // windows of a removed instance still close normally.
         return newRule.scale() < oldRule.scale() && !newRule.isWindow()
                 ? warning(
-                        newRule.line(), newRule, "loses the " + stateDescription + " of each number above " + newRule.scale(), RECOVERABLE_HINT)
+                        newRule.line(),
+                        newRule,
+                        "loses the " + stateDescription + " of each number above " + newRule.scale(),
+                        RECOVERABLE_HINT)
                 : Optional.empty();
     }
 

@@ -128,7 +128,9 @@ public final class EdgeChecks implements ServicesCheck {
         String senderNode = edge.sender.targetNode();
         String targetNode = target.targetNode();
         String ownDevice = edge.draft.file().deviceName();
-        if (senderNode.equals(targetNode) || (senderNode.isEmpty() && targetNode.equals(ownDevice)) || (targetNode.isEmpty() && senderNode.equals(ownDevice))) {
+        if (senderNode.equals(targetNode)
+                || (senderNode.isEmpty() && targetNode.equals(ownDevice))
+                || (targetNode.isEmpty() && senderNode.equals(ownDevice))) {
             return;
         }
         // A group is a name pattern for workers, such as cell-*. Only the master, which manages the workers, knows
@@ -136,14 +138,16 @@ public final class EdgeChecks implements ServicesCheck {
         if (Device.isGroup(senderNode) || Device.isGroup(targetNode)) {
             return;
         }
-        String message = "'" + edge.sender.name() + "' runs on " + describeNode(edge.sender) + " and '" + target.name() + "' on "
-                + describeNode(target) + ": AION can't pass kanban between nodes";
+        String message = "'" + edge.sender.name() + "' runs on " + describeNode(edge.sender) + " and '" + target.name()
+                + "' on " + describeNode(target) + ": AION can't pass kanban between nodes";
         String hint = "give both the same targetNode";
         if (senderNode.isEmpty() || targetNode.isEmpty()) {
             faults.warning(edge.positionOf("name"), message, hint + ", unless that is this node");
         } else {
             faults.error(
-                    edge.positionOf("name"), message, hint + ", or join them as workers: aionctl device join CODE --manage");
+                    edge.positionOf("name"),
+                    message,
+                    hint + ", or join them as workers: aionctl device join CODE --manage");
         }
     }
 

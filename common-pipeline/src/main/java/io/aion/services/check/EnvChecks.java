@@ -41,7 +41,9 @@ public final class EnvChecks implements ServicesCheck {
         }
         if (SECRET_REFERENCE.matcher(value).replaceAll("").contains("${secret")) {
             faults.error(
-                    position, "'" + key + "' has a '${secret...' without a valid name", "as in: ${secret:mysql-password}");
+                    position,
+                    "'" + key + "' has a '${secret...' without a valid name",
+                    "as in: ${secret:mysql-password}");
         }
     }
 

@@ -34,7 +34,8 @@ public final class ForeignFileDetector {
      * Matches the key {@code microservices} with at most two spaces before it, or anywhere in JSON. This excludes a
      * Kubernetes ConfigMap that embeds a services.yml, where the key is indented further.
      */
-    private static final Pattern TOP_LEVEL_KEY = Pattern.compile("(?m)^ {0,2}'?microservices\\b|\"microservices\"\\s*:");
+    private static final Pattern TOP_LEVEL_KEY =
+            Pattern.compile("(?m)^ {0,2}'?microservices\\b|\"microservices\"\\s*:");
 
     private static final Pattern INDENTED_KEY = Pattern.compile("(?m)^( ++)microservices:");
 
@@ -53,7 +54,10 @@ public final class ForeignFileDetector {
 
     /** The known kinds. The first match wins. */
     private static final List<FileKind> KINDS = List.of(
-            new FileKind("a Kubernetes manifest", "apply it with kubectl", List.of(keyPattern("apiVersion"), keyPattern("kind"))),
+            new FileKind(
+                    "a Kubernetes manifest",
+                    "apply it with kubectl",
+                    List.of(keyPattern("apiVersion"), keyPattern("kind"))),
             new FileKind(
                     "a Compose file",
                     "AION lists its programs below 'microservices', with keys of its own",
@@ -61,8 +65,9 @@ public final class ForeignFileDetector {
             new FileKind(
                     "a data-sweeper.yml",
                     "put it into AION_HOME/config",
-                    List.of(keyPattern("sweepTargets|ignoreMicroservices|sweepSettings|olderThan|unusedFor|maxFiles|maxSize"
-                            + "|whenFull(?!: *(wait|dropOldest))"))),
+                    List.of(keyPattern(
+                            "sweepTargets|ignoreMicroservices|sweepSettings|olderThan|unusedFor|maxFiles|maxSize"
+                                    + "|whenFull(?!: *(wait|dropOldest))"))),
             new FileKind(
                     "an avis-rules.yml",
                     "put it into AION_HOME/config",
@@ -94,7 +99,8 @@ public final class ForeignFileDetector {
                         FilePosition.START,
                         text.contains("#") ? "the file has only comments" : "the file is empty",
                         EMPTY_HINT));
-        boolean hasMicroservices = YamlNodes.tuples(root).stream().map(ShapeMatcher::keyOf).anyMatch(MICROSERVICES_KEY::equals);
+        boolean hasMicroservices =
+                YamlNodes.tuples(root).stream().map(ShapeMatcher::keyOf).anyMatch(MICROSERVICES_KEY::equals);
         Optional<InvalidYamlException> diagnosis = hasMicroservices ? Optional.empty() : diagnose(text);
         if (root instanceof MappingNode && diagnosis.isEmpty()) {
             return document.orElseThrow();
@@ -110,7 +116,8 @@ public final class ForeignFileDetector {
      */
     private static Optional<InvalidYamlException> diagnose(String text) {
         for (FileKind kind : KINDS) {
-            if (kind.patterns().stream().allMatch(pattern -> pattern.matcher(text).find())) {
+            if (kind.patterns().stream()
+                    .allMatch(pattern -> pattern.matcher(text).find())) {
                 return Optional.of(notServicesError("it seems to be " + kind.name(), kind.hint()));
             }
         }
@@ -120,7 +127,9 @@ public final class ForeignFileDetector {
                     YamlText.lines(text.substring(0, indented.start())).length,
                     indented.group(1).length() + 1);
             return Optional.of(new InvalidYamlException(
-                    position, IndentationCheck.MESSAGE_PREFIX + "'microservices' belongs in the top level", "indent it less"));
+                    position,
+                    IndentationCheck.MESSAGE_PREFIX + "'microservices' belongs in the top level",
+                    "indent it less"));
         }
         boolean isKeyMissing = KEY_OF_MICROSERVICE.matcher(text).find()
                 && !MISSPELLED_KEY.matcher(text).find();
@@ -139,9 +148,13 @@ public final class ForeignFileDetector {
     public static void requireMicroservices(ParsedItem.Fields fields, Faults faults) {
         FilePosition emptyKeyPosition = fields.emptyKeys().get(MICROSERVICES_KEY);
         if (emptyKeyPosition != null) {
-            faults.error(emptyKeyPosition, "nothing follows 'microservices:', so the file seems to be unfinished", EMPTY_HINT);
+            faults.error(
+                    emptyKeyPosition,
+                    "nothing follows 'microservices:', so the file seems to be unfinished",
+                    EMPTY_HINT);
         } else if (!fields.fields().containsKey(MICROSERVICES_KEY)) {
-            boolean hasContent = !fields.fields().isEmpty() || !fields.emptyKeys().isEmpty();
+            boolean hasContent =
+                    !fields.fields().isEmpty() || !fields.emptyKeys().isEmpty();
             faults.error(
                     FilePosition.START,
                     "the file has no key 'microservices', so it seems to be "

@@ -100,7 +100,8 @@ public final class LoopCheck implements ServicesCheck {
                 || service.nextService().values().stream()
                         .anyMatch(targets -> targets.isEmpty()
                                 || targets.stream()
-                                        .anyMatch(next -> !next.device().isEmpty() || !services.containsKey(next.name())));
+                                        .anyMatch(next ->
+                                                !next.device().isEmpty() || !services.containsKey(next.name())));
     }
 
     /** Returns whether the microservice is built in, and passes on every kanban without a {@code where} filter. */

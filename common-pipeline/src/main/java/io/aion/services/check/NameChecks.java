@@ -70,7 +70,8 @@ public final class NameChecks implements ServicesCheck {
     private static void checkDeviceQueueName(
             ServicesDraft draft, Faults faults, Microservice service, String key, int index, Next next) {
         if (!next.device().isEmpty()) {
-            int length = utf8Length(Names.deviceQueue(next.device(), next.name(), MicroserviceKeys.MAX_SCALE, next.urgent()));
+            int length = utf8Length(
+                    Names.deviceQueue(next.device(), next.name(), MicroserviceKeys.MAX_SCALE, next.urgent()));
             if (length > AMQP_MAX_BYTES) {
                 faults.error(
                         draft.positionOf(service, "nextService", key, index, "device"),

@@ -86,7 +86,9 @@ public final class OptionChecks implements ServicesCheck {
             }
             if (service.always()) {
                 faults.warning(
-                        position, "'interval' has no effect with 'always: yes', because the microservice always runs", "");
+                        position,
+                        "'interval' has no effect with 'always: yes', because the microservice always runs",
+                        "");
             }
         });
     }
@@ -149,7 +151,9 @@ public final class OptionChecks implements ServicesCheck {
         }
         if (draft.hasKey(service, "maxInstances") && !service.multiple() && draft.isValid(service, "multiple")) {
             faults.warning(
-                    draft.keyPositionOf(service, "maxInstances"), "'maxInstances' has an effect only with 'multiple: yes'", "");
+                    draft.keyPositionOf(service, "maxInstances"),
+                    "'maxInstances' has an effect only with 'multiple: yes'",
+                    "");
         }
         if (draft.hasKey(service, "minInstances") && draft.isValid(service, "minInstances")) {
             checkMinInstances(draft, service, faults);
@@ -164,7 +168,8 @@ public final class OptionChecks implements ServicesCheck {
         if (service.traced()
                 && draft.isValid(service, "env")
                 && NamedQueues.of(service).map(queues -> queues.to().isEmpty()).orElse(true)) {
-            faults.warning(draft.keyPositionOf(service, "traced"), "'traced' has no effect without a QUEUE_TO in 'env'", "");
+            faults.warning(
+                    draft.keyPositionOf(service, "traced"), "'traced' has no effect without a QUEUE_TO in 'env'", "");
         }
     }
 

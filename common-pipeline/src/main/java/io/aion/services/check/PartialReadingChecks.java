@@ -40,11 +40,13 @@ public final class PartialReadingChecks implements ServicesCheck {
             return; // An expression may be invalid, and analyzing it would throw.
         }
         for (Microservice connector : draft.file().microservices().values()) {
-            connector.readyMade()
+            connector
+                    .readyMade()
                     .filter(builtIn -> builtIn.has(Trait.REACHES_MACHINE))
                     .filter(builtIn -> builtIn.settings().containsKey("deadband"))
                     // Every reading has the field 'machine', which the connector adds itself.
-                    .ifPresent(builtIn -> new ReadingTracer(draft, faults, connector.name(), builtIn.settings(), new HashSet<>())
+                    .ifPresent(builtIn -> new ReadingTracer(
+                                    draft, faults, connector.name(), builtIn.settings(), new HashSet<>())
                             .visitReceivers(connector, Set.of("machine")));
         }
     }
@@ -56,7 +58,11 @@ public final class PartialReadingChecks implements ServicesCheck {
      * @param visited the receivers already checked and the warnings already given, to avoid loops and duplicates
      */
     private record ReadingTracer(
-            ServicesDraft draft, Faults faults, String connectorName, Map<String, Object> connectorSettings, Set<List<?>> visited) {
+            ServicesDraft draft,
+            Faults faults,
+            String connectorName,
+            Map<String, Object> connectorSettings,
+            Set<List<?>> visited) {
 
         /**
          * Checks the receivers of a sender. The route {@code offline} is skipped, because it carries no readings.

@@ -35,7 +35,9 @@ public final class PlaceholderChecks implements ServicesCheck {
                 return;
             }
             Matcher placeholder = PLACEHOLDER.matcher(
-                    setting.equals("subscribe") ? NAMED_TOPIC_LEVEL.matcher(text).replaceAll("+") : text);
+                    setting.equals("subscribe")
+                            ? NAMED_TOPIC_LEVEL.matcher(text).replaceAll("+")
+                            : text);
             if (placeholder.find()) {
                 faults.warning(
                         draft.keyPositionOf(service, "readyMade", readyMade.name(), setting),

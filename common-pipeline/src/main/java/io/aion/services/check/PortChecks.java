@@ -59,7 +59,12 @@ public final class PortChecks implements ServicesCheck {
 
     /** Records the owner of a node port, and reports an error if the port already has one. */
     private static void claimNodePort(
-            Map<String, String> owners, int nodePort, String protocol, String owner, FilePosition position, Faults faults) {
+            Map<String, String> owners,
+            int nodePort,
+            String protocol,
+            String owner,
+            FilePosition position,
+            Faults faults) {
         String previousOwner = owners.putIfAbsent(nodePort + "/" + protocol, owner);
         if (previousOwner != null) {
             faults.error(

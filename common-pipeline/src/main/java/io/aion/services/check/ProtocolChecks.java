@@ -1,10 +1,10 @@
 package io.aion.services.check;
 
 import io.aion.services.Faults;
+import io.aion.services.shape.FieldValues;
 import io.aion.services.shape.ParsedItem.Field;
 import io.aion.services.shape.ParsedItem.Fields;
 import io.aion.services.shape.ParsedItem.Leaf;
-import io.aion.services.shape.FieldValues;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -36,7 +36,8 @@ final class ProtocolChecks {
         checkMachines(connector, settings, faults);
         switch (connector) {
             case "mitsubishi" -> checkOctalAddresses(settings, faults);
-            case "lines" -> literalSetting(settings, "pattern").ifPresent(pattern -> checkPattern(pattern, settings, faults));
+            case "lines" ->
+                literalSetting(settings, "pattern").ifPresent(pattern -> checkPattern(pattern, settings, faults));
             case "s7" -> requireTagList("block", settings, faults);
             case "modbus" ->
                 Stream.concat(Stream.of(settings), FieldValues.groups(settings, "units").stream())
@@ -60,7 +61,9 @@ final class ProtocolChecks {
         Stream.of("host", "serial", "units")
                 .filter(key -> connector.equals("modbus") && FieldValues.has(settings, key))
                 .forEach(key -> faults.errorIfNew(
-                        machines.keyPosition(), "'" + key + "' and 'machines' of modbus exclude each other", "remove one"));
+                        machines.keyPosition(),
+                        "'" + key + "' and 'machines' of modbus exclude each other",
+                        "remove one"));
     }
 
     private static void checkOctalAddresses(Fields settings, Faults faults) {
@@ -70,7 +73,8 @@ final class ProtocolChecks {
         }
         Stream.of("read", "write")
                 .flatMap(key -> FieldValues.group(settings, key).stream())
-                .flatMap(addresses -> addresses.fields().keySet().stream().flatMap(name -> literalSetting(addresses, name).stream()))
+                .flatMap(addresses ->
+                        addresses.fields().keySet().stream().flatMap(name -> literalSetting(addresses, name).stream()))
                 .filter(address -> NOT_OCTAL.matcher(address.value().toString()).matches())
                 .forEach(address -> faults.errorIfNew(
                         address.position(),
@@ -85,7 +89,8 @@ final class ProtocolChecks {
     private static void requireTagList(String key, Fields settings, Faults faults) {
         Field field = settings.fields().get(key);
         if (field != null && FieldValues.group(settings, "read").isPresent()) {
-            faults.errorIfNew(field.keyPosition(), "'" + key + "' has no effect unless 'read' names a tag list", "remove it");
+            faults.errorIfNew(
+                    field.keyPosition(), "'" + key + "' has no effect unless 'read' names a tag list", "remove it");
         }
     }
 
@@ -123,7 +128,8 @@ final class ProtocolChecks {
         } catch (PatternSyntaxException e) {
             return Optional.of(e.getDescription());
         }
-        return REGEX_ATOM.matcher(pattern)
+        return REGEX_ATOM
+                .matcher(pattern)
                 .results()
                 .filter(atom -> UNKNOWN_ESCAPE.matcher(atom.group()).matches())
                 .map(atom -> "it has no " + atom.group())

@@ -48,7 +48,8 @@ public final class QueueChecks implements ServicesCheck {
                 .forEach(service -> NamedQueues.of(service).ifPresent(queues -> queuesByService.put(service, queues)));
         Set<String> readQueueIds = new HashSet<>();
         Map<String, String> vhostsByReadQueue = new LinkedHashMap<>();
-        queuesByService.values()
+        queuesByService
+                .values()
                 .forEach(queues -> queues.inputQueues().forEach(queue -> {
                     readQueueIds.add(queueId(queues, queue));
                     vhostsByReadQueue.put(queue, vhost(queues));
@@ -79,8 +80,12 @@ public final class QueueChecks implements ServicesCheck {
     private static void checkVariables(ServicesDraft draft, Microservice service, Faults faults) {
         Set<String> recognizedValues = new HashSet<>();
         NamedQueues.of(service).ifPresent(queues -> {
-            queues.from().keySet().forEach(key -> recognizedValues.add(service.env().get(key)));
-            queues.to().keySet().forEach(key -> recognizedValues.add(service.env().get(key)));
+            queues.from()
+                    .keySet()
+                    .forEach(key -> recognizedValues.add(service.env().get(key)));
+            queues.to()
+                    .keySet()
+                    .forEach(key -> recognizedValues.add(service.env().get(key)));
         });
         service.env().forEach((key, value) -> {
             if (QUEUE_VARIABLE.matcher(key).matches()
@@ -130,7 +135,9 @@ public final class QueueChecks implements ServicesCheck {
 
     /** Returns the variable that defines the microservice's RabbitMQ URL. */
     private static String urlVariable(Microservice service, NamedQueues queues) {
-        return queues.url().equals(service.env().get(NamedQueues.URL_VARIABLE)) ? NamedQueues.URL_VARIABLE : NamedQueues.ADDRESS_VARIABLE;
+        return queues.url().equals(service.env().get(NamedQueues.URL_VARIABLE))
+                ? NamedQueues.URL_VARIABLE
+                : NamedQueues.ADDRESS_VARIABLE;
     }
 
     private static void warnUnread(
@@ -142,13 +149,17 @@ public final class QueueChecks implements ServicesCheck {
             Map<String, String> vhostsByReadQueue,
             Faults faults) {
         String readerVhost = vhostsByReadQueue.get(queue);
-        Optional<String> similarQueue = Spelling.nearest(queue, vhostsByReadQueue.keySet()).filter(name -> Spelling.isTypoOf(queue, name));
+        Optional<String> similarQueue =
+                Spelling.nearest(queue, vhostsByReadQueue.keySet()).filter(name -> Spelling.isTypoOf(queue, name));
         String hint = readerVhost != null
                 ? "it is read in the virtual host '" + readerVhost + "', but written in '" + vhost(queues) + "'"
-                : similarQueue.map(ScalarReader::didYouMean)
+                : similarQueue
+                        .map(ScalarReader::didYouMean)
                         .orElse("its messages stay there until a microservice has it as QUEUE_ORIGIN");
         faults.warning(
-                draft.positionOf(service, "env", key), "no microservice of the file reads the queue '" + queue + "'", hint);
+                draft.positionOf(service, "env", key),
+                "no microservice of the file reads the queue '" + queue + "'",
+                hint);
     }
 
     /**
@@ -177,7 +188,9 @@ public final class QueueChecks implements ServicesCheck {
                     "the queue name in '" + key + "' has " + length + " bytes; RabbitMQ allows " + MAX_NAME_BYTES);
         }
         if (queue.startsWith("amq.")) {
-            faults.error(draft.positionOf(service, "env", key), "'" + queue + "' begins with 'amq.', which RabbitMQ reserves");
+            faults.error(
+                    draft.positionOf(service, "env", key),
+                    "'" + queue + "' begins with 'amq.', which RabbitMQ reserves");
         }
     }
 

@@ -9,11 +9,11 @@ import io.aion.services.ReadyMade;
 import io.aion.services.SourceGraph;
 import io.aion.services.keys.ReadyMadeKeys;
 import io.aion.services.keys.SettingsSchema;
+import io.aion.services.shape.FieldValues;
 import io.aion.services.shape.ParsedItem.Field;
 import io.aion.services.shape.ParsedItem.Fields;
 import io.aion.services.shape.ParsedItem.Items;
 import io.aion.services.shape.ParsedItem.Leaf;
-import io.aion.services.shape.FieldValues;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -41,10 +41,13 @@ public final class ReadyMadeChecks implements ServicesCheck {
     private static void checkEntry(ServicesDraft draft, Microservice service, Fields entry, Faults faults) {
         Optional.ofNullable(entry.emptyKeys().get(READY_MADE_KEY)).ifPresent(position -> reportEmpty(position, faults));
         FieldValues.group(entry, READY_MADE_KEY).ifPresent(readyMades -> {
-            readyMades.emptyKeys()
+            readyMades
+                    .emptyKeys()
                     .forEach((name, position) -> faults.error(
                             position, "'" + name + "' has no settings", "as in: " + ReadyMadeKeys.example(name)));
-            if (readyMades.fields().isEmpty() && readyMades.emptyKeys().isEmpty() && draft.isValid(service, READY_MADE_KEY)) {
+            if (readyMades.fields().isEmpty()
+                    && readyMades.emptyKeys().isEmpty()
+                    && draft.isValid(service, READY_MADE_KEY)) {
                 reportEmpty(draft.keyPositionOf(service, READY_MADE_KEY), faults);
             }
             readyMades.fields().forEach((name, field) -> {
@@ -91,12 +94,16 @@ public final class ReadyMadeChecks implements ServicesCheck {
     }
 
     private static void reportEmpty(FilePosition position, Faults faults) {
-        faults.error(position, "'" + READY_MADE_KEY + "' names none", "there are " + String.join(", ", ReadyMadeCatalog.names()));
+        faults.error(
+                position,
+                "'" + READY_MADE_KEY + "' names none",
+                "there are " + String.join(", ", ReadyMadeCatalog.names()));
     }
 
     /** Checks the ready-made against its senders, the microservice's other keys and the size limit. */
     private static void checkOtherKeys(ServicesDraft draft, Microservice service, ReadyMade readyMade, Faults faults) {
-        boolean writesColumns = readyMade.has(Trait.WRITES_ROWS) && readyMade.settings().containsKey("columns");
+        boolean writesColumns =
+                readyMade.has(Trait.WRITES_ROWS) && readyMade.settings().containsKey("columns");
         // Unless the setting 'device' has a placeholder, all readings go to the same Sparkplug device.
         boolean usesSingleDevice = readyMade.name().equals("sparkplug")
                 && !readyMade.scalarValues().getOrDefault("device", "").contains("{");
@@ -105,7 +112,8 @@ public final class ReadyMadeChecks implements ServicesCheck {
             faults.warning(
                     draft.keyPositionOf(service, READY_MADE_KEY),
                     "'" + service.name() + "' may mix the readings of several machines",
-                    (writesColumns ? "add to 'columns', and to any 'key': machine" : "write device") + ": \"{machine.name}\"");
+                    (writesColumns ? "add to 'columns', and to any 'key': machine" : "write device")
+                            + ": \"{machine.name}\"");
         }
         if (service.withoutKanban()) {
             faults.error(
@@ -135,15 +143,18 @@ public final class ReadyMadeChecks implements ServicesCheck {
             case Leaf leaf -> EnvChecks.checkSecrets(name, leaf.value().toString(), leaf.position(), faults);
             case Items items -> {
                 if (items.items().size() < schema.number("minItems", 0)) {
-                    faults.error(field.keyPosition(), "'" + name + "' has too few entries", "as in: " + schema.example());
+                    faults.error(
+                            field.keyPosition(), "'" + name + "' has too few entries", "as in: " + schema.example());
                 }
-                items.items().forEach(item -> checkValue(name, new Field(item.position(), item), schema.child("items"), faults));
+                items.items()
+                        .forEach(item ->
+                                checkValue(name, new Field(item.position(), item), schema.child("items"), faults));
             }
             case Fields fields -> {
                 checkDependencies(name, field.keyPosition(), fields, schema, faults);
                 fields.fields()
-                        .forEach((key, child) ->
-                                checkValue(key, child, schema.child("properties").child(key), faults));
+                        .forEach((key, child) -> checkValue(
+                                key, child, schema.child("properties").child(key), faults));
             }
         }
     }
@@ -154,12 +165,17 @@ public final class ReadyMadeChecks implements ServicesCheck {
         Set<String> givenKeys = fields.fields().keySet();
         List<String> alternatives = schema.anyOf();
         if (lacksAll(alternatives, fields)) {
-            faults.error(position, name + " needs " + quoteAndJoin(alternatives, " or "), "as in: " + name + ": " + schema.example());
+            faults.error(
+                    position,
+                    name + " needs " + quoteAndJoin(alternatives, " or "),
+                    "as in: " + name + ": " + schema.example());
         }
         List<String> exclusiveKeys = schema.child("not").texts("required");
         fields.fields().forEach((key, field) -> {
             // Report mutually exclusive keys only once, at the last of them.
-            if (!exclusiveKeys.isEmpty() && key.equals(exclusiveKeys.getLast()) && givenKeys.containsAll(exclusiveKeys)) {
+            if (!exclusiveKeys.isEmpty()
+                    && key.equals(exclusiveKeys.getLast())
+                    && givenKeys.containsAll(exclusiveKeys)) {
                 faults.error(
                         field.keyPosition(),
                         quoteAndJoin(exclusiveKeys, " and ") + " of " + name + " exclude each other",
@@ -172,12 +188,14 @@ public final class ReadyMadeChecks implements ServicesCheck {
                             quoteAndJoin(List.of(other, key), " and ") + " of " + name + " exclude each other",
                             "remove one"));
             List<String> missingKeys = schema.child("dependentRequired").texts(key).stream()
-                    .filter(other -> !givenKeys.contains(other) && !fields.invalidKeys().contains(other))
+                    .filter(other ->
+                            !givenKeys.contains(other) && !fields.invalidKeys().contains(other))
                     .toList();
             if (!missingKeys.isEmpty()) {
                 reportMissing(name, key, field, quoteAndJoin(missingKeys, " and "), faults);
             }
-            List<String> dependentAlternatives = schema.child("dependentSchemas").child(key).anyOf();
+            List<String> dependentAlternatives =
+                    schema.child("dependentSchemas").child(key).anyOf();
             if (lacksAll(dependentAlternatives, fields)) {
                 reportMissing(name, key, field, quoteAndJoin(dependentAlternatives, " or "), faults);
             }
@@ -191,13 +209,15 @@ public final class ReadyMadeChecks implements ServicesCheck {
     private static boolean lacksAll(List<String> keys, Fields fields) {
         return !keys.isEmpty()
                 && keys.stream()
-                        .noneMatch(key ->
-                                fields.fields().containsKey(key) || fields.invalidKeys().contains(key));
+                        .noneMatch(key -> fields.fields().containsKey(key)
+                                || fields.invalidKeys().contains(key));
     }
 
     private static void reportMissing(String name, String key, Field field, String missingKeys, Faults faults) {
         faults.error(
-                field.keyPosition(), "'" + key + "' of " + name + " needs " + missingKeys, "add that, or remove '" + key + "'");
+                field.keyPosition(),
+                "'" + key + "' of " + name + " needs " + missingKeys,
+                "add that, or remove '" + key + "'");
     }
 
     private static String quoteAndJoin(List<String> keys, String separator) {

@@ -23,7 +23,8 @@ public final class ResourceChecks implements ServicesCheck {
                 if (limit != null && Amounts.parseQuantity(request).compareTo(Amounts.parseQuantity(limit)) > 0) {
                     faults.error(
                             draft.positionOf(service, "resources", "requests", resource),
-                            "'" + service.name() + "' requests " + request + " " + resource + " but is limited to " + limit,
+                            "'" + service.name() + "' requests " + request + " " + resource + " but is limited to "
+                                    + limit,
                             "a request must not exceed its limit");
                 }
             });

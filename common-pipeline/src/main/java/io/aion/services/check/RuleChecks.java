@@ -63,7 +63,8 @@ public final class RuleChecks implements ServicesCheck {
     private static void checkSettings(ServicesDraft draft, Microservice service, ReadyMade builtIn, Faults faults) {
         try {
             Rule.warnings(builtIn.name(), builtIn.settings(), draft.file().ruleContext(service, LimitTable.NONE))
-                    .forEach(problem -> faults.warning(position(draft, service, problem), problem.message(), problem.hint()));
+                    .forEach(problem ->
+                            faults.warning(position(draft, service, problem), problem.message(), problem.hint()));
             if (draft.isValid(service, READY_MADE_KEY) && draft.isValid(service, "nextService")) {
                 checkConnectionKeys(draft, service, faults);
             }
@@ -74,14 +75,21 @@ public final class RuleChecks implements ServicesCheck {
                     .ifPresent(originField -> faults.warning(
                             draft.keyPositionOf(service, READY_MADE_KEY),
                             "'" + service.name() + "' mixes the readings of several "
-                                    + (originField.equals(LimitTable.MACHINE_FIELD) ? "machines" : "topics") + ", so one can hide another",
-                            "to keep them apart, write by: " + originField + ". If this is intended, write combine: yes"));
+                                    + (originField.equals(LimitTable.MACHINE_FIELD) ? "machines" : "topics")
+                                    + ", so one can hide another",
+                            "to keep them apart, write by: " + originField
+                                    + ". If this is intended, write combine: yes"));
         } catch (InvalidSettingsException e) {
-            e.problems().forEach(problem -> faults.error(position(draft, service, problem), problem.message(), problem.hint()));
+            e.problems()
+                    .forEach(problem ->
+                            faults.error(position(draft, service, problem), problem.message(), problem.hint()));
         }
         builtIn.scalarValues().forEach((path, text) -> {
             if (text.contains("${secret:")) {
-                faults.error(draft.keyPositionOf(service, READY_MADE_KEY), "'" + path + "' names a secret, but a rule gets none", "");
+                faults.error(
+                        draft.keyPositionOf(service, READY_MADE_KEY),
+                        "'" + path + "' names a secret, but a rule gets none",
+                        "");
             }
         });
     }
@@ -96,7 +104,8 @@ public final class RuleChecks implements ServicesCheck {
                         .toArray());
         String text = builtIn.scalarValues().getOrDefault(String.join(".", problem.path()), "");
         // The column within a multi-line value is unknown.
-        return new FilePosition(valuePosition.line(), valuePosition.column() + (text.contains("\n") ? 0 : problem.offset()));
+        return new FilePosition(
+                valuePosition.line(), valuePosition.column() + (text.contains("\n") ? 0 : problem.offset()));
     }
 
     /**

@@ -3,11 +3,11 @@ package io.aion.services.check;
 import io.aion.services.FilePosition;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
+import io.aion.services.shape.FieldValues;
 import io.aion.services.shape.ParsedItem;
 import io.aion.services.shape.ParsedItem.Field;
 import io.aion.services.shape.ParsedItem.Fields;
 import io.aion.services.shape.ParsedItem.Items;
-import io.aion.services.shape.FieldValues;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -44,7 +44,9 @@ public record ServicesDraft(ServicesFile file, Fields root) {
 
     /** Returns whether a key of a microservice is free of errors, so that checks may rely on its value. */
     boolean isValid(Microservice service, String key) {
-        return fieldsOf(service).map(fields -> !fields.invalidKeys().contains(key)).orElse(false);
+        return fieldsOf(service)
+                .map(fields -> !fields.invalidKeys().contains(key))
+                .orElse(false);
     }
 
     /** Returns the names in a section such as {@code microservices}, including those of invalid entries. */
@@ -74,7 +76,8 @@ public record ServicesDraft(ServicesFile file, Fields root) {
 
     /** Returns the parsed keys of a microservice. */
     Optional<Fields> fieldsOf(Microservice service) {
-        return FieldValues.group(root, "microservices").flatMap(services -> FieldValues.group(services, service.name()));
+        return FieldValues.group(root, "microservices")
+                .flatMap(services -> FieldValues.group(services, service.name()));
     }
 
     private static Object[] servicePath(Microservice service, Object... path) {

@@ -8,9 +8,9 @@ import io.aion.services.ShowItem;
 import io.aion.services.Spelling;
 import io.aion.services.UserPage;
 import io.aion.services.keys.ShowKeys;
+import io.aion.services.shape.FieldValues;
 import io.aion.services.shape.ParsedItem.Fields;
 import io.aion.services.shape.ScalarReader;
-import io.aion.services.shape.FieldValues;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +54,8 @@ final class ShowChecks {
             List.of("show", "label"));
 
     /** Matches the start of an SQL statement that modifies data. */
-    private static final Pattern MODIFYING_STATEMENT = Pattern.compile("(?i)\\s*(insert|update|delete|replace|merge)\\b");
+    private static final Pattern MODIFYING_STATEMENT =
+            Pattern.compile("(?i)\\s*(insert|update|delete|replace|merge)\\b");
     /**
      * Matches a placeholder such as <code>{serial}</code> in an SQL statement. Only simple names match, because braces
      * there may also be JSON or an array.
@@ -103,7 +104,8 @@ final class ShowChecks {
         }
         String kind = kinds.getFirst();
         entry.fields().forEach((key, field) -> {
-            if (!key.equals(kind) && !OPTIONS_BY_KIND.getOrDefault(kind, List.of()).contains(key)) {
+            if (!key.equals(kind)
+                    && !OPTIONS_BY_KIND.getOrDefault(kind, List.of()).contains(key)) {
                 faults.error(field.keyPosition(), "'" + key + "' has no meaning beside '" + kind + "'", "remove it");
             }
         });
@@ -119,7 +121,10 @@ final class ShowChecks {
         if (item.isPresent()) {
             checkItem(item.get(), entry.position());
         } else if (entry.invalidKeys().isEmpty()) {
-            faults.error(entry.position(), "the button has nothing to send", "add, for example, send: {press: {lamp: true}}");
+            faults.error(
+                    entry.position(),
+                    "the button has nothing to send",
+                    "add, for example, send: {press: {lamp: true}}");
         }
     }
 
@@ -137,7 +142,9 @@ final class ShowChecks {
                 picture.button().ifPresent(button -> checkItem(button, position));
             }
             case ShowItem.Alarms alarms ->
-                alarms.services().forEach(name -> requireService(name, position).ifPresent(service -> checkAlarm(service, position)));
+                alarms.services()
+                        .forEach(name ->
+                                requireService(name, position).ifPresent(service -> checkAlarm(service, position)));
             case ShowItem.Input input ->
                 requireService(input.field().service(), position)
                         .ifPresent(service ->
@@ -162,7 +169,9 @@ final class ShowChecks {
         if (draft.isValid(service, "readyMade")
                 && (query.isEmpty() || MODIFYING_STATEMENT.matcher(query).lookingAt())) {
             faults.error(
-                    position, prefix + "reads no rows", "name a microservice with readyMade: {sql: {query: select ...}}");
+                    position,
+                    prefix + "reads no rows",
+                    "name a microservice with readyMade: {sql: {query: select ...}}");
         } else if (service.nextService().values().stream().anyMatch(targets -> !targets.isEmpty())) {
             faults.error(position, prefix + "has a 'nextService'", "give the screen a query of its own");
         }
@@ -189,8 +198,10 @@ final class ShowChecks {
                     "'" + repeat.kind() + "' needs a 'show' with a value, a curve or alarms",
                     "as in: show: [{value: line.state}]");
         }
-        for (String name :
-                readings.stream().map(reading -> reading.field().service()).distinct().toList()) {
+        for (String name : readings.stream()
+                .map(reading -> reading.field().service())
+                .distinct()
+                .toList()) {
             draft.file().microservice(name).ifPresent(service -> checkRead(service, repeat.by(), position));
             if (repeat.by().startsWith(name + ".")) {
                 faults.warning(
@@ -205,7 +216,10 @@ final class ShowChecks {
     private Optional<Microservice> requireService(String name, FilePosition position) {
         Set<String> serviceNames = draft.namesIn("microservices");
         if (!serviceNames.contains(name)) {
-            faults.error(position, "'" + name + "' is in 'show' but not in 'microservices'", Spelling.hint(name, serviceNames, ""));
+            faults.error(
+                    position,
+                    "'" + name + "' is in 'show' but not in 'microservices'",
+                    Spelling.hint(name, serviceNames, ""));
         }
         return draft.file().microservice(name);
     }
@@ -232,7 +246,8 @@ final class ShowChecks {
 
     private void checkWrite(Microservice service, Set<String> fields, FilePosition position) {
         if (!service.hasQueue()) {
-            faults.error(position, "'show' sends to '" + service.name() + "', which takes no kanban", "name another one");
+            faults.error(
+                    position, "'show' sends to '" + service.name() + "', which takes no kanban", "name another one");
             return;
         }
         tagNames(service, "write")
@@ -241,7 +256,8 @@ final class ShowChecks {
                         .forEach(field -> reportUnlisted(service, "write", field, names, position)));
     }
 
-    private void reportUnlisted(Microservice service, String key, String field, Set<String> names, FilePosition position) {
+    private void reportUnlisted(
+            Microservice service, String key, String field, Set<String> names, FilePosition position) {
         faults.error(
                 position,
                 "'" + field + "' is in 'show' but not in '" + key + "' of '" + service.name() + "'",
@@ -258,7 +274,9 @@ final class ShowChecks {
                 .filter(readyMade -> readyMade.has(Trait.REACHES_MACHINE) && draft.isValid(service, "readyMade"))
                 .filter(readyMade -> !(readyMade.settings().get(key) instanceof String))
                 .filter(readyMade -> !(readyMade.settings().get("units") instanceof List<?> units
-                        && units.stream().anyMatch(unit -> unit instanceof Map<?, ?> unitSettings && unitSettings.containsKey(key))))
+                        && units.stream()
+                                .anyMatch(unit ->
+                                        unit instanceof Map<?, ?> unitSettings && unitSettings.containsKey(key))))
                 .map(readyMade -> readyMade.settings().get(key) instanceof Map<?, ?> names
                         ? Set.copyOf(
                                 names.keySet().stream().map(Object::toString).toList())

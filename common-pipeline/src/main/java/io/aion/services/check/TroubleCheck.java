@@ -21,7 +21,9 @@ public final class TroubleCheck implements ServicesCheck {
                     draft.positionAt("trouble", "to"),
                     prefix + "is not a microservice of this device",
                     Spelling.hint(
-                            name, serviceNames, "name one without 'targetNode'; a master also reports its workers' trouble"));
+                            name,
+                            serviceNames,
+                            "name one without 'targetNode'; a master also reports its workers' trouble"));
         } else if (draft.file()
                 .microservice(name)
                 .filter(receiver -> !receiver.hasQueue() || (receiver.isRule() && receiver.has(Trait.SOURCE)))

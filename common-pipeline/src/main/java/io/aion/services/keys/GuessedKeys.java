@@ -76,7 +76,8 @@ final class GuessedKeys implements KeyHints {
                 .map(word -> word.toLowerCase(Locale.ROOT))
                 .toList();
         // Reduce the name to a keyword in it, or else to lower case without separators: 'rate_limit' is 'ratelimit'.
-        String normalizedKey = words.stream().filter(KEYWORDS::contains).findFirst().orElse(String.join("", words));
+        String normalizedKey =
+                words.stream().filter(KEYWORDS::contains).findFirst().orElse(String.join("", words));
         if (group == ServicesKeys.FILE) {
             return advice(normalizedKey, EDGE, SCHEDULE, RULES);
         }

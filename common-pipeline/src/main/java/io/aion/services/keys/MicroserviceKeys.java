@@ -79,7 +79,11 @@ public final class MicroserviceKeys {
                             "name of the port, unique in the microservice"),
                     Key.of("protocol", new Choice(List.of("TCP", "UDP", "SCTP")), "TCP", "protocol"),
                     Key.required(
-                            "port", PORT_NUMBER, "the port that the microservice listens on", "containerPort", "targetPort"),
+                            "port",
+                            PORT_NUMBER,
+                            "the port that the microservice listens on",
+                            "containerPort",
+                            "targetPort"),
                     Key.of("nodePort", PORT_NUMBER, "none", "the port on the device, with `network: NodePort`")));
 
     public static final Group RESOURCE_AMOUNTS = GuessedKeys.group(

@@ -24,12 +24,12 @@ import io.aion.services.ServicesFile;
 import io.aion.services.TimeSpans;
 import io.aion.services.TroubleTargets;
 import io.aion.services.Volumes;
+import io.aion.services.shape.FieldValues;
 import io.aion.services.shape.ParsedItem;
 import io.aion.services.shape.ParsedItem.Field;
 import io.aion.services.shape.ParsedItem.Fields;
 import io.aion.services.shape.ParsedItem.Items;
 import io.aion.services.shape.ParsedItem.Leaf;
-import io.aion.services.shape.FieldValues;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.LinkedHashMap;
@@ -200,7 +200,8 @@ public final class ModelBuilder {
     private static Object unwrap(ParsedItem item) {
         return switch (item) {
             case Leaf leaf -> leaf.value();
-            case Items items -> items.items().stream().map(element -> unwrap(element)).toList();
+            case Items items ->
+                items.items().stream().map(element -> unwrap(element)).toList();
             case Fields fields -> unwrap(fields);
         };
     }
@@ -215,7 +216,8 @@ public final class ModelBuilder {
     private static <V> Map<String, V> buildByName(Fields parent, String key, BiFunction<Field, String, V> factory) {
         Map<String, V> result = new LinkedHashMap<>();
         group(parent, key)
-                .ifPresent(section -> section.fields().forEach((name, value) -> result.put(name, factory.apply(value, name))));
+                .ifPresent(section ->
+                        section.fields().forEach((name, value) -> result.put(name, factory.apply(value, name))));
         return result;
     }
 

@@ -44,7 +44,8 @@ public record SettingsSchema(Map<?, ?> keywords) {
             return Key.required(name, shape, description);
         }
         Object defaultValue = keywords.get("default");
-        return Key.of(name, shape, defaultValue == null ? "none" : toYaml(defaultValue, shape instanceof Text), description);
+        return Key.of(
+                name, shape, defaultValue == null ? "none" : toYaml(defaultValue, shape instanceof Text), description);
     }
 
     /** Returns the node under a keyword, or an empty node. */
@@ -116,7 +117,11 @@ public record SettingsSchema(Map<?, ?> keywords) {
 
     private MapOf mapShape(String title, @Nullable Text textAlternative) {
         return new MapOf(
-                child("propertyNames").textRule(""), child("additionalProperties").toShape(title), MAX_ENTRIES, example(), textAlternative);
+                child("propertyNames").textRule(""),
+                child("additionalProperties").toShape(title),
+                MAX_ENTRIES,
+                example(),
+                textAlternative);
     }
 
     private Group groupShape(String title) {

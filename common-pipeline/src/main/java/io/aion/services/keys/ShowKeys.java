@@ -3,9 +3,10 @@ package io.aion.services.keys;
 import io.aion.services.ShowItem;
 import io.aion.services.ShowItem.FieldPath;
 import io.aion.services.TextRule;
+import io.aion.services.shape.FieldValues;
+import io.aion.services.shape.Key;
 import io.aion.services.shape.ParsedItem.Fields;
 import io.aion.services.shape.ParsedItem.Leaf;
-import io.aion.services.shape.Key;
 import io.aion.services.shape.Shape.Bool;
 import io.aion.services.shape.Shape.Group;
 import io.aion.services.shape.Shape.ListOf;
@@ -14,7 +15,6 @@ import io.aion.services.shape.Shape.Scalar;
 import io.aion.services.shape.Shape.Text;
 import io.aion.services.shape.Shape.WholeNumber;
 import io.aion.services.shape.TextRules;
-import io.aion.services.shape.FieldValues;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -58,7 +58,13 @@ public final class ShowKeys {
             "a repeated item",
             List.of(
                     Key.of("value", SERVICE_FIELD, "none", "shows the newest value of this field", "number"),
-                    Key.of("curve", SERVICE_FIELD, "none", "the same, beside its curve of up to 7 days", "chart", "trend"),
+                    Key.of(
+                            "curve",
+                            SERVICE_FIELD,
+                            "none",
+                            "the same, beside its curve of up to 7 days",
+                            "chart",
+                            "trend"),
                     Key.of(
                             "alarms",
                             new ListOf(new Text(TextRules.SERVICE_NAME), MAX_ITEMS, "- too-high"),
@@ -162,7 +168,10 @@ public final class ShowKeys {
             String kind = FieldValues.has(entry, "tiles") ? "tiles" : "rows";
             return FieldValues.text(entry, kind)
                     .map(groupingField -> new ShowItem.Repeat(
-                            kind, groupingField, FieldValues.text(entry, "label").orElse(""), buildItems(entry, serviceNames)));
+                            kind,
+                            groupingField,
+                            FieldValues.text(entry, "label").orElse(""),
+                            buildItems(entry, serviceNames)));
         }
         if (FieldValues.has(entry, "tags")) {
             return FieldValues.text(entry, "tags").map(ShowItem.Tags::new);
@@ -219,7 +228,8 @@ public final class ShowKeys {
         for (Fields fields : FieldValues.groups(entry, "fields")) {
             fields.fields()
                     .keySet()
-                    .forEach(name -> labels.put(name, FieldValues.text(fields, name).orElseThrow()));
+                    .forEach(name ->
+                            labels.put(name, FieldValues.text(fields, name).orElseThrow()));
         }
         return new ShowItem.Lookup(service, FieldValues.text(entry, "label").orElse(service), labels);
     }
@@ -233,7 +243,8 @@ public final class ShowKeys {
                     ((Fields) receiver.getValue().value())
                             .fields()
                             .forEach((name, field) -> metadata.put(name, ((Leaf) field.value()).value()));
-                    return new ShowItem.Button(FieldValues.text(entry, "button").orElseThrow(), receiver.getKey(), metadata);
+                    return new ShowItem.Button(
+                            FieldValues.text(entry, "button").orElseThrow(), receiver.getKey(), metadata);
                 });
     }
 }

@@ -5,7 +5,6 @@ import io.aion.services.shape.Key;
 import io.aion.services.shape.Shape.Group;
 import io.aion.services.shape.Shape.Text;
 import io.aion.services.shape.TextRules;
-import java.net.URL;
 import java.util.List;
 
 /**

@@ -46,7 +46,8 @@ public final class IndentationCheck {
     private record Level(Shape shape, String label, Node node, boolean isLast) {
 
         boolean hasKey(String key) {
-            return YamlNodes.tuples(node).stream().anyMatch(entry -> keyOf(entry).equals(key));
+            return YamlNodes.tuples(node).stream()
+                    .anyMatch(entry -> keyOf(entry).equals(key));
         }
     }
 
@@ -59,7 +60,8 @@ public final class IndentationCheck {
     /** Reports the misplaced entries and returns whether there were any. */
     public static boolean report(YamlDocument document, Group schema, Faults faults) {
         int errorsBefore = faults.errorCount();
-        new IndentationCheck(document, faults).walk(new Level(schema, "the top level", document.root(), true), List.of());
+        new IndentationCheck(document, faults)
+                .walk(new Level(schema, "the top level", document.root(), true), List.of());
         return faults.errorCount() > errorsBefore;
     }
 
@@ -106,7 +108,9 @@ public final class IndentationCheck {
             if (shape.isPresent()) {
                 Level child = new Level(shape.get(), quotedKey(entry), entry.getValueNode(), laterEntries.isEmpty());
                 boolean hadEntries = !YamlNodes.tuples(child.node()).isEmpty();
-                walk(child, Stream.concat(Stream.of(current), ancestors.stream()).toList());
+                walk(
+                        child,
+                        Stream.concat(Stream.of(current), ancestors.stream()).toList());
                 // If all nested entries were removed as misplaced, treat the key as having no value.
                 if (hadEntries && YamlNodes.tuples(child.node()).isEmpty()) {
                     entries.set(i, ShapeMatcher.withoutValue(entry));
@@ -133,8 +137,8 @@ public final class IndentationCheck {
             if (!entries.isEmpty()) {
                 NodeTuple last = entries.getLast();
                 ShapeMatcher.shapeOf(keyOf(last), level.shape())
-                        .ifPresent(shape ->
-                                mappings.addAll(mappingsOpenAtEnd(new Level(shape, quotedKey(last), last.getValueNode(), true))));
+                        .ifPresent(shape -> mappings.addAll(
+                                mappingsOpenAtEnd(new Level(shape, quotedKey(last), last.getValueNode(), true))));
             }
         }
         return mappings;
@@ -185,7 +189,8 @@ public final class IndentationCheck {
         }
         boolean hasNoChildren = isScalar || ShapeMatcher.isEmpty(entry.getValueNode());
         for (Level owner : hasNoChildren ? candidateOwners(current, ancestors) : ancestors) {
-            boolean fits = matcher.belongsIn(entry, owner.shape()) || ShapeMatcher.isOverIndentedListKey(entry, owner.shape());
+            boolean fits =
+                    matcher.belongsIn(entry, owner.shape()) || ShapeMatcher.isOverIndentedListKey(entry, owner.shape());
             if (fits && !(isScalar && owner.hasKey(keyOf(entry)))) {
                 return reportOverIndented(entry, current, owner, isFirst);
             }
@@ -199,8 +204,9 @@ public final class IndentationCheck {
      * map.
      */
     private static List<Level> candidateOwners(Level current, List<Level> ancestors) {
-        boolean isInMapOfLists =
-                ancestors.size() > 1 && ancestors.getFirst().shape() instanceof MapOf map && map.valueShape() instanceof ListOf;
+        boolean isInMapOfLists = ancestors.size() > 1
+                && ancestors.getFirst().shape() instanceof MapOf map
+                && map.valueShape() instanceof ListOf;
         return isInMapOfLists && current.isLast() ? ancestors.subList(0, 2) : nearest(ancestors);
     }
 
@@ -233,7 +239,9 @@ public final class IndentationCheck {
         // Warn, except for the first entry of a map that allows lower-case names.
         if (expectsUpperCase || !isFirst) {
             faults.warning(
-                    keyPosition(entry), "check the indentation: " + quotedKey(entry) + " may belong in " + owner.label(), hint);
+                    keyPosition(entry),
+                    "check the indentation: " + quotedKey(entry) + " may belong in " + owner.label(),
+                    hint);
         }
         return false;
     }

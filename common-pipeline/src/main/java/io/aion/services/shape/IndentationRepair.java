@@ -69,7 +69,8 @@ public final class IndentationRepair {
     private Optional<InvalidYamlException> bestRepair(int errorLine, int maxAttempts) {
         Optional<Shift> best = Optional.empty();
         int fewestWarnings = Integer.MAX_VALUE;
-        for (Shift shift : candidateShifts(errorLine).stream().limit(maxAttempts).toList()) {
+        for (Shift shift :
+                candidateShifts(errorLine).stream().limit(maxAttempts).toList()) {
             int warnings = warningsAfter(shift);
             if (warnings < fewestWarnings) {
                 fewestWarnings = warnings;
@@ -139,7 +140,8 @@ public final class IndentationRepair {
         String[] shiftedLines = Arrays.copyOf(lines, lines.length);
         int delta = shift.indent() - indentOf(shift.from());
         for (int line = shift.from(); line < shift.to(); line++) {
-            shiftedLines[line] = " ".repeat(Math.max(0, indentOf(line) + delta)) + lines[line].substring(indentOf(line));
+            shiftedLines[line] =
+                    " ".repeat(Math.max(0, indentOf(line) + delta)) + lines[line].substring(indentOf(line));
         }
         Faults faults = new Faults("");
         try {

@@ -32,7 +32,11 @@ public sealed interface ParsedItem {
      * @param invalidKeys the keys with an error anywhere in their value
      * @param emptyKeys the positions of keys without a value; their defaults apply, which the user may not intend
      */
-    record Fields(Map<String, Field> fields, Set<String> invalidKeys, Map<String, FilePosition> emptyKeys, FilePosition position)
+    record Fields(
+            Map<String, Field> fields,
+            Set<String> invalidKeys,
+            Map<String, FilePosition> emptyKeys,
+            FilePosition position)
             implements ParsedItem {
         public Fields {
             fields = OrderedMaps.copy(fields);

@@ -55,7 +55,8 @@ public final class ScalarReader {
                 return readDuration(node, shape, label);
             }
             String hint = "from " + shape.min() + " to " + shape.max();
-            faults.error(position, message(label, node, "is not a whole number"), ShapeReader.hint(node.getValue(), hint));
+            faults.error(
+                    position, message(label, node, "is not a whole number"), ShapeReader.hint(node.getValue(), hint));
             return Optional.empty();
         }
         if (value.isEmpty() || value.getAsLong() < shape.min() || value.getAsLong() > shape.max()) {
@@ -81,7 +82,8 @@ public final class ScalarReader {
         long unitMillis = shape.unitMillis();
         long millis = Scalars.parseMillis(node.getValue()).orElse(-1);
         if (millis < shape.min() * unitMillis || millis > shape.max() * unitMillis) {
-            String range = "from " + formatDuration(shape.min() * unitMillis) + " to " + formatDuration(shape.max() * unitMillis);
+            String range = "from " + formatDuration(shape.min() * unitMillis) + " to "
+                    + formatDuration(shape.max() * unitMillis);
             faults.error(
                     position,
                     message(label, node, "is not a length of time " + range),
@@ -89,7 +91,8 @@ public final class ScalarReader {
             return Optional.empty();
         }
         if (millis % unitMillis != 0) {
-            faults.error(position, message(label, node, "is not a multiple of " + formatDuration(unitMillis)), "round it");
+            faults.error(
+                    position, message(label, node, "is not a multiple of " + formatDuration(unitMillis)), "round it");
             return Optional.empty();
         }
         return Optional.of(new Leaf(millis / unitMillis, position));

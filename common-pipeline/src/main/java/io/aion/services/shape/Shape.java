@@ -92,7 +92,8 @@ public sealed interface Shape {
 
         @Override
         public String describe() {
-            return "a mapping of names to values" + (textAlternative == null ? "" : ", or " + textAlternative.describe());
+            return "a mapping of names to values"
+                    + (textAlternative == null ? "" : ", or " + textAlternative.describe());
         }
     }
 

@@ -64,7 +64,8 @@ public final class ShapeMatcher {
         }
         if (mapping instanceof Group group) {
             return shapeOf(key, group).isPresent()
-                    || group.keys().stream().anyMatch(knownKey -> resembles(key, knownKey) && fits(value, knownKey.shape()));
+                    || group.keys().stream()
+                            .anyMatch(knownKey -> resembles(key, knownKey) && fits(value, knownKey.shape()));
         }
         if (!(mapping instanceof MapOf map)) {
             return false;
@@ -80,7 +81,9 @@ public final class ShapeMatcher {
         }
         return isEmpty(value)
                 ? looksLikeName(key)
-                : firstEntry(value).filter(first -> isInPlace(first, map.valueShape())).isPresent();
+                : firstEntry(value)
+                        .filter(first -> isInPlace(first, map.valueShape()))
+                        .isPresent();
     }
 
     /**

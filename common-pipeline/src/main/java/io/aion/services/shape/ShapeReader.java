@@ -1,8 +1,8 @@
 package io.aion.services.shape;
 
-import static io.aion.services.yaml.NodeInfo.positionOf;
-import static io.aion.services.yaml.NodeInfo.isNull;
 import static io.aion.services.yaml.NodeInfo.describeKind;
+import static io.aion.services.yaml.NodeInfo.isNull;
+import static io.aion.services.yaml.NodeInfo.positionOf;
 
 import io.aion.services.Faults;
 import io.aion.services.FilePosition;
@@ -64,12 +64,16 @@ public final class ShapeReader {
      */
     public Optional<ParsedItem> read(Node node, Shape shape, String label) {
         return switch (shape) {
-            case Bool bool -> requireScalar(node, bool, label).flatMap(scalar -> scalarReader.readBoolean(scalar, label));
+            case Bool bool ->
+                requireScalar(node, bool, label).flatMap(scalar -> scalarReader.readBoolean(scalar, label));
             case WholeNumber whole ->
                 requireScalar(node, whole, label).flatMap(scalar -> scalarReader.readInteger(scalar, whole, label));
-            case Text text -> requireScalar(node, text, label).flatMap(scalar -> scalarReader.readText(scalar, text, label));
-            case Choice choice -> requireScalar(node, choice, label).flatMap(scalar -> scalarReader.readChoice(scalar, choice, label));
-            case Shape.Scalar anyScalar -> requireScalar(node, anyScalar, label).flatMap(scalar -> scalarReader.readAny(scalar, anyScalar, label));
+            case Text text ->
+                requireScalar(node, text, label).flatMap(scalar -> scalarReader.readText(scalar, text, label));
+            case Choice choice ->
+                requireScalar(node, choice, label).flatMap(scalar -> scalarReader.readChoice(scalar, choice, label));
+            case Shape.Scalar anyScalar ->
+                requireScalar(node, anyScalar, label).flatMap(scalar -> scalarReader.readAny(scalar, anyScalar, label));
             case ListOf list -> readList(node, list, label);
             case MapOf map -> readMap(node, map, label);
             case Group group -> readGroup(node, group, label);
@@ -81,7 +85,10 @@ public final class ShapeReader {
             return Optional.of(scalar);
         }
         String quoteHint = shape instanceof Text ? "put quotes around a text with brackets or braces" : "";
-        faults.error(positionOf(node), "'" + label + "' is " + describeKind(node) + ", but must be " + shape.describe(), quoteHint);
+        faults.error(
+                positionOf(node),
+                "'" + label + "' is " + describeKind(node) + ", but must be " + shape.describe(),
+                quoteHint);
         return Optional.empty();
     }
 
@@ -118,7 +125,9 @@ public final class ShapeReader {
             }
         }
         // Mappings are independent of each other, so keep the valid ones for later checks.
-        return isValid || list.itemShape() instanceof Group ? Optional.of(new Items(items, positionOf(node))) : Optional.empty();
+        return isValid || list.itemShape() instanceof Group
+                ? Optional.of(new Items(items, positionOf(node)))
+                : Optional.empty();
     }
 
     private Optional<ParsedItem> readMap(Node node, MapOf map, String label) {
@@ -144,7 +153,8 @@ public final class ShapeReader {
         List<Entry> entries = entryReader.read(mapping);
         if (entries.size() > map.maxEntries()) {
             faults.error(
-                    positionOf(node), "'" + label + "' has " + entries.size() + " entries; at most " + map.maxEntries() + " are allowed");
+                    positionOf(node),
+                    "'" + label + "' has " + entries.size() + " entries; at most " + map.maxEntries() + " are allowed");
             return Optional.empty();
         }
         for (Entry entry : entries) {
@@ -171,7 +181,9 @@ public final class ShapeReader {
      */
     private static String nameProblem(MapOf map, String name) {
         String problem = map.nameRule().problem(name);
-        return problem.isEmpty() && Lookalikes.findOuterBlank(name).isPresent() ? "begins or ends with a blank" : problem;
+        return problem.isEmpty() && Lookalikes.findOuterBlank(name).isPresent()
+                ? "begins or ends with a blank"
+                : problem;
     }
 
     private Optional<ParsedItem> readGroup(Node node, Group group, String label) {
@@ -208,7 +220,8 @@ public final class ShapeReader {
                     readEntry(entry, key.get().shape(), fields, invalidKeys);
                 } else if (group.strict() && key.get().shape() instanceof Bool) {
                     // The default may be the opposite of what the user meant to write.
-                    faults.error(entry.position(), "'" + entry.key() + "' has no value", "write yes or no, or remove it");
+                    faults.error(
+                            entry.position(), "'" + entry.key() + "' has no value", "write yes or no, or remove it");
                 } else {
                     emptyKeys.put(entry.key(), entry.position());
                 }

@@ -23,8 +23,8 @@ public final class TextRules {
     public static final TextRule SERVICE_NAME = TextRule.of(
                     NAME_REGEX, MAX_SERVICE_NAME_LENGTH, "a name " + NAME_DESCRIPTION, "load-watch")
             .withReason(TextRules::explainInvalidName);
-    public static final TextRule DEVICE_NAME =
-            TextRule.of(NAME_REGEX, 128, "a name " + NAME_DESCRIPTION, "device-002").withReason(TextRules::explainInvalidName);
+    public static final TextRule DEVICE_NAME = TextRule.of(NAME_REGEX, 128, "a name " + NAME_DESCRIPTION, "device-002")
+            .withReason(TextRules::explainInvalidName);
     /** The name of anything else, such as a port, a page or a topic. */
     public static final TextRule OTHER_NAME =
             TextRule.of(NAME_REGEX, 63, "a name " + NAME_DESCRIPTION, "http").withReason(TextRules::explainInvalidName);

@@ -65,7 +65,8 @@ public final class UnknownKeyReporter {
                     synonymMatch.map(ScalarReader::didYouMean).orElse(advice.get()));
             return;
         }
-        String hint = synonymMatch.or(() -> nearestKey)
+        String hint = synonymMatch
+                .or(() -> nearestKey)
                 .map(ScalarReader::didYouMean)
                 .or(() -> group.hints().placementHint(name, entry.value() instanceof MappingNode, group))
                 .orElse("");
@@ -100,11 +101,13 @@ public final class UnknownKeyReporter {
     private static void reportForeignSyntax(Entry entry, Group group, ForeignSyntax syntax, Faults faults) {
         String name = entry.key();
         String correctedKey = syntax.correctedText().replaceFirst(":.*", "").strip();
-        boolean resemblesKnownKey =
-                !syntax.isComment() && group.keys().stream().anyMatch(key -> Spelling.isTypoOf(correctedKey, key.name()));
+        boolean resemblesKnownKey = !syntax.isComment()
+                && group.keys().stream().anyMatch(key -> Spelling.isTypoOf(correctedKey, key.name()));
         if (resemblesKnownKey || Lookalikes.findOuterBlank(name).isPresent()) {
             faults.error(
-                    entry.position(), "unknown key '" + ShapeReader.truncate(name) + "' in " + group.title(), syntax.hint());
+                    entry.position(),
+                    "unknown key '" + ShapeReader.truncate(name) + "' in " + group.title(),
+                    syntax.hint());
         } else {
             faults.warning(entry.position(), noEffectMessage(name, group), syntax.hint());
         }

@@ -46,7 +46,8 @@ final class DeviceLinks {
     /** Returns a microservice's entry with its edges resolved for the given device. */
     Node resolveEdges(Node service, String device, Faults faults) {
         return YamlNodes.find(service, "nextService")
-                .map(routes -> YamlNodes.mapEntries(routes, (_, entry) -> Optional.of(resolveTargets(entry, device, faults))))
+                .map(routes ->
+                        YamlNodes.mapEntries(routes, (_, entry) -> Optional.of(resolveTargets(entry, device, faults))))
                 .map(routes -> YamlNodes.with(service, "nextService", routes))
                 .orElse(service);
     }
@@ -129,7 +130,8 @@ final class DeviceLinks {
         if (runsOriginal(from)) {
             faults.error(position, "'" + from + "' runs the original AION, which needs the receiver's address", hint);
         } else {
-            faults.warning(position, "'" + to + "' runs the original AION and has no address, so kanban for it wait", hint);
+            faults.warning(
+                    position, "'" + to + "' runs the original AION and has no address, so kanban for it wait", hint);
         }
     }
 

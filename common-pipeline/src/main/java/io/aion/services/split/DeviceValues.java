@@ -54,8 +54,8 @@ public final class DeviceValues {
     Node substituteAll(Node service) {
         return YamlNodes.mapEntries(
                 service,
-                (key, value) ->
-                        Optional.of(LITERAL_KEYS.contains(key) ? value : YamlNodes.mapScalars(value, this::substitute)));
+                (key, value) -> Optional.of(
+                        LITERAL_KEYS.contains(key) ? value : YamlNodes.mapScalars(value, this::substitute)));
     }
 
     /**
@@ -80,7 +80,8 @@ public final class DeviceValues {
         for (String key : Set.of("env", "readyMade")) {
             YamlNodes.find(service, key)
                     .ifPresent(node -> YamlNodes.mapScalars(node, scalar -> {
-                        SECRET_REFERENCE.matcher(scalar.getValue())
+                        SECRET_REFERENCE
+                                .matcher(scalar.getValue())
                                 .results()
                                 .map(reference -> reference.group(1))
                                 .filter(name -> !availableSecrets.contains(name))

@@ -42,7 +42,8 @@ public final class LostWorkersCheck {
             String name, Node service, Placement placement, Map<String, DevicePart> currentParts, Faults faults) {
         List<String> currentAndFormerName = List.of(name, YamlNodes.textAt(service, "renamedFrom"));
         List<String> oldDevices = currentParts.entrySet().stream()
-                .filter(part -> currentAndFormerName.stream().anyMatch(part.getValue().file().microservices()::containsKey))
+                .filter(part -> currentAndFormerName.stream()
+                        .anyMatch(part.getValue().file().microservices()::containsKey))
                 .map(Map.Entry::getKey)
                 .toList();
         String target = YamlNodes.textAt(service, Placement.TARGET_NODE);
@@ -54,7 +55,8 @@ public final class LostWorkersCheck {
                 && Spelling.nearest(target, oldDevices).isPresent();
         if (!oldDevices.isEmpty() && (newDevices.isEmpty() || isMisspelled)) {
             faults.error(
-                    NodeInfo.positionOf(YamlNodes.find(service, Placement.TARGET_NODE).orElse(service)),
+                    NodeInfo.positionOf(
+                            YamlNodes.find(service, Placement.TARGET_NODE).orElse(service)),
                     "no worker matches '" + target + "', so this would end '" + name + "' on " + oldDevices.getFirst()
                             + (oldDevices.size() > 1 ? " and " + (oldDevices.size() - 1) + " more" : ""),
                     "correct targetNode. If it is meant so, first apply the file without this microservice");

@@ -44,10 +44,12 @@ public record OfflineFile(SplitFile splitFile, SortedSet<String> targetNodes, So
 
     /** Parses a file that AION has accepted before. */
     public static OfflineFile readAccepted(byte[] content, String fileName, Set<String> knownWorkers) {
-        return read(content, knownWorkers, workers -> ServicesSplitter.splitAccepted(content, fileName, workers, Set.of()));
+        return read(
+                content, knownWorkers, workers -> ServicesSplitter.splitAccepted(content, fileName, workers, Set.of()));
     }
 
-    private static OfflineFile read(byte[] content, Set<String> knownWorkers, Function<List<Worker>, SplitFile> splitter) {
+    private static OfflineFile read(
+            byte[] content, Set<String> knownWorkers, Function<List<Worker>, SplitFile> splitter) {
         SortedSet<String> targetNodes = new TreeSet<>();
         SortedSet<String> secretNames = new TreeSet<>();
         List<Worker> workers = new ArrayList<>();
@@ -58,7 +60,10 @@ public record OfflineFile(SplitFile splitFile, SortedSet<String> targetNodes, So
             }
             targetNodes.removeIf(node -> node.isEmpty() || node.equals(ownName));
             YamlNodes.mapScalars(root, scalar -> {
-                DeviceValues.SECRET_REFERENCE.matcher(scalar.getValue()).results().forEach(match -> secretNames.add(match.group(1)));
+                DeviceValues.SECRET_REFERENCE
+                        .matcher(scalar.getValue())
+                        .results()
+                        .forEach(match -> secretNames.add(match.group(1)));
                 return scalar;
             });
             // The address is a dummy, because no connection is made.

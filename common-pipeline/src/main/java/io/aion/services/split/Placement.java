@@ -108,10 +108,12 @@ public final class Placement {
     void check(Set<String> joinedDevices, Faults faults) {
         services.forEach((name, service) -> YamlNodes.find(service, TARGET_NODE)
                 .filter(_ -> !targetNodeOf(service).isEmpty())
-                .ifPresent(node -> check(targetNodeOf(service), devicesOf(name), NodeInfo.positionOf(node), joinedDevices, faults)));
+                .ifPresent(node -> check(
+                        targetNodeOf(service), devicesOf(name), NodeInfo.positionOf(node), joinedDevices, faults)));
     }
 
-    private void check(String target, List<String> devices, FilePosition position, Set<String> joinedDevices, Faults faults) {
+    private void check(
+            String target, List<String> devices, FilePosition position, Set<String> joinedDevices, Faults faults) {
         devices.stream()
                 .filter(device -> workers.get(device) instanceof Worker worker && worker.removed())
                 .forEach(device -> faults.warning(
@@ -130,7 +132,10 @@ public final class Placement {
                         + " --manage. If it does not know --manage, update its AION"
                 : Spelling.hint(target, workers.keySet(), "to make it one, run there: " + JOIN_COMMAND);
         if (!TextRules.KUBERNETES_NAME.problem(target).isEmpty()) {
-            faults.error(position, "'" + target + "' is not a worker, and not " + TextRules.KUBERNETES_NAME.description(), hint);
+            faults.error(
+                    position,
+                    "'" + target + "' is not a worker, and not " + TextRules.KUBERNETES_NAME.description(),
+                    hint);
         } else if (!target.equals(masterName) && (joinedDevices.contains(target) || !workers.isEmpty())) {
             faults.warning(position, "'" + target + "' is not a worker, so it means a node of the cluster", hint);
         }

@@ -37,7 +37,8 @@ public final class ServiceImages {
     public static SortedSet<String> of(byte[] content) {
         Node root;
         try {
-            root = YamlNodes.resolveMerges(ForeignFileDetector.parseDocument(content).root(), new Faults(""));
+            root = YamlNodes.resolveMerges(
+                    ForeignFileDetector.parseDocument(content).root(), new Faults(""));
         } catch (InvalidYamlException e) {
             throw new IllegalArgumentException("line " + e.position().line() + ": " + e.getMessage(), e);
         }
@@ -53,8 +54,8 @@ public final class ServiceImages {
                             .map(YamlNodes::items)
                             .orElse(List.of())
                             .isEmpty();
-            boolean isFromFolder =
-                    Scalars.parseBoolean(YamlNodes.textAt(service, "fromFolder")).orElse(false);
+            boolean isFromFolder = Scalars.parseBoolean(YamlNodes.textAt(service, "fromFolder"))
+                    .orElse(false);
             List<String> tags = tags(root, service);
             if (tags.isEmpty() || !TextRules.SERVICE_NAME.problem(name).isEmpty()) {
                 throw new IllegalArgumentException("the name or the tag of '" + name + "' is not valid for an image");
@@ -78,8 +79,11 @@ public final class ServiceImages {
      */
     private static List<String> tags(Node root, Node service) {
         Optional<Node> devices = YamlNodes.find(root, "devices");
-        return Stream.concat(Stream.of(""), devices.stream().flatMap(section -> YamlNodes.entries(section).keySet().stream()))
-                .map(device -> YamlNodes.textAt(new DeviceValues(root, device, new Faults("")).substituteAll(service), "tag"))
+        return Stream.concat(
+                        Stream.of(""),
+                        devices.stream().flatMap(section -> YamlNodes.entries(section).keySet().stream()))
+                .map(device ->
+                        YamlNodes.textAt(new DeviceValues(root, device, new Faults("")).substituteAll(service), "tag"))
                 .map(tag -> tag.isEmpty() ? "latest" : tag)
                 .filter(tag -> TextRules.IMAGE_TAG.problem(tag).isEmpty())
                 .toList();

@@ -10,8 +10,8 @@ import io.aion.services.FilePosition;
 import io.aion.services.ParsedServices;
 import io.aion.services.ProgramPins;
 import io.aion.services.ServicesFile;
-import io.aion.services.check.LoopCheck;
 import io.aion.services.check.EdgeChecks;
+import io.aion.services.check.LoopCheck;
 import io.aion.services.check.ServicesCheck;
 import io.aion.services.check.ServicesDraft;
 import io.aion.services.keys.ModelBuilder;
@@ -110,7 +110,8 @@ public final class ServicesSplitter {
     /** Splits a file that AION has accepted before; see {@link ServicesParser#parseAccepted}. */
     public static SplitFile splitAccepted(
             byte[] content, String fileName, Collection<Worker> workers, Set<String> joinedDevices) {
-        return split(content, fileName, true, workers, joinedDevices, () -> ServicesParser.parseAccepted(content, fileName));
+        return split(
+                content, fileName, true, workers, joinedDevices, () -> ServicesParser.parseAccepted(content, fileName));
     }
 
     private static SplitFile split(
@@ -164,7 +165,8 @@ public final class ServicesSplitter {
         Draft masterDraft = placement.needsSplit() ? buildDraft(MASTER) : null;
         if (masterDraft != null) {
             checkWholeFile();
-            DevicePart part = buildPart(YamlNodes.with(root, DEVICES_KEY, links.devicesOfMaster()), masterDraft, "", Map.of());
+            DevicePart part =
+                    buildPart(YamlNodes.with(root, DEVICES_KEY, links.devicesOfMaster()), masterDraft, "", Map.of());
             allFaults.addAll(part.errors());
             masterFile = Optional.of(part.file());
             masterText = Optional.of(part.text());
@@ -179,13 +181,18 @@ public final class ServicesSplitter {
         drafts.forEach((name, draft) -> {
             if (placement.workers().get(name) instanceof Worker worker) {
                 DevicePart part = buildPart(
-                        buildSkeleton(worker), draft, DevicePart.header(worker.master().name()), programVersions);
+                        buildSkeleton(worker),
+                        draft,
+                        DevicePart.header(worker.master().name()),
+                        programVersions);
                 parts.put(name, part);
                 // The master no longer trusts a removed worker, so the errors in its part are not reported.
                 allFaults.addAll(worker.removed() ? List.of() : part.errors());
             }
         });
-        return isInvalid ? SplitFile.invalid(distinctFaults()) : new SplitFile(masterFile, masterText, parts, distinctFaults());
+        return isInvalid
+                ? SplitFile.invalid(distinctFaults())
+                : new SplitFile(masterFile, masterText, parts, distinctFaults());
     }
 
     /** Selects the microservices of one device, substitutes its values and resolves their edges. */
@@ -229,8 +236,8 @@ public final class ServicesSplitter {
     private DevicePart buildPart(Node skeleton, Draft draft, String header, Map<String, String> versions) {
         Node part = YamlNodes.with(skeleton, MICROSERVICES_KEY, draft.services());
         List<Fault> faults = new ArrayList<>(draft.faults().sorted());
-        ServicesFile file =
-                check(part, ServicesParser.CHECKS, draft.unresolvedPositions(), faults).withPrograms(versions);
+        ServicesFile file = check(part, ServicesParser.CHECKS, draft.unresolvedPositions(), faults)
+                .withPrograms(versions);
         String text = faults.stream().anyMatch(ServicesSplitter::isError)
                 ? ""
                 : header + YamlNodes.write(part) + ProgramPins.format(file.programs());
@@ -276,7 +283,8 @@ public final class ServicesSplitter {
      *
      * @param ignoredPositions the positions whose faults are ignored
      */
-    private ServicesFile check(Node file, List<ServicesCheck> checks, Set<FilePosition> ignoredPositions, List<Fault> faultSink) {
+    private ServicesFile check(
+            Node file, List<ServicesCheck> checks, Set<FilePosition> ignoredPositions, List<Fault> faultSink) {
         Faults faults = new Faults(fileName, wasAccepted);
         Optional<ServicesDraft> draft = ServicesParser.readFields(
                         new YamlDocument(file, document.lines(), document.unusedAnchors()), faults)

@@ -19,7 +19,10 @@ import java.util.Optional;
  * @param faults the errors and warnings of the whole file and all parts, sorted by line
  */
 public record SplitFile(
-        Optional<ServicesFile> masterFile, Optional<String> masterText, Map<String, DevicePart> workerParts, List<Fault> faults) {
+        Optional<ServicesFile> masterFile,
+        Optional<String> masterText,
+        Map<String, DevicePart> workerParts,
+        List<Fault> faults) {
 
     public SplitFile {
         workerParts = OrderedMaps.copy(workerParts);

@@ -60,8 +60,8 @@ public record ForeignSyntax(int index, String description, String remedy, String
         // The replacement is empty for an invisible character, and blank for an unusual space.
         String remedy =
                 ascii.isEmpty() ? "remove it" : ascii.isBlank() ? "write a plain space" : "write '" + ascii + "'";
-        return Optional.of(
-                new ForeignSyntax(firstIndex, "the character " + Lookalikes.describe(character), remedy, corrected.toString()));
+        return Optional.of(new ForeignSyntax(
+                firstIndex, "the character " + Lookalikes.describe(character), remedy, corrected.toString()));
     }
 
     private static ForeignSyntax ofComment(String text, Matcher marker) {

@@ -15,6 +15,7 @@ public final class Lookalikes {
     private static final int FULL_WIDTH_SPACE = 0x3000;
     /** The full-width forms of printable ASCII. Subtracting the offset gives the ASCII character. */
     private static final int FULL_WIDTH_FIRST = 0xFF01;
+
     private static final int FULL_WIDTH_LAST = 0xFF5E;
     private static final int FULL_WIDTH_OFFSET = 0xFEE0;
 

@@ -36,7 +36,8 @@ public final class MappingEntries {
             } else if (key.getTag().equals(Tag.MERGE)) {
                 merges.add(tuple.getValueNode());
             } else {
-                Entry first = entries.putIfAbsent(key.getValue(), new Entry(key.getValue(), position, tuple.getValueNode()));
+                Entry first =
+                        entries.putIfAbsent(key.getValue(), new Entry(key.getValue(), position, tuple.getValueNode()));
                 if (first != null) {
                     reportDuplicate(first, position, tuple.getValueNode());
                 }
@@ -56,7 +57,9 @@ public final class MappingEntries {
                     "remove one of them");
         } else {
             faults.error(
-                    position, "'" + first.key() + "' is given twice, first in line " + line, "rename or remove one of them");
+                    position,
+                    "'" + first.key() + "' is given twice, first in line " + line,
+                    "rename or remove one of them");
         }
     }
 

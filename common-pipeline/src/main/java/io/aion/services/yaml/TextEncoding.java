@@ -29,7 +29,8 @@ public final class TextEncoding {
         if (firstUnit == BOM || (firstUnit != 0 && firstUnit < 0x80 && hasZeroHighBytes(content, 0))) {
             return StandardCharsets.UTF_16BE;
         }
-        if (firstUnit == BOM_REVERSED || (firstUnit != 0 && (firstUnit & 0x80FF) == 0 && hasZeroHighBytes(content, 1))) {
+        if (firstUnit == BOM_REVERSED
+                || (firstUnit != 0 && (firstUnit & 0x80FF) == 0 && hasZeroHighBytes(content, 1))) {
             return StandardCharsets.UTF_16LE;
         }
         return StandardCharsets.UTF_8;

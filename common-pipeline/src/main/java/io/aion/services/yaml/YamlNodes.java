@@ -57,7 +57,8 @@ public final class YamlNodes {
                         new MappingEntries(faults)
                                 .read(mapping).stream()
                                         .map(entry -> new NodeTuple(
-                                                text(entry.key(), mark(entry.position())), resolveMerges(entry.value(), faults)))
+                                                text(entry.key(), mark(entry.position())),
+                                                resolveMerges(entry.value(), faults)))
                                         .toList());
             case SequenceNode list ->
                 list(
@@ -116,7 +117,9 @@ public final class YamlNodes {
         }
         Map<String, NodeTuple> tuplesByKey = new LinkedHashMap<>();
         tuples(mapping).forEach(tuple -> tuplesByKey.put(key(tuple), tuple));
-        tuplesByKey.compute(key, (_, oldTuple) -> new NodeTuple(oldTuple == null ? text(key, value) : oldTuple.getKeyNode(), value));
+        tuplesByKey.compute(
+                key,
+                (_, oldTuple) -> new NodeTuple(oldTuple == null ? text(key, value) : oldTuple.getKeyNode(), value));
         return mapping(mapping, tuplesByKey.values());
     }
 

@@ -68,7 +68,8 @@ public final class YamlReader {
             }
             Node root = composer.getNode();
             while (composer.checkNode()) {
-                FilePosition extraDocumentStart = LimitedParser.positionOf(parser.peekEvent().getStartMark());
+                FilePosition extraDocumentStart =
+                        LimitedParser.positionOf(parser.peekEvent().getStartMark());
                 // Many users end a file with '---', which starts an empty second document.
                 if (!NodeInfo.isNull(composer.getNode())) {
                     throw new InvalidYamlException(

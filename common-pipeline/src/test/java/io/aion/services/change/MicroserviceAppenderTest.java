@@ -18,7 +18,8 @@ class MicroserviceAppenderTest {
             List.of("new-one", "3d", "1e3", "yes", "On", "12", "0x1F", "1.5", "n", "a.b_C");
 
     private static List<String> entry(String name) {
-        return List.of(MicroserviceAppender.toYamlKey(name) + ":", "  command: [./run]", "  nextService:", "    default: []");
+        return List.of(
+                MicroserviceAppender.toYamlKey(name) + ":", "  command: [./run]", "  nextService:", "    default: []");
     }
 
     private static Optional<String> added(String file) {

@@ -103,7 +103,8 @@ class ServicesDiffTest {
         ServicesFile renamed = file("microservices: {b: {renamedFrom: a}}");
         ServicesFile both = file("microservices: {a: {}, b: {}}").withRenamesOf(renamed);
 
-        assertThat(file("microservices: {b: {}}").withRenamesOf(both).servicesByFormerName()).isEmpty();
+        assertThat(file("microservices: {b: {}}").withRenamesOf(both).servicesByFormerName())
+                .isEmpty();
         assertThat(file("microservices: {c: {renamedFrom: a}}")
                         .withRenamesOf(renamed)
                         .formerNames("c"))

@@ -141,7 +141,8 @@ class ServicesManualTest {
             when map.valueShape() instanceof Group group ->
                 "name -> " + group.title().replaceFirst("an? ", "");
             case MapOf map ->
-                "name -> " + what(map.valueShape()) + (map.textAlternative() == null ? "" : ", or " + what(map.textAlternative()));
+                "name -> " + what(map.valueShape())
+                        + (map.textAlternative() == null ? "" : ", or " + what(map.textAlternative()));
             case Group group
             when group == ReadyMadeKeys.GROUP -> "see [ready-made microservices](../ready-made/README.md)";
             case Group group -> "see " + group.title();

@@ -212,7 +212,8 @@ class ServicesSplitterTest {
         String file = "microservices:\n  a: {nextService: {default: [{name: b}]}}\n  b: {targetNode: press-*}\n";
         Worker removed = worker("press-2").asRemoved();
 
-        assertThat(split(file, List.of(worker("press-1"), removed)).workerParts()).containsOnlyKeys("press-1");
+        assertThat(split(file, List.of(worker("press-1"), removed)).workerParts())
+                .containsOnlyKeys("press-1");
         SplitFile last = split(file, List.of(removed));
         assertThat(last.masterFile().orElseThrow().devices()).containsOnlyKeys("press-2");
         assertThat(last.faults())

@@ -3,10 +3,10 @@ package io.aion.services.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.services.Fault;
+import io.aion.services.shape.ConfigFileParser;
 import io.aion.services.shape.Key;
 import io.aion.services.shape.Shape.Bool;
 import io.aion.services.shape.Shape.Group;
-import io.aion.services.shape.ConfigFileParser;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -90,7 +90,8 @@ public final class AuditFilter extends OncePerRequestFilter {
                 action(request),
                 isTrusted ? CallerHeaders.user(request) : "",
                 client + " " + (isTrusted ? CallerHeaders.address(request) : request.getRemoteAddr()),
-                Objects.toString(request.getAttribute(SUBJECT_ATTRIBUTE), request.getMethod() + " " + request.getRequestURI()),
+                Objects.toString(
+                        request.getAttribute(SUBJECT_ATTRIBUTE), request.getMethod() + " " + request.getRequestURI()),
                 status < 400
                         ? Objects.toString(request.getAttribute(RESULT_ATTRIBUTE), AuditEntry.DONE)
                         : (status < 500 ? "refused" : "failed") + ": status " + status);

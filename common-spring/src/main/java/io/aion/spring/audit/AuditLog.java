@@ -53,6 +53,7 @@ public final class AuditLog {
      * refused.
      */
     private final Map<List<Object>, Integer> dailyCounts = new HashMap<>();
+
     private Instant currentDay = Instant.EPOCH;
     private final Path folder;
     private final Clock clock;
@@ -95,7 +96,8 @@ public final class AuditLog {
                 Files.createDirectories(
                         folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
                 // Delete the oldest files, leaving space for the one that is about to be created.
-                for (Path oldFile : files().reversed().stream().skip(MAX_FILES - 1).toList()) {
+                for (Path oldFile :
+                        files().reversed().stream().skip(MAX_FILES - 1).toList()) {
                     Files.deleteIfExists(oldFile);
                 }
             }
@@ -140,7 +142,8 @@ public final class AuditLog {
 
     private List<Path> files() throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> MONTHLY_FILE_NAME.matcher(file.toFile().getName()).matches())
+            return files.filter(file ->
+                            MONTHLY_FILE_NAME.matcher(file.toFile().getName()).matches())
                     .sorted()
                     .toList();
         } catch (NoSuchFileException e) {

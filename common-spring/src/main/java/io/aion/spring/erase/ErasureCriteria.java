@@ -54,7 +54,12 @@ public record ErasureCriteria(
     }
 
     /** Creates criteria that do not match data dated in the future. */
-    public ErasureCriteria(@Nullable Person person, @Nullable ServiceTimeRange span, Instant until, List<String> kanban, boolean dryRun) {
+    public ErasureCriteria(
+            @Nullable Person person,
+            @Nullable ServiceTimeRange span,
+            Instant until,
+            List<String> kanban,
+            boolean dryRun) {
         this(person, span, until, kanban, dryRun, null);
     }
 

@@ -56,11 +56,13 @@ public record Person(String key, String hash, int length, List<String> fields) {
     }
 
     /** Follows the keys from index {@code depth} on through nested maps, and tests the value at the end. */
-    private static boolean matchesAtPath(@Nullable Object value, String[] keys, int depth, Predicate<String> predicate) {
+    private static boolean matchesAtPath(
+            @Nullable Object value, String[] keys, int depth, Predicate<String> predicate) {
         return switch (value) {
             case null -> false;
             case Collection<?> values -> values.stream().anyMatch(item -> matchesAtPath(item, keys, depth, predicate));
-            case Map<?, ?> map -> depth < keys.length && matchesAtPath(map.get(unescape(keys[depth])), keys, depth + 1, predicate);
+            case Map<?, ?> map ->
+                depth < keys.length && matchesAtPath(map.get(unescape(keys[depth])), keys, depth + 1, predicate);
             default -> depth == keys.length && predicate.test(value.toString());
         };
     }

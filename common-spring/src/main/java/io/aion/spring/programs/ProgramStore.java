@@ -148,9 +148,9 @@ public final class ProgramStore {
     public void requireSpace(long bytes) throws IOException {
         long free = Files.getFileStore(root).getUsableSpace();
         if (bytes > 0 && free - bytes < MIN_FREE_BYTES) {
-            throw new IOException(
-                    "the disk of " + root + " is too full: the files need " + Math.ceilDiv(bytes, 1_000_000) + " MB, "
-                            + free / 1_000_000 + " MB are free, and " + MIN_FREE_BYTES / 1_000_000 + " MB must stay free");
+            throw new IOException("the disk of " + root + " is too full: the files need "
+                    + Math.ceilDiv(bytes, 1_000_000) + " MB, " + free / 1_000_000 + " MB are free, and "
+                    + MIN_FREE_BYTES / 1_000_000 + " MB must stay free");
         }
     }
 
@@ -185,7 +185,9 @@ public final class ProgramStore {
             }
         }
         manifests.stream().filter(entry -> !keptIds.contains(baseName(entry))).forEach(unused::add);
-        entries("files").stream().filter(entry -> !keptHashes.contains(baseName(entry))).forEach(unused::add);
+        entries("files").stream()
+                .filter(entry -> !keptHashes.contains(baseName(entry)))
+                .forEach(unused::add);
         for (Path entry : unused) {
             FileSystemUtils.deleteRecursively(entry);
         }

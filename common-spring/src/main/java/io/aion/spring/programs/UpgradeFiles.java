@@ -34,7 +34,8 @@ public final class UpgradeFiles {
      */
     public boolean isPending(ServicesFile services) {
         List<String> running = readLines("running");
-        return !running.isEmpty() && !running.getFirst().equals(services.releaseId().orElse("installed"));
+        return !running.isEmpty()
+                && !running.getFirst().equals(services.releaseId().orElse("installed"));
     }
 
     /**
@@ -53,8 +54,8 @@ public final class UpgradeFiles {
                 .map(id -> id + "/scripts/launcher");
         // The file "package" lists the formats of the installed package.
         return Stream.concat(Stream.of("package"), launcherScripts)
-                .allMatch(file ->
-                        readLines(file).stream().anyMatch(line -> line.startsWith("formats=") && line.contains(format)));
+                .allMatch(file -> readLines(file).stream()
+                        .anyMatch(line -> line.startsWith("formats=") && line.contains(format)));
     }
 
     /** Returns the last failed upgrade. */

@@ -1,7 +1,7 @@
 package io.aion.sweeper.api;
 
-import io.aion.spring.ResponseType;
 import io.aion.spring.ProblemException;
+import io.aion.spring.ResponseType;
 import io.aion.spring.TimeParameter;
 import io.aion.spring.audit.AuditEntry;
 import io.aion.spring.audit.AuditFilter;
@@ -170,6 +170,7 @@ public final class ErasureController {
         return value == null || value.isEmpty()
                 ? defaultValue
                 : TimeParameter.parse(value, now)
-                        .orElseThrow(() -> ProblemException.badRequest(parameter + " must be " + TimeParameter.FORMATS));
+                        .orElseThrow(
+                                () -> ProblemException.badRequest(parameter + " must be " + TimeParameter.FORMATS));
     }
 }

@@ -1,13 +1,13 @@
 package io.aion.sweeper.api;
 
 import io.aion.spring.AionHome;
-import io.aion.spring.ResponseType;
 import io.aion.spring.ProblemException;
+import io.aion.spring.ResponseType;
 import io.aion.sweeper.files.HomePath;
 import io.aion.sweeper.rules.NamePattern;
 import io.aion.sweeper.rules.RuleScope;
-import io.aion.sweeper.sweep.Sweeper;
 import io.aion.sweeper.sweep.SweepResult;
+import io.aion.sweeper.sweep.Sweeper;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
@@ -44,8 +44,10 @@ public final class OriginalController {
         if (!recursive.isMissingNode() && !recursive.isNull() && !recursive.isBoolean()) {
             throw ProblemException.badRequest("'is_recursive' must be true or false");
         }
-        NamePattern excluded = NamePattern.ofNames(parseStrings(asked, "exclude_files"), parseStrings(asked, EXTENSIONS_KEY));
-        KeepAliveResponse.write(sweeper.emptyFolder(parseFolder(asked), recursive.asBoolean(false), excluded), response);
+        NamePattern excluded =
+                NamePattern.ofNames(parseStrings(asked, "exclude_files"), parseStrings(asked, EXTENSIONS_KEY));
+        KeepAliveResponse.write(
+                sweeper.emptyFolder(parseFolder(asked), recursive.asBoolean(false), excluded), response);
     }
 
     private String parseFolder(JsonNode body) throws IOException {

@@ -1,15 +1,15 @@
 package io.aion.sweeper.api;
 
-import io.aion.spring.ResponseType;
 import io.aion.spring.HealthFacts;
 import io.aion.spring.ProblemException;
+import io.aion.spring.ResponseType;
 import io.aion.sweeper.files.KeptFiles;
 import io.aion.sweeper.files.KeptFiles.KeptPathException;
 import io.aion.sweeper.rules.DiskUsage;
 import io.aion.sweeper.sweep.DiskWatch;
 import io.aion.sweeper.sweep.SweepPlan;
-import io.aion.sweeper.sweep.Sweeper;
 import io.aion.sweeper.sweep.SweepResult;
+import io.aion.sweeper.sweep.Sweeper;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Collection;
@@ -58,8 +58,8 @@ public final class SweepController {
         List<DiskWatch.Disk> disks = disk().disks();
         Stream<Double> usedPercents = disks.stream()
                 .filter(DiskWatch.Disk::staysFull)
-                .map(disk -> Math.ceil(
-                        new DiskUsage(disk.bytes(), disk.freeBytes(), disk.inodes(), disk.freeInodes()).maxUsedPercent()));
+                .map(disk -> Math.ceil(new DiskUsage(disk.bytes(), disk.freeBytes(), disk.inodes(), disk.freeInodes())
+                        .maxUsedPercent()));
         Stream<Double> hoursUntilFull = disks.stream().flatMap(disk -> Stream.ofNullable(disk.hoursUntilFull()));
         return new HealthFacts.Disk(
                 usedPercents.max(Double::compare).orElse(null),

@@ -4,11 +4,11 @@ import io.aion.messaging.receiving.Delivery;
 import io.aion.services.ServicesFile;
 import io.aion.spring.AtomicFile;
 import io.aion.spring.ServicesView;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.spring.erase.ErasureResponse;
 import io.aion.spring.erase.LogCalls;
 import io.aion.spring.erase.LogCalls.Ref;
 import io.aion.spring.erase.ServiceTimeRange;
-import io.aion.spring.erase.ErasureCriteria;
 import io.aion.sweeper.sweep.FileEraser;
 import io.aion.sweeper.watch.DataPaths;
 import io.aion.time.SteadyClock;
@@ -187,8 +187,9 @@ public final class Eraser implements AutoCloseable {
 
     private Erasure newErasure(Request request) throws IOException {
         String id = UUID.randomUUID().toString();
-        Erasure.HashedId person =
-                request.person().isEmpty() ? null : Erasure.HashedId.of(request.person(), Erasure.hashKey(id, personKey.readOrCreate()));
+        Erasure.HashedId person = request.person().isEmpty()
+                ? null
+                : Erasure.HashedId.of(request.person(), Erasure.hashKey(id, personKey.readOrCreate()));
         return Erasure.of(
                 id, clock.instant().truncatedTo(ChronoUnit.MILLIS), person, person == null ? request.span() : null);
     }
@@ -233,7 +234,9 @@ public final class Eraser implements AutoCloseable {
         erasures.put(updated);
         log.info("erasure {}: {}", updated.id(), attempt.counts());
         long ageMillis = Duration.between(erasure.asked(), clock.instant()).toMillis();
-        nextAttemptById.put(erasure.id(), steadyClock.now().plusMillis(Math.clamp(ageMillis / 4, minDelayMillis(), MAX_RETRY_DELAY.toMillis())));
+        nextAttemptById.put(
+                erasure.id(),
+                steadyClock.now().plusMillis(Math.clamp(ageMillis / 4, minDelayMillis(), MAX_RETRY_DELAY.toMillis())));
         return updated;
     }
 

@@ -1,8 +1,8 @@
 package io.aion.sweeper.erase;
 
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.spring.erase.Person;
 import io.aion.spring.erase.ServiceTimeRange;
-import io.aion.spring.erase.ErasureCriteria;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -87,14 +87,17 @@ public record Erasure(
      * @param fields the metadata fields that currently identify a person
      */
     ErasureCriteria toCriteria(String deviceKey, List<String> fields, boolean dryRun) {
-        Person subject =
-                person == null ? null : new Person(hashKey(person, id, deviceKey), person.hash(), person.length(), fields);
+        Person subject = person == null
+                ? null
+                : new Person(hashKey(person, id, deviceKey), person.hash(), person.length(), fields);
         return new ErasureCriteria(subject, span, asked, List.of(), dryRun);
     }
 
     /** Returns a copy that covers no data later than the given time. */
     Erasure cappedAt(Instant limit) {
-        ServiceTimeRange cappedSpan = span == null ? null : new ServiceTimeRange(span.service(), earlier(span.from(), limit), earlier(span.to(), limit));
+        ServiceTimeRange cappedSpan = span == null
+                ? null
+                : new ServiceTimeRange(span.service(), earlier(span.from(), limit), earlier(span.to(), limit));
         return new Erasure(id, earlier(asked, limit), person, cappedSpan, devices, gone, waits, tried, done, remains);
     }
 
@@ -108,7 +111,12 @@ public record Erasure(
     }
 
     /** Returns a copy that includes the result of another attempt. */
-    Erasure withAttempt(Instant now, Set<String> notifiedDevices, ErasedCounts erased, List<String> retryReasons, List<String> unerasable) {
+    Erasure withAttempt(
+            Instant now,
+            Set<String> notifiedDevices,
+            ErasedCounts erased,
+            List<String> retryReasons,
+            List<String> unerasable) {
         return new Erasure(
                 id,
                 asked,

@@ -4,12 +4,12 @@ import io.aion.kanban.Kanban;
 import io.aion.services.Microservice;
 import io.aion.services.PersonalData;
 import io.aion.services.ServicesFile;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.spring.erase.ErasureResponse;
 import io.aion.spring.erase.LogCalls;
 import io.aion.spring.erase.LogCalls.Item;
 import io.aion.spring.erase.LogCalls.Ref;
 import io.aion.spring.erase.ServiceTimeRange;
-import io.aion.spring.erase.ErasureCriteria;
 import io.aion.sweeper.sweep.FileEraser;
 import io.aion.sweeper.sweep.RetryReasons;
 import io.aion.sweeper.waiting.PathHash;
@@ -118,13 +118,15 @@ final class ErasureAttempt {
                 .filter(device -> !listedDevices.contains(device))
                 .forEach(device -> unerasable.add("device " + device
                         + " may still have some of it: it is no longer in services.yml; erase it there yourself"));
-        notices.devicesWithPendingNotices(notifiedDevices.stream().filter(listedDevices::contains).toList())
+        notices.devicesWithPendingNotices(
+                        notifiedDevices.stream().filter(listedDevices::contains).toList())
                 .forEach(device -> retryReasons.add(
                         "device " + device + " may not know of it yet: messages wait for it, or no way leads there"));
     }
 
     private static boolean isWithin(ServiceTimeRange span, long epochMillis) {
-        return epochMillis >= span.from().toEpochMilli() && epochMillis < span.to().toEpochMilli();
+        return epochMillis >= span.from().toEpochMilli()
+                && epochMillis < span.to().toEpochMilli();
     }
 
     /** Returns the devices that this attempt or an earlier one has notified. */

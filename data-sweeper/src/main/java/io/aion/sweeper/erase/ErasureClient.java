@@ -1,8 +1,8 @@
 package io.aion.sweeper.erase;
 
 import io.aion.spring.ApiToken;
-import io.aion.spring.ServiceResponse;
 import io.aion.spring.ServiceRequest;
+import io.aion.spring.ServiceResponse;
 import java.io.IOException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;

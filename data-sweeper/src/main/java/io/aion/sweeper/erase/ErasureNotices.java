@@ -106,7 +106,8 @@ public final class ErasureNotices implements AutoCloseable {
                 FLOWS_KEY,
                 notice.kanban().stream().map(Ref::flow).toList()));
         try {
-            currentSender.send(
+            currentSender
+                    .send(
                             PublishTarget.forQueue(Names.deviceQueue(device)),
                             kanban,
                             Trail.first(KanbanId.newFlowId(clock), Names.ERASURES_QUEUE, 1, 0))

@@ -37,7 +37,9 @@ final class ErasureRequestTimes {
      */
     Instant requestTime(Erasure erasure) {
         Instant monotonicTime = monotonicTimes.get(erasure.id());
-        Instant correctedTime = monotonicTime == null ? erasure.asked() : steadyClock.wallTimeConverter().apply(monotonicTime);
+        Instant correctedTime = monotonicTime == null
+                ? erasure.asked()
+                : steadyClock.wallTimeConverter().apply(monotonicTime);
         return correctedTime.isBefore(erasure.asked().minus(TOLERANCE)) ? correctedTime : erasure.asked();
     }
 

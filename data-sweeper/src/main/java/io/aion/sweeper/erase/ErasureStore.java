@@ -50,7 +50,8 @@ final class ErasureStore {
             if (!content.isEmpty()) {
                 List<Erasure> stored = List.of(JsonMapper.shared().readValue(content, Erasure[].class));
                 Set<String> storedIds = stored.stream().map(Erasure::id).collect(Collectors.toSet());
-                erasures = Stream.concat(erasures.stream().filter(erasure -> !storedIds.contains(erasure.id())), stored.stream())
+                erasures = Stream.concat(
+                                erasures.stream().filter(erasure -> !storedIds.contains(erasure.id())), stored.stream())
                         .toList();
             }
         } catch (IOException | JacksonException e) {
@@ -100,7 +101,8 @@ final class ErasureStore {
     void reopen(Instant until) {
         reload();
         write(erasures.stream()
-                .map(erasure -> erasure.asked().isAfter(until) ? erasure : erasure.reopened("a backup was restored since"))
+                .map(erasure ->
+                        erasure.asked().isAfter(until) ? erasure : erasure.reopened("a backup was restored since"))
                 .toList());
     }
 

@@ -78,7 +78,12 @@ final class FormerServices {
                 // it.
                 .map(settings -> settings.gone() != null || now.isBefore(TrustedClock.EARLIEST_PLAUSIBLE)
                         ? settings
-                        : new StoredSettings(settings.service(), settings.keepSeconds(), settings.folders(), settings.metadata(), now))
+                        : new StoredSettings(
+                                settings.service(),
+                                settings.keepSeconds(),
+                                settings.folders(),
+                                settings.metadata(),
+                                now))
                 // Keep the most recently removed. Those without a removal time count as the newest.
                 .sorted(Comparator.comparing(StoredSettings::gone, Comparator.nullsFirst(Comparator.reverseOrder())))
                 .limit(MAX_ENTRIES)
@@ -92,7 +97,10 @@ final class FormerServices {
         writeIfChanged(stored, updated);
         return updated.stream()
                 .collect(Collectors.toMap(
-                        StoredSettings::service, StoredSettings::toPersonalData, (first, second) -> first, TreeMap::new));
+                        StoredSettings::service,
+                        StoredSettings::toPersonalData,
+                        (first, second) -> first,
+                        TreeMap::new));
     }
 
     /**
@@ -106,7 +114,9 @@ final class FormerServices {
                 stored.stream()
                         .filter(settings -> !settings.service().equals(service)
                                 || settings.gone() == null
-                                || settings.gone().plusSeconds(settings.keepSeconds()).isAfter(now))
+                                || settings.gone()
+                                        .plusSeconds(settings.keepSeconds())
+                                        .isAfter(now))
                         .toList());
     }
 
@@ -115,7 +125,9 @@ final class FormerServices {
         Stream<String> currentFields = services.microservices().values().stream()
                 .map(Microservice::personalData)
                 .flatMap(personalData -> personalData.stream().flatMap(data -> data.metadata().stream()));
-        return Stream.concat(currentFields, removedServices(read(), services).flatMap(settings -> settings.metadata().stream()))
+        return Stream.concat(
+                        currentFields,
+                        removedServices(read(), services).flatMap(settings -> settings.metadata().stream()))
                 .distinct()
                 .toList();
     }

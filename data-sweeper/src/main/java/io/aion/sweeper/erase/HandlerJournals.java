@@ -4,9 +4,9 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static java.util.Objects.requireNonNullElse;
 
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.spring.erase.Person;
 import io.aion.spring.erase.ServiceTimeRange;
-import io.aion.spring.erase.ErasureCriteria;
 import io.aion.sweeper.rules.RuleScope;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -54,8 +54,8 @@ record HandlerJournals(Path dataFolder) {
         for (String name : names == null ? new String[0] : names) {
             Path folder = dataFolder.resolve(name).resolve(".state");
             String instancePath = RuleScope.DATA + "/" + name;
-            boolean isAffected =
-                    !(criteria.span() instanceof ServiceTimeRange span) || new RuleScope.Service(span.service()).covers(instancePath);
+            boolean isAffected = !(criteria.span() instanceof ServiceTimeRange span)
+                    || new RuleScope.Service(span.service()).covers(instancePath);
             if (isAffected && Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
                 try {
                     if (erase(folder, criteria)) {
@@ -76,8 +76,9 @@ record HandlerJournals(Path dataFolder) {
         }
         // For a person, search for the ID. For a time range, treat all data of the microservice as matching, whatever
         // its time.
-        Predicate<String> matcher =
-                criteria.person() instanceof Person person ? person.new Search()::isFoundIn : _ -> criteria.span() != null;
+        Predicate<String> matcher = criteria.person() instanceof Person person
+                ? person.new Search()::isFoundIn
+                : _ -> criteria.span() != null;
         try (FileChannel file = FileChannel.open(folder.resolve("journal"), READ, WRITE, LinkOption.NOFOLLOW_LINKS)) {
             JournalContents contents = new JournalContents(matcher);
             contents.read(file);
@@ -93,7 +94,9 @@ record HandlerJournals(Path dataFolder) {
                 file.force(false);
             }
             return contents.hasMatchInState
-                    || contents.unsentById.values().stream().flatMap(List::stream).anyMatch(OutputBody::isMatch);
+                    || contents.unsentById.values().stream()
+                            .flatMap(List::stream)
+                            .anyMatch(OutputBody::isMatch);
         } catch (NoSuchFileException e) {
             return false;
         }
@@ -176,8 +179,10 @@ record HandlerJournals(Path dataFolder) {
                 sentBodies.addAll(requireNonNullElse(unsentById.remove(text), List.of()));
             } else if (path.endsWith("/body") && text.contains("\"")) {
                 // A body is JSON text, and so contains quotes. A body without any has already been overwritten.
-                recordBodies.add(
-                        new OutputBody(contentOffset, (int) (in.currentLocation().getByteOffset() - 1 - contentOffset), matcher.test(text)));
+                recordBodies.add(new OutputBody(
+                        contentOffset,
+                        (int) (in.currentLocation().getByteOffset() - 1 - contentOffset),
+                        matcher.test(text)));
             }
         }
     }

@@ -56,7 +56,8 @@ final class LogPadding {
             // The replicator records which kanban each erasure has removed. Let it delete these records for all
             // erasures that are no longer open. The call also tests that the replicator is available: if it throws,
             // nothing is padded.
-            client.post(PersonalDataService.KANBAN_REPLICATOR, LogCalls.DELETE_MARKS_PATH, openIds, ErasureResponse.class);
+            client.post(
+                    PersonalDataService.KANBAN_REPLICATOR, LogCalls.DELETE_MARKS_PATH, openIds, ErasureResponse.class);
             if (!openIds.isEmpty() || !retention.statuses().isEmpty()) {
                 logStream.pad();
             }

@@ -1,8 +1,8 @@
 package io.aion.sweeper.erase;
 
 import io.aion.kanban.Kanban;
-import io.aion.spring.erase.ErasureResponse;
 import io.aion.spring.erase.ErasureCriteria;
+import io.aion.spring.erase.ErasureResponse;
 import io.aion.sweeper.rules.RuleScope;
 import io.aion.sweeper.sweep.FileEraser;
 import io.aion.sweeper.sweep.RetryReasons;
@@ -40,14 +40,16 @@ final class RemoteErasure {
                     .gone();
             staticKanbanCount += eraseStaticKanban(criteria);
         });
-        retryReasons.attempt(() -> logLineCount +=
-                post(PersonalDataService.AVIS_BACKEND, ErasureCriteria.LOG_LINES_PATH, criteria).gone());
+        retryReasons.attempt(
+                () -> logLineCount += post(PersonalDataService.AVIS_BACKEND, ErasureCriteria.LOG_LINES_PATH, criteria)
+                        .gone());
     }
 
     /** Erases only parked kanban, which would otherwise protect their files from deletion. */
     void eraseParked(ErasureCriteria criteria) {
-        retryReasons.attempt(() -> parkedCount +=
-                post(PersonalDataService.SERVICE_BROKER, ErasureCriteria.PARKED_PATH, criteria).gone());
+        retryReasons.attempt(
+                () -> parkedCount += post(PersonalDataService.SERVICE_BROKER, ErasureCriteria.PARKED_PATH, criteria)
+                        .gone());
     }
 
     /**
@@ -55,7 +57,8 @@ final class RemoteErasure {
      * The kanban stay until all files are gone, because a retry could not find the files without the kanban.
      */
     private long eraseStaticKanban(ErasureCriteria criteria) throws IOException {
-        ErasureResponse dryRunResult = post(PersonalDataService.STATUS_KANBAN, ErasureCriteria.STATIC_KANBAN_PATH, criteria.asDryRun());
+        ErasureResponse dryRunResult =
+                post(PersonalDataService.STATUS_KANBAN, ErasureCriteria.STATIC_KANBAN_PATH, criteria.asDryRun());
         boolean allFilesDeleted = true;
         for (String path : dataPaths.pathsOf(Kanban.empty().withFiles(RuleScope.DATA, dryRunResult.files()), "")) {
             // Never delete an instance's whole folder, even if a kanban names it.
@@ -67,11 +70,13 @@ final class RemoteErasure {
             return dryRunResult.gone();
         }
         return allFilesDeleted
-                ? post(PersonalDataService.STATUS_KANBAN, ErasureCriteria.STATIC_KANBAN_PATH, criteria).gone()
+                ? post(PersonalDataService.STATUS_KANBAN, ErasureCriteria.STATIC_KANBAN_PATH, criteria)
+                        .gone()
                 : 0;
     }
 
-    private ErasureResponse post(PersonalDataService service, String path, ErasureCriteria criteria) throws IOException {
+    private ErasureResponse post(PersonalDataService service, String path, ErasureCriteria criteria)
+            throws IOException {
         ErasureResponse erased = client.post(service, path, criteria, ErasureResponse.class);
         retryReasons.add(erased.left());
         return erased;
@@ -79,6 +84,13 @@ final class RemoteErasure {
 
     /** Returns the totals, including the given number of kanban that the caller erased from the log. */
     ErasedCounts counts(long kanbanCount) {
-        return new ErasedCounts(fileRun.fileCount(), fileRun.totalBytes(), kanbanCount, parkedCount, staticKanbanCount, logLineCount, ruleStateCount);
+        return new ErasedCounts(
+                fileRun.fileCount(),
+                fileRun.totalBytes(),
+                kanbanCount,
+                parkedCount,
+                staticKanbanCount,
+                logLineCount,
+                ruleStateCount);
     }
 }

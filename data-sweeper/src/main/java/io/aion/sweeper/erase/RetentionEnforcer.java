@@ -2,10 +2,10 @@ package io.aion.sweeper.erase;
 
 import io.aion.services.PersonalData;
 import io.aion.services.ServicesFile;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.spring.erase.ErasureResponse;
 import io.aion.spring.erase.LogCalls;
 import io.aion.spring.erase.ServiceTimeRange;
-import io.aion.spring.erase.ErasureCriteria;
 import io.aion.sweeper.rules.SweepTime;
 import io.aion.sweeper.sweep.FileEraser;
 import io.aion.sweeper.watch.DataPaths;
@@ -28,7 +28,12 @@ final class RetentionEnforcer {
     private final Clock clock;
     private volatile Map<String, RetentionStatus> statuses = Map.of();
 
-    RetentionEnforcer(FormerServices formerServices, FileEraser fileEraser, ErasureClient client, DataPaths dataPaths, Clock clock) {
+    RetentionEnforcer(
+            FormerServices formerServices,
+            FileEraser fileEraser,
+            ErasureClient client,
+            DataPaths dataPaths,
+            Clock clock) {
         this.formerServices = formerServices;
         this.dataPaths = dataPaths;
         this.fileEraser = fileEraser;
@@ -48,7 +53,8 @@ final class RetentionEnforcer {
     void enforce(ServicesFile services) {
         dataPaths.refresh();
         Map<String, RetentionStatus> updated = new TreeMap<>();
-        formerServices.update(services, trustedNow())
+        formerServices
+                .update(services, trustedNow())
                 .forEach((service, data) ->
                         data.keep().ifPresent(retention -> updated.put(service, enforce(service, data, retention))));
         statuses = updated;
@@ -73,13 +79,18 @@ final class RetentionEnforcer {
         });
         // The range ends at the trusted time minus the retention period, so that a wrong forward jump of the clock does
         // not empty the log. The start of the range excludes data that only looks old because the clock was not set.
-        ServiceTimeRange expired =
-                new ServiceTimeRange(service, now.earliestDeletable(retention.toMillis()), Instant.ofEpochMilli(now.trustedNow() - retention.toMillis()));
+        ServiceTimeRange expired = new ServiceTimeRange(
+                service,
+                now.earliestDeletable(retention.toMillis()),
+                Instant.ofEpochMilli(now.trustedNow() - retention.toMillis()));
         // Erase the expired kanban from the log, and count them. A failure is recorded as a reason to retry.
         long[] kanbanCount = {0};
         run.retryReasons()
                 .attempt(() -> kanbanCount[0] = client.post(
-                                PersonalDataService.KANBAN_REPLICATOR, LogCalls.REMOVE_SPAN_PATH, expired, ErasureResponse.class)
+                                PersonalDataService.KANBAN_REPLICATOR,
+                                LogCalls.REMOVE_SPAN_PATH,
+                                expired,
+                                ErasureResponse.class)
                         .gone());
         RemoteErasure remote = new RemoteErasure(client, dataPaths, run);
         ErasureCriteria criteria = new ErasureCriteria(null, expired, expired.to(), List.of(), false);

@@ -12,4 +12,5 @@ import java.util.List;
  * @param waits reasons why expired data remains
  * @param looked time of the last check
  */
-public record RetentionStatus(String service, long keepSeconds, ErasedCounts gone, List<String> waits, Instant looked) {}
+public record RetentionStatus(
+        String service, long keepSeconds, ErasedCounts gone, List<String> waits, Instant looked) {}

@@ -31,7 +31,8 @@ final class DeletionThreads implements AutoCloseable {
     private static final long MIN_PAUSE_NANOS = 200_000;
 
     private final ExecutorService helpers = Executors.newFixedThreadPool(
-            THREAD_COUNT - 1, Thread.ofPlatform().daemon().name("data-sweeper-", 1).factory());
+            THREAD_COUNT - 1,
+            Thread.ofPlatform().daemon().name("data-sweeper-", 1).factory());
     /** The accumulated pause that the calling thread has not taken yet. */
     private long pendingPauseNanos;
 
@@ -91,10 +92,11 @@ final class DeletionThreads implements AutoCloseable {
     private void runParallel(int count, int chunkSize, Task task) {
         AtomicInteger nextIndex = new AtomicInteger();
         // The calling thread works as thread 0. Helpers join in only if each thread gets enough chunks.
-        CompletableFuture<?> helperTasks = CompletableFuture.allOf(IntStream.range(
-                        1, Math.min(THREAD_COUNT, count / chunkSize / MIN_CHUNKS))
-                .mapToObj(thread -> CompletableFuture.runAsync(() -> processChunks(thread, count, chunkSize, nextIndex, task), helpers))
-                .toArray(CompletableFuture<?>[]::new));
+        CompletableFuture<?> helperTasks =
+                CompletableFuture.allOf(IntStream.range(1, Math.min(THREAD_COUNT, count / chunkSize / MIN_CHUNKS))
+                        .mapToObj(thread -> CompletableFuture.runAsync(
+                                () -> processChunks(thread, count, chunkSize, nextIndex, task), helpers))
+                        .toArray(CompletableFuture<?>[]::new));
         try {
             processChunks(0, count, chunkSize, nextIndex, task);
         } finally {

@@ -51,7 +51,8 @@ public final class HomePath {
                     .distinct()
                     .toList();
             existing = existing.stream()
-                    .flatMap(folder -> variants.stream().map(variant -> folder.isEmpty() ? variant : folder + "/" + variant))
+                    .flatMap(folder ->
+                            variants.stream().map(variant -> folder.isEmpty() ? variant : folder + "/" + variant))
                     .filter(spelling -> new File(home.toFile(), spelling).exists())
                     .toList();
         }

@@ -180,7 +180,8 @@ public final class KeptFiles {
         try {
             String relative = resolveLinks(
                     HomePath.spellings(home, HomePath.normalize(home, path)).getFirst());
-            boolean isInSweptFolder = relative.startsWith(RuleScope.DATA + "/") || relative.startsWith(RuleSet.RUN_DIR + "/");
+            boolean isInSweptFolder =
+                    relative.startsWith(RuleScope.DATA + "/") || relative.startsWith(RuleSet.RUN_DIR + "/");
             // The list file can't store a line break. U+FFFD marks a name that could not be decoded.
             if (!isInSweptFolder || relative.indexOf('\n') >= 0 || relative.indexOf('\uFFFD') >= 0) {
                 throw new KeptPathException("'" + path + "' is not a file that AION sweeps: these are in "

@@ -44,7 +44,8 @@ public record LinkedFolders(Map<String, Path> targets, Map<String, String> skipR
         for (String instance : instances) {
             if (!result.skipReasons.containsKey(instance)) {
                 Path walkRoot = result.startPath(home, result.enclosingRoot(instance));
-                for (String name : List.of(instance + "/" + RuleSet.RECEIVED_DIR, instance + "/" + RuleSet.PAYLOAD_DIR)) {
+                for (String name :
+                        List.of(instance + "/" + RuleSet.RECEIVED_DIR, instance + "/" + RuleSet.PAYLOAD_DIR)) {
                     Path path = home.resolve(name);
                     if (Files.isSymbolicLink(path) || areOnDifferentFileSystems(path, walkRoot)) {
                         realDirectory(path).ifPresent(target -> candidates.put(name, target));
@@ -59,8 +60,9 @@ public record LinkedFolders(Map<String, Path> targets, Map<String, String> skipR
     /** Lists the entries of {@code Data} that are named like an instance, relative to AION's home. */
     private static List<String> listInstances(Path home) {
         try (Stream<Path> entries = Files.list(home.resolve(RuleScope.DATA))) {
-            return entries.filter(entry ->
-                            INSTANCE_NAME.matcher(entry.getFileName().toString()).matches())
+            return entries.filter(entry -> INSTANCE_NAME
+                            .matcher(entry.getFileName().toString())
+                            .matches())
                     // U+FFFD marks a name that could not be decoded, and so can't be turned back into a path.
                     .filter(entry -> entry.getFileName().toString().indexOf('\uFFFD') < 0)
                     .map(entry -> RuleScope.DATA + "/" + entry.getFileName())
@@ -95,7 +97,8 @@ public record LinkedFolders(Map<String, Path> targets, Map<String, String> skipR
      */
     private static Optional<String> skipReason(Path home, String name, Path target, Map<String, Path> candidates) {
         boolean isLink = Files.isSymbolicLink(home.resolve(name));
-        String messagePrefix = isLink ? "it is a link to " + target + ", which overlaps with " : "its mount overlaps with ";
+        String messagePrefix =
+                isLink ? "it is a link to " + target + ", which overlaps with " : "its mount overlaps with ";
         String advice = isLink ? "; link it to a folder of its own" : "; mount a folder of its own";
         // A mount lies inside AION's home and inside its instance's folder, so it always overlaps with both. Check
         // those two overlaps only for a link.

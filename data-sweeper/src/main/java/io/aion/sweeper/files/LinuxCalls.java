@@ -84,7 +84,9 @@ final class LinuxCalls {
         }
 
         private static int openFlag(int index) {
-            return OPEN_FLAGS_BY_ARCH.getOrDefault(System.getProperty("os.arch"), List.of()).get(index);
+            return OPEN_FLAGS_BY_ARCH
+                    .getOrDefault(System.getProperty("os.arch"), List.of())
+                    .get(index);
         }
     }
 

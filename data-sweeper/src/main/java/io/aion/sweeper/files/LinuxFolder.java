@@ -94,7 +94,9 @@ final class LinuxFolder implements OpenFolder {
      */
     private void stat(int thread, int index, int flags) {
         MemorySegment error = buffers.errorSegment(thread);
-        if (LinuxCalls.statx(error, fd, buffers.nameAddress(index), flags, REQUESTED_FIELDS, buffers.statAddress(thread)) < 0) {
+        if (LinuxCalls.statx(
+                        error, fd, buffers.nameAddress(index), flags, REQUESTED_FIELDS, buffers.statAddress(thread))
+                < 0) {
             buffers.modes[index] = -LinuxCalls.errno(error);
             return;
         }
@@ -102,7 +104,8 @@ final class LinuxFolder implements OpenFolder {
         long modified = readTimestamp(stat, STX_MTIME);
         buffers.modes[index] = stat.getShort(STX_MODE) & 0xffff;
         buffers.modifiedMillis[index] = modified;
-        buffers.createdMillis[index] = (stat.getInt(STX_MASK) & STATX_BTIME) == 0 ? modified : readTimestamp(stat, STX_BTIME);
+        buffers.createdMillis[index] =
+                (stat.getInt(STX_MASK) & STATX_BTIME) == 0 ? modified : readTimestamp(stat, STX_BTIME);
         long length = stat.getLong(STX_SIZE);
         // A sparse file occupies less than its length, so use the allocated size if it is known and smaller.
         buffers.sizes[index] = (stat.getInt(STX_MASK) & STATX_BLOCKS) == 0
@@ -129,7 +132,8 @@ final class LinuxFolder implements OpenFolder {
     public int readBatch() throws IOException {
         int count = 0;
         while (count == 0) {
-            long bytes = LinuxCalls.getdents(buffers.errorSegment(0), fd, buffers.names.address(), NativeBufferPool.DIRENT_BYTES);
+            long bytes = LinuxCalls.getdents(
+                    buffers.errorSegment(0), fd, buffers.names.address(), NativeBufferPool.DIRENT_BYTES);
             if (bytes < 0) {
                 throw LinuxCalls.toException(buffers.errorSegment(0), "");
             }
@@ -149,7 +153,8 @@ final class LinuxFolder implements OpenFolder {
     private boolean isDotEntry(int nameOffset) {
         ByteBuffer names = buffers.namesView;
         return names.get(nameOffset) == '.'
-                && (names.get(nameOffset + 1) == 0 || (names.get(nameOffset + 1) == '.' && names.get(nameOffset + 2) == 0));
+                && (names.get(nameOffset + 1) == 0
+                        || (names.get(nameOffset + 1) == '.' && names.get(nameOffset + 2) == 0));
     }
 
     @Override

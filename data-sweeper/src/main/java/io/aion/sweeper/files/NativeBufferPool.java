@@ -53,7 +53,8 @@ final class NativeBufferPool {
             names = arena.allocate(DIRENT_BYTES, Long.BYTES);
             namesView = names.asByteBuffer().order(ByteOrder.nativeOrder());
             Arrays.setAll(statBuffers, _ -> arena.allocate(STATX_BYTES, CACHE_LINE_BYTES));
-            Arrays.setAll(statViews, thread -> statBuffers[thread].asByteBuffer().order(ByteOrder.nativeOrder()));
+            Arrays.setAll(
+                    statViews, thread -> statBuffers[thread].asByteBuffer().order(ByteOrder.nativeOrder()));
             Arrays.setAll(errors, _ -> detachFromArena(arena.allocate(LinuxCalls.ERROR_BYTES, CACHE_LINE_BYTES)));
         }
 

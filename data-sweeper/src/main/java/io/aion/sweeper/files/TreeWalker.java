@@ -282,7 +282,8 @@ public final class TreeWalker<F> {
             if (failure == null) {
                 visitor.onDeleted(sizes[i]);
             } else if (!(failure instanceof NoSuchFileException)) {
-                visitor.onDeleteFailed(context, folder.name(indexes[i]), reason(failure, "its folder belongs to another user"));
+                visitor.onDeleteFailed(
+                        context, folder.name(indexes[i]), reason(failure, "its folder belongs to another user"));
             }
         }
     }

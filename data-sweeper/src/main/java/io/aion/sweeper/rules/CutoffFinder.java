@@ -27,6 +27,7 @@ final class CutoffFinder {
     private long rangeStart;
     /** The totals of the files before the histogram's range. */
     private long earlierFiles;
+
     private long earlierBytes;
     private @Nullable AgeCutoff cutoff;
 
@@ -93,9 +94,11 @@ final class CutoffFinder {
             boolean meetsGoal = countWithBin >= goal.minFiles() && size + bytesPerBin[bin] >= goal.minBytes();
             // The cutoff lies within this bin if the whole bin exceeds the maximum, or may hold more files than the
             // goal needs.
-            if (countWithBin > goal.maxFiles() || (meetsGoal && filesPerBin[bin] > 1 && countWithBin != goal.minFiles())) {
+            if (countWithBin > goal.maxFiles()
+                    || (meetsGoal && filesPerBin[bin] > 1 && countWithBin != goal.minFiles())) {
                 if (binWidthBits == 0) {
-                    return new AgeCutoff(binStart, goal.minFiles() - count, goal.minBytes() - size, goal.maxFiles() - count);
+                    return new AgeCutoff(
+                            binStart, goal.minFiles() - count, goal.minBytes() - size, goal.maxFiles() - count);
                 }
                 rangeStart = binStart;
                 binWidthBits = Math.max(0, binWidthBits - BIN_BITS);

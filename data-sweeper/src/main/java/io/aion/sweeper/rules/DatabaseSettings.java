@@ -10,7 +10,8 @@ package io.aion.sweeper.rules;
  * @param passwordSecret name of the secret with the user's password
  * @param publicKeySecret name of the secret with the server's public RSA key; empty for none
  */
-public record DatabaseSettings(String host, int port, String name, String user, String passwordSecret, String publicKeySecret) {
+public record DatabaseSettings(
+        String host, int port, String name, String user, String passwordSecret, String publicKeySecret) {
 
     /** Returns host, port and database name, for messages. */
     public String address() {

@@ -69,7 +69,8 @@ public final class DiskTrend {
         // The free amount at the start, after one third, after two thirds, and now.
         long[] free = new long[4];
         for (int third = 0; third < free.length; third++) {
-            free[third] = freeAmount.applyAsLong(samples.get(lastIndex * third / 3).usage());
+            free[third] =
+                    freeAmount.applyAsLong(samples.get(lastIndex * third / 3).usage());
             if (third > 0 && free[third] >= free[third - 1]) {
                 return Double.POSITIVE_INFINITY;
             }

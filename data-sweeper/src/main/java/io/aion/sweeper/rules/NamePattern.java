@@ -40,11 +40,16 @@ public record NamePattern(String text, Predicate<String> matcher) {
      */
     static NamePattern ofSuffixes(String text, List<String> suffixes) {
         String substring = UnicodeNames.composed(text);
-        List<String> composedSuffixes = suffixes.stream().map(UnicodeNames::composed).toList();
+        List<String> composedSuffixes =
+                suffixes.stream().map(UnicodeNames::composed).toList();
         String glob = substring.isEmpty() ? "*" : "*" + substring + "*";
         return new NamePattern(
-                composedSuffixes.isEmpty() ? glob : composedSuffixes.stream().map(suffix -> glob + suffix).collect(Collectors.joining(", ")),
-                name -> name.contains(substring) && (composedSuffixes.isEmpty() || composedSuffixes.stream().anyMatch(name::endsWith)));
+                composedSuffixes.isEmpty()
+                        ? glob
+                        : composedSuffixes.stream().map(suffix -> glob + suffix).collect(Collectors.joining(", ")),
+                name -> name.contains(substring)
+                        && (composedSuffixes.isEmpty()
+                                || composedSuffixes.stream().anyMatch(name::endsWith)));
     }
 
     /**

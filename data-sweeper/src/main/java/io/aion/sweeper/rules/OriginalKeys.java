@@ -6,15 +6,15 @@ import static io.aion.services.shape.FieldValues.text;
 
 import io.aion.services.Faults;
 import io.aion.services.TextRule;
-import io.aion.services.shape.ParsedItem.Fields;
+import io.aion.services.shape.FieldValues;
 import io.aion.services.shape.Key;
+import io.aion.services.shape.ParsedItem.Fields;
 import io.aion.services.shape.Shape;
 import io.aion.services.shape.Shape.Choice;
 import io.aion.services.shape.Shape.Group;
 import io.aion.services.shape.Shape.ListOf;
 import io.aion.services.shape.Shape.Text;
 import io.aion.services.shape.Shape.WholeNumber;
-import io.aion.services.shape.FieldValues;
 import io.aion.services.yaml.TextEncoding;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -152,7 +152,9 @@ final class OriginalKeys {
 
     static void check(Fields file, Faults faults) {
         List<Fields> targets = FieldValues.groups(file, TARGETS_KEY);
-        if (!targets.isEmpty() && !FieldValues.has(file, "database") && !file.invalidKeys().contains("database")) {
+        if (!targets.isEmpty()
+                && !FieldValues.has(file, "database")
+                && !file.invalidKeys().contains("database")) {
             faults.warning(
                     targets.getFirst().position(),
                     "the original data-sweeper keeps the files that its database names, but this file has no 'database': AION deletes them too",
@@ -160,7 +162,8 @@ final class OriginalKeys {
         }
         for (Fields target : targets) {
             if (suffixes(target).isEmpty() && SUFFIX_KEYS.stream().noneMatch(target.invalidKeys()::contains)) {
-                faults.error(target.position(), "the entry does not say which files it is for", "add fileExtention: [jpg]");
+                faults.error(
+                        target.position(), "the entry does not say which files it is for", "add fileExtention: [jpg]");
             }
         }
     }
@@ -176,7 +179,8 @@ final class OriginalKeys {
         List<String> fileSuffixes = new ArrayList<>(suffixes(exclusion));
         fileSuffixes.addAll(list(exclusion, "fileName"));
         String service = text(exclusion, "microservice").orElse("");
-        String ruleName = "line " + exclusion.position().line() + ": " + EXCLUSIONS_KEY + (service.isEmpty() ? "" : " " + service);
+        String ruleName = "line " + exclusion.position().line() + ": " + EXCLUSIONS_KEY
+                + (service.isEmpty() ? "" : " " + service);
         NamePattern pattern = NamePattern.ofSuffixes("", fileSuffixes);
         if (service.isEmpty()) {
             return Stream.of(SweepRule.protecting(ruleName, new RuleScope.Folder(RuleScope.DATA), pattern));
@@ -202,7 +206,8 @@ final class OriginalKeys {
                         new RuleScope.Folder(RuleScope.DATA),
                         NamePattern.ofSuffixes("", suffixes(target)),
                         // A target has only an age limit. It is never a dry run, and has no whenFull.
-                        new SweepRule.Limits(integer(target, "interval", 0), SweepRule.NO_LIMIT, SweepRule.NO_LIMIT, 0, false),
+                        new SweepRule.Limits(
+                                integer(target, "interval", 0), SweepRule.NO_LIMIT, SweepRule.NO_LIMIT, 0, false),
                         minAge,
                         false,
                         schedule,
@@ -220,11 +225,13 @@ final class OriginalKeys {
             return new SweepSchedule.Daily(MIDNIGHT);
         }
         Fields fields = settings.getFirst();
-        boolean hasInterval = FieldValues.has(fields, "sweepCheckInterval") && !FieldValues.has(fields, "sweepCheckAlarm");
+        boolean hasInterval =
+                FieldValues.has(fields, "sweepCheckInterval") && !FieldValues.has(fields, "sweepCheckAlarm");
         if (text(fields, "sweepStartType")
                 .orElse(hasInterval ? "interval" : "alarm")
                 .equals("interval")) {
-            return new SweepSchedule.FixedDelay(Duration.ofMillis(integer(fields, "sweepCheckInterval", DEFAULT_INTERVAL_MILLIS)));
+            return new SweepSchedule.FixedDelay(
+                    Duration.ofMillis(integer(fields, "sweepCheckInterval", DEFAULT_INTERVAL_MILLIS)));
         }
         return new SweepSchedule.Daily(
                 text(fields, "sweepCheckAlarm").map(OriginalKeys::parseTime).orElse(MIDNIGHT));

@@ -48,7 +48,8 @@ public sealed interface RuleScope {
             }
             int numberStart = nameStart + name.length() + 1;
             int numberEnd = folder.indexOf('/', numberStart) < 0 ? folder.length() : folder.indexOf('/', numberStart);
-            return numberEnd > numberStart && folder.substring(numberStart, numberEnd).chars().allMatch(c -> c >= '0' && c <= '9');
+            return numberEnd > numberStart
+                    && folder.substring(numberStart, numberEnd).chars().allMatch(c -> c >= '0' && c <= '9');
         }
 
         @Override

@@ -68,7 +68,8 @@ public final class RuleSet {
         rules = new ArrayList<>(userRules);
         firstBuiltIn = userRules.size();
         rules.add(builtInRule("payload files", RuleScope.DATA, NamePattern.ALL, payloadMinAge));
-        rules.add(builtInRule("old output", RUN_DIR, new NamePattern("output.log.N", ROTATED_LOG_NAME.asMatchPredicate()), minAge));
+        rules.add(builtInRule(
+                "old output", RUN_DIR, new NamePattern("output.log.N", ROTATED_LOG_NAME.asMatchPredicate()), minAge));
         rules.add(builtInRule("received files", RuleScope.DATA, NamePattern.ALL, RECEIVED_MIN_AGE));
     }
 
@@ -126,8 +127,11 @@ public final class RuleSet {
     public static boolean isNeededByAion(String folder) {
         String[] parts = folder.split("/", 4);
         // If 'received' is on another disk, files from other devices are first written to received/.in-hand.
-        boolean isBeingReceived = parts.length > 3 && parts[2].equals(RECEIVED_DIR) && (parts[3] + "/").startsWith(".in-hand/");
-        return folder.equals(STATE_DIR) || isBeingReceived || (parts.length > 2 && NEEDED_SUBFOLDERS.contains(parts[2]));
+        boolean isBeingReceived =
+                parts.length > 3 && parts[2].equals(RECEIVED_DIR) && (parts[3] + "/").startsWith(".in-hand/");
+        return folder.equals(STATE_DIR)
+                || isBeingReceived
+                || (parts.length > 2 && NEEDED_SUBFOLDERS.contains(parts[2]));
     }
 
     /**
@@ -149,8 +153,10 @@ public final class RuleSet {
             return new FolderRules(parts.length == 3 ? List.of(firstBuiltIn) : List.of(), List.of(), false);
         }
         String composed = UnicodeNames.composed(folder);
-        List<Integer> fileRules = new ArrayList<>(userRulesMatching(rule -> rule.scope().covers(composed)));
-        List<Integer> subfolderRules = new ArrayList<>(userRulesMatching(rule -> rule.scope().mayCoverSubfolders(composed)));
+        List<Integer> fileRules =
+                new ArrayList<>(userRulesMatching(rule -> rule.scope().covers(composed)));
+        List<Integer> subfolderRules =
+                new ArrayList<>(userRulesMatching(rule -> rule.scope().mayCoverSubfolders(composed)));
         if (isKanbanFolder(folder)) {
             fileRules.add(firstBuiltIn + 2);
             subfolderRules.add(firstBuiltIn + 2);

@@ -11,15 +11,15 @@ import io.aion.services.Fault;
 import io.aion.services.Faults;
 import io.aion.services.TextRule;
 import io.aion.services.TimeSpans;
-import io.aion.services.shape.ParsedItem.Fields;
+import io.aion.services.shape.ConfigFileParser;
 import io.aion.services.shape.Key;
+import io.aion.services.shape.ParsedItem.Fields;
 import io.aion.services.shape.Shape;
 import io.aion.services.shape.Shape.Bool;
 import io.aion.services.shape.Shape.Group;
 import io.aion.services.shape.Shape.ListOf;
 import io.aion.services.shape.Shape.Text;
 import io.aion.services.shape.Shape.WholeNumber;
-import io.aion.services.shape.ConfigFileParser;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,8 @@ public final class RulesFile {
 
     private static final TextRule SERVICE_NAME =
             TextRule.of("[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?", 59, "the name of a microservice", "camera");
-    private static final TextRule FILE_PATTERN = TextRule.of("[^/\\u0000]+", 255, "a pattern for names of files", "'*.jpg'")
+    private static final TextRule FILE_PATTERN = TextRule.of(
+                    "[^/\\u0000]+", 255, "a pattern for names of files", "'*.jpg'")
             .withReason(text -> text.contains("/") ? "has a '/': the folder belongs into the key 'folder'" : "");
 
     /** The keys that define when files are deleted. */
@@ -115,7 +116,12 @@ public final class RulesFile {
                             "password",
                             SECRET_REFERENCE,
                             "add '${secret:factory}', and write the password to AION_HOME/secrets/factory"),
-                    Key.of("publicKey", SECRET_REFERENCE, "none", "public RSA key of a MySQL server", "serverPublicKey")),
+                    Key.of(
+                            "publicKey",
+                            SECRET_REFERENCE,
+                            "none",
+                            "public RSA key of a MySQL server",
+                            "serverPublicKey")),
             true);
 
     private static Group schema(Shape scheduleShape) {
@@ -144,7 +150,8 @@ public final class RulesFile {
      * @param rules the rules; empty if the file has an error
      * @param database the database whose tables list files to keep
      */
-    public record ParseResult(Optional<List<SweepRule>> rules, Optional<DatabaseSettings> database, List<Fault> faults) {}
+    public record ParseResult(
+            Optional<List<SweepRule>> rules, Optional<DatabaseSettings> database, List<Fault> faults) {}
 
     /**
      * Parses the file's content.
@@ -152,7 +159,8 @@ public final class RulesFile {
      * @param minAge age below which no file is deleted
      */
     public static ParseResult parse(byte[] content, Duration minAge) {
-        ConfigFileParser.Result result = ConfigFileParser.parse(content, NAME, schema(OriginalKeys.detectScheduleShape(content)), RulesFile::check);
+        ConfigFileParser.Result result = ConfigFileParser.parse(
+                content, NAME, schema(OriginalKeys.detectScheduleShape(content)), RulesFile::check);
         return new ParseResult(
                 result.fields().map(file -> parseRules(file, minAge)),
                 result.fields().flatMap(RulesFile::parseDatabase),
@@ -206,7 +214,9 @@ public final class RulesFile {
             }
             if (!has(rule, "folder") && !has(rule, "service") && !has(rule, "pattern")) {
                 faults.error(
-                        rule.position(), "the rule does not say which files it is for", "add folder, service or pattern");
+                        rule.position(),
+                        "the rule does not say which files it is for",
+                        "add folder, service or pattern");
             }
             if (LIMIT_KEYS.stream().noneMatch(key -> has(rule, key))) {
                 faults.error(
@@ -228,11 +238,14 @@ public final class RulesFile {
         // limit, so that no file is deleted too early.
         long unusedForMillis = parseLimit(fields, "unusedFor", text -> parseMillis(text) + SweepRule.USE_GRACE_MILLIS);
         return new SweepRule(
-                "line " + fields.position().line() + ": " + scopeLabel + (pattern.matchesAll() ? "" : " " + pattern.text()),
+                "line " + fields.position().line() + ": " + scopeLabel
+                        + (pattern.matchesAll() ? "" : " " + pattern.text()),
                 scope,
                 pattern,
                 new SweepRule.Limits(
-                        has(fields, "unusedFor") ? unusedForMillis : parseLimit(fields, "olderThan", RulesFile::parseMillis),
+                        has(fields, "unusedFor")
+                                ? unusedForMillis
+                                : parseLimit(fields, "olderThan", RulesFile::parseMillis),
                         integer(fields, "maxFiles", SweepRule.NO_LIMIT),
                         parseLimit(fields, "maxSize", Amounts::toBytes),
                         integer(fields, "keepLast", 0),

@@ -86,7 +86,9 @@ public final class SweepDecision {
             hasRuleCutoffs = ruleStates.stream().noneMatch(RuleState::needsPass);
         } else if (diskCutoffFinder != null) {
             diskCutoffFinder.endPass(new CutoffFinder.Goal(
-                    Math.max(0, spaceToFree.files() - freedFiles), Math.max(0, spaceToFree.bytes() - freedBytes), Long.MAX_VALUE));
+                    Math.max(0, spaceToFree.files() - freedFiles),
+                    Math.max(0, spaceToFree.bytes() - freedBytes),
+                    Long.MAX_VALUE));
             freedFiles = 0;
             freedBytes = 0;
             diskCutoff = diskCutoffFinder.isDone() ? diskCutoffFinder.cutoff() : diskCutoff;
@@ -171,7 +173,8 @@ public final class SweepDecision {
         }
 
         boolean needsPass() {
-            return (keepLastFinder != null && !keepLastFinder.isDone()) || (limitFinder != null && !limitFinder.isDone());
+            return (keepLastFinder != null && !keepLastFinder.isDone())
+                    || (limitFinder != null && !limitFinder.isDone());
         }
 
         void count(long sortKey, long size) {

@@ -60,7 +60,12 @@ public record SweepTime(long wallNow, long trustedNow, long jumpedAt, long unset
      * clock was unset sorts by its age relative to {@link #unsetClockNow}.
      */
     long sortKey(long timestamp) {
-        return isFuture(timestamp) ? 0 : Math.clamp(timestamp < MIN_VALID_MILLIS ? timestamp + wallNow - unsetClockNow : timestamp, 0, MAX_SORT_KEY);
+        return isFuture(timestamp)
+                ? 0
+                : Math.clamp(
+                        timestamp < MIN_VALID_MILLIS ? timestamp + wallNow - unsetClockNow : timestamp,
+                        0,
+                        MAX_SORT_KEY);
     }
 
     /** Returns the reference time for a file with this timestamp. */

@@ -72,7 +72,8 @@ public final class SweepTimetable {
     private boolean hasPassed(LocalTime timeOfDay, Instant since, Instant now) {
         LocalDate today = LocalDate.ofInstant(now, zone);
         return IntStream.rangeClosed(-1, 0)
-                .mapToObj(day -> today.plusDays(day).atTime(timeOfDay).atZone(zone).toInstant())
+                .mapToObj(day ->
+                        today.plusDays(day).atTime(timeOfDay).atZone(zone).toInstant())
                 .anyMatch(time -> time.isAfter(since) && !time.isAfter(now));
     }
 }

@@ -105,7 +105,8 @@ public final class DiskWatch implements AutoCloseable {
     private synchronized void sample() {
         try {
             volumes()
-                    .forEach(volume -> trendsByFolders.computeIfAbsent(volume.folders(), folders -> new DiskTrend())
+                    .forEach(volume -> trendsByFolders
+                            .computeIfAbsent(volume.folders(), folders -> new DiskTrend())
                             .add(steadyClock.now(), volume.usage()));
         } catch (RuntimeException e) {
             log.warn("the disks of {} can't be looked at: {}", home, e.toString());

@@ -140,7 +140,8 @@ public final class FileEraser {
                                     HomePath.spellings(home, folder.isEmpty() ? instance : instance + "/" + folder)
                                             .stream())
                             .forEach(folder -> walk(
-                                    folder, entry -> filter.test(entry) && !now.isYounger(entry.modifiedAt(), minAgeMillis)));
+                                    folder,
+                                    entry -> filter.test(entry) && !now.isYounger(entry.modifiedAt(), minAgeMillis)));
                 }
             }
         }
@@ -205,7 +206,8 @@ public final class FileEraser {
         private final ErasureRun run;
         private final Deque<String> pendingRoots;
 
-        ErasingVisitor(String targetPath, Predicate<TreeWalker.Entry> filter, ErasureRun run, Deque<String> pendingRoots) {
+        ErasingVisitor(
+                String targetPath, Predicate<TreeWalker.Entry> filter, ErasureRun run, Deque<String> pendingRoots) {
             this.targetPath = targetPath;
             this.filter = filter;
             this.run = run;
@@ -221,7 +223,10 @@ public final class FileEraser {
             boolean isInOrAboveTarget = isInTarget(folder) || targetPath.startsWith(folder + "/");
             return isInOrAboveTarget && !RuleSet.isNeededByAion(folder)
                     ? new FolderContext(
-                            folder, keptFiles.protectsFolder(folder), keptFiles.protectedNamesIn(folder), run.inUseChecker.usageOf(folder))
+                            folder,
+                            keptFiles.protectsFolder(folder),
+                            keptFiles.protectedNamesIn(folder),
+                            run.inUseChecker.usageOf(folder))
                     : null;
         }
 
@@ -278,7 +283,8 @@ public final class FileEraser {
                 // this walk covers the real path, or the walk comes from erasePath, whose caller also passes each
                 // file's real path. The filter MATCH_ALL identifies a walk from erasePath.
                 boolean isErasedByCaller = filter == MATCH_ALL && (isAboveTarget || path.equals(targetPath));
-                if (realPath.startsWith(realRoot) && (isErasedByCaller || isInTarget(root + "/" + realRoot.relativize(realPath)))) {
+                if (realPath.startsWith(realRoot)
+                        && (isErasedByCaller || isInTarget(root + "/" + realRoot.relativize(realPath)))) {
                     return "";
                 }
                 if (!Files.isDirectory(realPath)) {

@@ -73,7 +73,9 @@ record InUseChecker(FilesInUse kanbanFiles, OpenFiles openFiles, DatabasePaths d
      */
     String useReason(FolderUsage folder, TreeWalker.Entry entry, boolean ignoreUnknownUse) {
         String name = entry.name();
-        String reason = folder.useReason().isEmpty() ? kanbanFiles.useReason(PathHash.child(folder.pathHash(), name)) : folder.useReason();
+        String reason = folder.useReason().isEmpty()
+                ? kanbanFiles.useReason(PathHash.child(folder.pathHash(), name))
+                : folder.useReason();
         if (reason.isEmpty() && databasePaths.protectsFile(folder.path(), name)) {
             reason = DATABASE_REASON;
         }

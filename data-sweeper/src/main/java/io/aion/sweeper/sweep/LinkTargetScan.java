@@ -11,8 +11,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class LinkTargetScan implements TreeWalker.Visitor<String> {
 
-    static final String FILE_FOUND_MESSAGE = "a file stays: it is behind a link, which AION does not follow; erase it there";
-    static final String UNREADABLE_MESSAGE = "a folder behind a link can't be looked into; erase there what is personal";
+    static final String FILE_FOUND_MESSAGE =
+            "a file stays: it is behind a link, which AION does not follow; erase it there";
+    static final String UNREADABLE_MESSAGE =
+            "a folder behind a link can't be looked into; erase there what is personal";
 
     /** Every ext4 disk has this folder. Only root can read it, and no microservice writes to it. */
     static final String LOST_AND_FOUND = "/lost+found";

@@ -20,7 +20,12 @@ public final class RetryReasons {
     public void add(String reason) {
         if (!reason.isEmpty()) {
             totalCount++;
-            countsByReason.merge(countsByReason.containsKey(reason) || countsByReason.size() < MAX_REASONS ? reason : OVERFLOW_REASON, 1L, Long::sum);
+            countsByReason.merge(
+                    countsByReason.containsKey(reason) || countsByReason.size() < MAX_REASONS
+                            ? reason
+                            : OVERFLOW_REASON,
+                    1L,
+                    Long::sum);
         }
     }
 

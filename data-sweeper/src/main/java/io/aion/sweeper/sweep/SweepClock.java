@@ -2,9 +2,9 @@ package io.aion.sweeper.sweep;
 
 import io.aion.spring.AtomicFile;
 import io.aion.sweeper.rules.SweepTime;
-import io.aion.time.TrustedTimeFiles;
-import io.aion.time.TrustedClock;
 import io.aion.time.SteadyClock;
+import io.aion.time.TrustedClock;
+import io.aion.time.TrustedTimeFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -66,13 +66,19 @@ final class SweepClock {
      */
     SweepClock(Path dataFolder, Clock clock, SteadyClock steadyClock) {
         this.unsetClockFile = new AtomicFile(TrustedTimeFiles.sweeperFile(dataFolder));
-        this.trustedTimeFile = new AtomicFile(TrustedTimeFiles.sweeperFile(dataFolder).resolveSibling("last"));
-        this.jumpDurationFile = new AtomicFile(TrustedTimeFiles.sweeperFile(dataFolder).resolveSibling("doubt"));
-        this.jumpSavedAtFile = new AtomicFile(TrustedTimeFiles.sweeperFile(dataFolder).resolveSibling("doubted"));
+        this.trustedTimeFile =
+                new AtomicFile(TrustedTimeFiles.sweeperFile(dataFolder).resolveSibling("last"));
+        this.jumpDurationFile =
+                new AtomicFile(TrustedTimeFiles.sweeperFile(dataFolder).resolveSibling("doubt"));
+        this.jumpSavedAtFile =
+                new AtomicFile(TrustedTimeFiles.sweeperFile(dataFolder).resolveSibling("doubted"));
         this.clock = clock;
         this.steadyClock = steadyClock;
-        Optional<TrustedClock.UntrustedJump> pendingJump = jumpSavedAtFile.lastModified().map(savedAt -> new TrustedClock.UntrustedJump(savedAt, storedJumpDuration()));
-        this.trustedTime = TrustedClock.forPlausibleDates(trustedTimeFile.lastModified().or(unsetClockFile::lastModified), pendingJump, steadyClock.now());
+        Optional<TrustedClock.UntrustedJump> pendingJump = jumpSavedAtFile
+                .lastModified()
+                .map(savedAt -> new TrustedClock.UntrustedJump(savedAt, storedJumpDuration()));
+        this.trustedTime = TrustedClock.forPlausibleDates(
+                trustedTimeFile.lastModified().or(unsetClockFile::lastModified), pendingJump, steadyClock.now());
         this.unsetClockTime = new TrustedClock(unsetClockFile.lastModified(), pendingJump, steadyClock.now());
         // Sample the clock now, because a time server may set it before the first sweep.
         now();

@@ -22,7 +22,10 @@ final class SweepHistory {
     SweepHistory(AtomicFile file) {
         this.file = file;
         try {
-            file.read().lines().limit(MAX_SWEEPS).forEach(line -> SweepResult.parseLine(line).ifPresent(sweeps::addLast));
+            file.read()
+                    .lines()
+                    .limit(MAX_SWEEPS)
+                    .forEach(line -> SweepResult.parseLine(line).ifPresent(sweeps::addLast));
         } catch (IOException e) {
             log.warn("the earlier sweeps can't be read: {}", e.toString());
         }

@@ -84,15 +84,20 @@ final class SweepPass implements TreeWalker.Visitor<SweepPass.FolderContext> {
         if (run.isCancelled().getAsBoolean() || isKept || (!hasDueRule && !isAnyDue(folderRules.subfolderRules()))) {
             return null;
         }
-        List<Integer> dueSubfolderRules =
-                folderRules.subfolderRules().stream().filter(run.isDue()::test).distinct().toList();
+        List<Integer> dueSubfolderRules = folderRules.subfolderRules().stream()
+                .filter(run.isDue()::test)
+                .distinct()
+                .toList();
         // If no rule is due for the files of an instance's folder, such as Data/camera_1, visit only the subfolders
         // that have a due rule. The path of an instance's folder has exactly one slash.
-        boolean canLimitSubfolders = !hasDueRule && folder.indexOf('/') > 0 && folder.indexOf('/') == folder.lastIndexOf('/');
-        return contextOf(folder, folderRules, false, canLimitSubfolders ? ruleSet.subfoldersFor(dueSubfolderRules) : List.of());
+        boolean canLimitSubfolders =
+                !hasDueRule && folder.indexOf('/') > 0 && folder.indexOf('/') == folder.lastIndexOf('/');
+        return contextOf(
+                folder, folderRules, false, canLimitSubfolders ? ruleSet.subfoldersFor(dueSubfolderRules) : List.of());
     }
 
-    private FolderContext contextOf(String folder, FolderRules folderRules, boolean isKept, List<String> subfoldersToVisit) {
+    private FolderContext contextOf(
+            String folder, FolderRules folderRules, boolean isKept, List<String> subfoldersToVisit) {
         boolean isBehindLink = links.covers(folder) && !RuleSet.isKanbanFolder(folder);
         return new FolderContext(
                 folder,
@@ -138,7 +143,8 @@ final class SweepPass implements TreeWalker.Visitor<SweepPass.FolderContext> {
         boolean isKept = folder.isKept()
                 || (!folder.keptNames().isEmpty() && folder.keptNames().contains(UnicodeNames.composed(entry.name())));
         boolean ruleApplies = rule != SweepTally.NO_RULE && !isKept && entry.isRegular() && appliesIn(rule, folder);
-        String useReason = ruleApplies ? run.inUseChecker().useReason(folder.usage(), entry, ruleSet.outlivesKanban(rule)) : "";
+        String useReason =
+                ruleApplies ? run.inUseChecker().useReason(folder.usage(), entry, ruleSet.outlivesKanban(rule)) : "";
         if (purpose == Purpose.LOOK) {
             if (ruleApplies && useReason.isEmpty()) {
                 decision.count(rule, builtIn, ageStart(folder, rule, entry), entry.bytes());
@@ -146,8 +152,9 @@ final class SweepPass implements TreeWalker.Visitor<SweepPass.FolderContext> {
             return false;
         }
         // A user's protection comes first, then a current use, and then the rules.
-        FileVerdict verdict =
-                isKept ? FileVerdict.KEPT : useReason.isEmpty() ? verdict(folder, rule, builtIn, entry) : FileVerdict.USED;
+        FileVerdict verdict = isKept
+                ? FileVerdict.KEPT
+                : useReason.isEmpty() ? verdict(folder, rule, builtIn, entry) : FileVerdict.USED;
         // If the file is deleted only because the disk is full, and its own rule does not allow that, the built-in rule
         // made the decision.
         int decidingRule = verdict == FileVerdict.FULL && !rules.get(rule).freesSpace() ? builtIn : rule;
@@ -156,7 +163,9 @@ final class SweepPass implements TreeWalker.Visitor<SweepPass.FolderContext> {
             return false;
         }
         tally.countVerdict(verdict);
-        return verdict.isDeletion() && !rules.get(decidingRule).dryRun() && !run.isCancelled().getAsBoolean();
+        return verdict.isDeletion()
+                && !rules.get(decidingRule).dryRun()
+                && !run.isCancelled().getAsBoolean();
     }
 
     /**
@@ -234,7 +243,9 @@ final class SweepPass implements TreeWalker.Visitor<SweepPass.FolderContext> {
      */
     private long ageStart(FolderContext folder, int rule, TreeWalker.Entry entry) {
         return rules.get(rule).limits().countsFromLastUse()
-                ? Math.max(entry.writtenAt(), run.inUseChecker().lastUse(folder.usage(), entry) - SweepRule.USE_GRACE_MILLIS)
+                ? Math.max(
+                        entry.writtenAt(),
+                        run.inUseChecker().lastUse(folder.usage(), entry) - SweepRule.USE_GRACE_MILLIS)
                 : entry.writtenAt();
     }
 

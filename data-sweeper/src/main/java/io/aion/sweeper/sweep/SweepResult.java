@@ -16,7 +16,8 @@ import java.util.Optional;
  * @param failed number of files and folders that could not be deleted or read
  * @param troubles some of these failures, with the reasons
  */
-public record SweepResult(Instant at, Cause cause, long files, long bytes, long millis, long failed, List<String> troubles) {
+public record SweepResult(
+        Instant at, Cause cause, long files, long bytes, long millis, long failed, List<String> troubles) {
 
     /** The trigger of a sweep. */
     public enum Cause {

@@ -13,4 +13,9 @@ import java.time.Duration;
  * @param payloadMinAge age after which no kanban needs a payload file
  */
 public record SweepSettings(
-        double fullPercent, double targetPercent, Duration checkInterval, Duration fullDiskPause, Duration minAge, Duration payloadMinAge) {}
+        double fullPercent,
+        double targetPercent,
+        Duration checkInterval,
+        Duration fullDiskPause,
+        Duration minAge,
+        Duration payloadMinAge) {}

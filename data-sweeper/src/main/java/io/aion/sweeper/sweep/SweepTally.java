@@ -61,11 +61,22 @@ final class SweepTally {
      * @param matchingRule the first rule that matches the file
      * @param decidingRule the rule that gave the verdict
      */
-    void addToPlan(int matchingRule, int decidingRule, FileVerdict verdict, String useReason, long size, String folder, String name) {
+    void addToPlan(
+            int matchingRule,
+            int decidingRule,
+            FileVerdict verdict,
+            String useReason,
+            long size,
+            String folder,
+            String name) {
         matchedRules.add(matchingRule);
         // Beyond the limit, a new reason is dropped, and the line shows the verdict's general reason.
-        String shownReason = useReasons.contains(useReason) || (useReasons.size() < MAX_USE_REASONS && useReasons.add(useReason)) ? useReason : "";
-        LineTotals totals = totalsByLine.computeIfAbsent(new LineKey(decidingRule, verdict, shownReason), key -> new LineTotals());
+        String shownReason =
+                useReasons.contains(useReason) || (useReasons.size() < MAX_USE_REASONS && useReasons.add(useReason))
+                        ? useReason
+                        : "";
+        LineTotals totals =
+                totalsByLine.computeIfAbsent(new LineKey(decidingRule, verdict, shownReason), key -> new LineTotals());
         totals.files++;
         totals.bytes += size;
         if (totals.examplePath.isEmpty()) {

@@ -117,14 +117,18 @@ public final class Sweeper implements AutoCloseable {
         long intervalMillis = settings.checkInterval().toMillis();
         executor.scheduleWithFixedDelay(this::check, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
         executor.scheduleWithFixedDelay(
-                this::quickCheck, intervalMillis / QUICK_CHECKS_PER_CHECK, intervalMillis / QUICK_CHECKS_PER_CHECK, TimeUnit.MILLISECONDS);
+                this::quickCheck,
+                intervalMillis / QUICK_CHECKS_PER_CHECK,
+                intervalMillis / QUICK_CHECKS_PER_CHECK,
+                TimeUnit.MILLISECONDS);
     }
 
     /** Runs a sweep with all rules now. */
     public Future<SweepResult> sweep() {
         return executor.submit(() -> {
             rulesSource.reload();
-            SweepResult result = runSweep(SweepResult.Cause.asked, currentRuleSet(), rule -> true, scanVolumes(), sweepClock.now());
+            SweepResult result =
+                    runSweep(SweepResult.Cause.asked, currentRuleSet(), rule -> true, scanVolumes(), sweepClock.now());
             rulesSource.save();
             return result;
         });
@@ -142,8 +146,14 @@ public final class Sweeper implements AutoCloseable {
             rulesSource.reload();
             RuleSet ruleSet = RuleSet.forEmptyingFolder(
                     folder, recursive, excluded, rulesSource.rules(), settings.payloadMinAge(), settings.minAge());
-            List<Volume> volumes = scanVolumes().stream().map(Volume::withoutSpaceToFree).toList();
-            return runSweep(SweepResult.Cause.asked, ruleSet, rule -> rule < ruleSet.userRuleCount(), volumes, sweepClock.now());
+            List<Volume> volumes =
+                    scanVolumes().stream().map(Volume::withoutSpaceToFree).toList();
+            return runSweep(
+                    SweepResult.Cause.asked,
+                    ruleSet,
+                    rule -> rule < ruleSet.userRuleCount(),
+                    volumes,
+                    sweepClock.now());
         });
     }
 
@@ -230,18 +240,26 @@ public final class Sweeper implements AutoCloseable {
     }
 
     private void sweepDueRules(RuleSet ruleSet, List<Volume> volumes, SweepTime now) {
-        Set<Integer> dueRules = timetable.dueRules(ruleSet.rules().subList(0, ruleSet.userRuleCount()), clock.instant(), steadyClock.now());
+        Set<Integer> dueRules = timetable.dueRules(
+                ruleSet.rules().subList(0, ruleSet.userRuleCount()), clock.instant(), steadyClock.now());
         if (!dueRules.isEmpty()) {
-            List<Volume> withoutSpaceToFree = volumes.stream().map(Volume::withoutSpaceToFree).toList();
+            List<Volume> withoutSpaceToFree =
+                    volumes.stream().map(Volume::withoutSpaceToFree).toList();
             runSweep(SweepResult.Cause.rule, ruleSet, dueRules::contains, withoutSpaceToFree, now);
         }
     }
 
-    private SweepResult runSweep(SweepResult.Cause cause, RuleSet ruleSet, IntPredicate isDue, List<Volume> volumes, SweepTime now) {
+    private SweepResult runSweep(
+            SweepResult.Cause cause, RuleSet ruleSet, IntPredicate isDue, List<Volume> volumes, SweepTime now) {
         Instant monotonicStart = steadyClock.now();
         Instant startedAt = clock.instant();
         // A sweep of a full disk passes 0 as fullSpeedPercent, so it is never throttled.
-        SweepTally tally = newRun(ruleSet, isDue, now, readDatabasePaths(ruleSet, isDue), cause == SweepResult.Cause.full ? 0 : settings.fullPercent())
+        SweepTally tally = newRun(
+                        ruleSet,
+                        isDue,
+                        now,
+                        readDatabasePaths(ruleSet, isDue),
+                        cause == SweepResult.Cause.full ? 0 : settings.fullPercent())
                 .run(SweepPass.Purpose.DELETE, volumes);
         timetable.markRun(
                 IntStream.range(0, ruleSet.userRuleCount())
@@ -253,7 +271,14 @@ public final class Sweeper implements AutoCloseable {
         deletedFiles.addAndGet(tally.deletedFiles());
         deletedBytes.addAndGet(tally.deletedBytes());
         long millis = Duration.between(monotonicStart, steadyClock.now()).toMillis();
-        SweepResult result = new SweepResult(startedAt, cause, tally.deletedFiles(), tally.deletedBytes(), millis, tally.failureCount(), tally.failureMessages());
+        SweepResult result = new SweepResult(
+                startedAt,
+                cause,
+                tally.deletedFiles(),
+                tally.deletedBytes(),
+                millis,
+                tally.failureCount(),
+                tally.failureMessages());
         report(result);
         return result;
     }
@@ -265,16 +290,25 @@ public final class Sweeper implements AutoCloseable {
         if (result.files() > 0) {
             log.info("deleted {} files with {} bytes in {} ms", result.files(), result.bytes(), result.millis());
         }
-        String firstFailure = result.troubles().isEmpty() ? "" : result.troubles().getFirst();
+        String firstFailure =
+                result.troubles().isEmpty() ? "" : result.troubles().getFirst();
         if (!firstFailure.isEmpty() && !firstFailure.equals(lastFailure)) {
             log.warn("{} files or folders could not be swept: {}", result.failed(), firstFailure);
         }
         lastFailure = firstFailure;
     }
 
-    private SweepRun newRun(RuleSet ruleSet, IntPredicate isDue, SweepTime now, DatabasePaths databasePaths, double fullSpeedPercent) {
+    private SweepRun newRun(
+            RuleSet ruleSet, IntPredicate isDue, SweepTime now, DatabasePaths databasePaths, double fullSpeedPercent) {
         return new SweepRun(
-                home, ruleSet, isDue, now, keptFiles, new InUseChecker(filesInUse, new OpenFiles(), databasePaths), () -> closed, fullSpeedPercent);
+                home,
+                ruleSet,
+                isDue,
+                now,
+                keptFiles,
+                new InUseChecker(filesInUse, new OpenFiles(), databasePaths),
+                () -> closed,
+                fullSpeedPercent);
     }
 
     /**
@@ -283,7 +317,11 @@ public final class Sweeper implements AutoCloseable {
      */
     private DatabasePaths readDatabasePaths(RuleSet ruleSet, IntPredicate isDue) {
         boolean isUserRuleDue = IntStream.range(0, ruleSet.userRuleCount()).anyMatch(isDue);
-        return rulesSource.database().filter(database -> isUserRuleDue).map(tableReader::read).orElse(DatabasePaths.EMPTY);
+        return rulesSource
+                .database()
+                .filter(database -> isUserRuleDue)
+                .map(tableReader::read)
+                .orElse(DatabasePaths.EMPTY);
     }
 
     private synchronized SweepPlan buildPlan() {
@@ -292,7 +330,8 @@ public final class Sweeper implements AutoCloseable {
         SweepTime now = sweepClock.now();
         List<Volume> volumes = scanVolumes();
         DatabasePaths databasePaths = readDatabasePaths(ruleSet, rule -> true);
-        SweepTally tally = newRun(ruleSet, rule -> true, now, databasePaths, settings.fullPercent()).run(SweepPass.Purpose.PLAN, volumes);
+        SweepTally tally = newRun(ruleSet, rule -> true, now, databasePaths, settings.fullPercent())
+                .run(SweepPass.Purpose.PLAN, volumes);
         return new SweepPlan(
                 volumes.stream().map(Volume::toFullness).toList(),
                 tally.planLines(ruleSet.rules().stream().map(SweepRule::name).toList(), ruleSet.userRuleCount()),

@@ -2,10 +2,10 @@ package io.aion.sweeper.sweep;
 
 import io.aion.sweeper.files.DiskMeter;
 import io.aion.sweeper.files.LinkedFolders;
+import io.aion.sweeper.rules.DiskUsage;
 import io.aion.sweeper.rules.RuleScope;
 import io.aion.sweeper.rules.RuleSet;
 import io.aion.sweeper.rules.SpaceToFree;
-import io.aion.sweeper.rules.DiskUsage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,15 +67,18 @@ record Volume(List<String> folders, DiskUsage usage, SpaceToFree spaceToFree, Li
      */
     static double quickUsedPercent(Path home) {
         return ROOTS.stream()
-                .mapToDouble(
-                        folder -> new DiskMeter(home.resolve(folder)).usageWithoutInodes().usedBytesPercent())
+                .mapToDouble(folder ->
+                        new DiskMeter(home.resolve(folder)).usageWithoutInodes().usedBytesPercent())
                 .max()
                 .orElse(0);
     }
 
     /** Returns the highest percentage of used bytes or inodes among the disks. */
     static double maxUsedPercent(List<Volume> volumes) {
-        return volumes.stream().mapToDouble(volume -> volume.usage().maxUsedPercent()).max().orElse(0);
+        return volumes.stream()
+                .mapToDouble(volume -> volume.usage().maxUsedPercent())
+                .max()
+                .orElse(0);
     }
 
     /** Returns a copy that requires no space to be freed. */
@@ -84,7 +87,11 @@ record Volume(List<String> folders, DiskUsage usage, SpaceToFree spaceToFree, Li
     }
 
     SweepPlan.DiskUsage toFullness() {
-        return new SweepPlan.DiskUsage(folders, roundToTenth(usage.usedBytesPercent()), roundToTenth(usage.usedInodesPercent()), usage.freeBytes());
+        return new SweepPlan.DiskUsage(
+                folders,
+                roundToTenth(usage.usedBytesPercent()),
+                roundToTenth(usage.usedInodesPercent()),
+                usage.freeBytes());
     }
 
     private static double roundToTenth(double percent) {

@@ -94,7 +94,9 @@ public record FileReferences(List<Path> dataFolders, Map<String, Path> linkTarge
                 if (path.getName(i).toString().equals(RuleScope.DATA)) {
                     boolean isLastSegment = i + 1 == path.getNameCount();
                     return Optional.of(underData(
-                            isLastSegment ? "" : path.subpath(i + 1, path.getNameCount()).toString()));
+                            isLastSegment
+                                    ? ""
+                                    : path.subpath(i + 1, path.getNameCount()).toString()));
                 }
             }
         } catch (InvalidPathException e) {

@@ -90,7 +90,9 @@ public final class LastUses {
      *     wrong
      */
     public static long remainingGraceMillis(long writtenAt, long now, long uptimeMillis) {
-        return uptimeMillis < CLOCK_SYNC_UPTIME_MILLIS ? 0 : Math.clamp(writtenAt - now + GRACE_MILLIS, 0, GRACE_MILLIS);
+        return uptimeMillis < CLOCK_SYNC_UPTIME_MILLIS
+                ? 0
+                : Math.clamp(writtenAt - now + GRACE_MILLIS, 0, GRACE_MILLIS);
     }
 
     /**

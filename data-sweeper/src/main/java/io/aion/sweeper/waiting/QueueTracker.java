@@ -88,7 +88,8 @@ public final class QueueTracker {
      * @param isTracked selects the queues whose watermark is needed
      * @param isConfirmedEmpty confirms that a queue with a count of 0 is really empty
      */
-    public void update(long now, Map<String, QueueCount> counts, Predicate<String> isTracked, Predicate<String> isConfirmedEmpty) {
+    public void update(
+            long now, Map<String, QueueCount> counts, Predicate<String> isTracked, Predicate<String> isConfirmedEmpty) {
         countParked(now, counts, isConfirmedEmpty);
         // The service broker moves kanban out of queues that services.yml no longer defines.
         if (counts.entrySet().stream()
@@ -116,7 +117,10 @@ public final class QueueTracker {
                 QueueCount total = secondQueueCount == null ? count : count.plus(secondQueueCount);
                 watermarks
                         .computeIfAbsent(name, _ -> new QueueWatermark(margins))
-                        .update(now, total, total.depth() == 0 && (!counts.containsKey(name) || isConfirmedEmpty.test(name)));
+                        .update(
+                                now,
+                                total,
+                                total.depth() == 0 && (!counts.containsKey(name) || isConfirmedEmpty.test(name)));
             }
         }
     }
@@ -169,7 +173,8 @@ public final class QueueTracker {
             QueueCount count = counts.getOrDefault(name, QueueCount.EMPTY);
             depth += count.depth();
             departed += count.departedCount();
-            areAllEmpty = areAllEmpty && count.depth() == 0 && (!counts.containsKey(name) || isConfirmedEmpty.test(name));
+            areAllEmpty =
+                    areAllEmpty && count.depth() == 0 && (!counts.containsKey(name) || isConfirmedEmpty.test(name));
         }
         if (!areAllEmpty && depth == 0) {
             depth = 1; // A kanban arrived after RabbitMQ's last count.
@@ -177,7 +182,10 @@ public final class QueueTracker {
         boolean isFirstSample = parkedCounts.depth() < 0;
         // The depth plus the departures is the total of all arrivals, so a rise means a newly parked kanban. If the
         // departures fall, the counter was reset, and the arrivals are unknown.
-        if (isFirstSample ? depth > 0 : depth + departed > parkedCounts.depth() + parkedCounts.departedCount() || departed < parkedCounts.departedCount()) {
+        if (isFirstSample
+                ? depth > 0
+                : depth + departed > parkedCounts.depth() + parkedCounts.departedCount()
+                        || departed < parkedCounts.departedCount()) {
             markMaybeParked(now);
         }
         if (areAllEmpty) {

@@ -5,8 +5,8 @@ import io.aion.routes.Destination;
 import io.aion.routes.InstanceRoutes;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
-import io.aion.topology.OutputRoutingKey;
 import io.aion.topology.Names;
+import io.aion.topology.OutputRoutingKey;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -94,7 +94,8 @@ public final class TargetQueues {
         if (result.isEmpty()) {
             // If the `nextService` entry has no targets, RabbitMQ falls back to the default entry, and then to the
             // queue `unrouted`.
-            routes.destinations(service, Kanban.DEFAULT_KEY, key.number()).forEach(target -> result.add(target.queue()));
+            routes.destinations(service, Kanban.DEFAULT_KEY, key.number())
+                    .forEach(target -> result.add(target.queue()));
             result.add(Names.UNROUTED);
         }
         return Optional.of(result);

@@ -199,7 +199,9 @@ public final class WaitingKanbanIndex {
      */
     private boolean updateAndRetain(int i, long now, long minWatermark) {
         Integer handledQueue = handledQueueById.isEmpty() ? null : handledQueueById.get(idHashes[i]);
-        if (handledQueue != null && pathHashes[i] != ANY_PATH && (queueIds[i] == handledQueue || queueIds[i] == QueueTracker.ONE_UNKNOWN_QUEUE)) {
+        if (handledQueue != null
+                && pathHashes[i] != ANY_PATH
+                && (queueIds[i] == handledQueue || queueIds[i] == QueueTracker.ONE_UNKNOWN_QUEUE)) {
             // Restart the wait: the kanban is redelivered if the consumer dies before acknowledging.
             restartWait(i, handledQueue, HANDLED, now);
         }

@@ -20,6 +20,7 @@ final class ClockJumpDetector {
     private final LongSupplier uptimeClock;
     /** The expected difference between the wall clock and the monotonic clock. */
     private long wallClockOffset;
+
     private long windowStart;
     /** The uptime minus the monotonic time. It grows while the system is suspended. */
     private long suspendedMillis;

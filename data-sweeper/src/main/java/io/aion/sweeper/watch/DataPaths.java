@@ -55,8 +55,8 @@ public final class DataPaths {
         } catch (IOException e) {
             log.trace("{} is not there yet", data);
         }
-        references =
-                new FileReferences(List.copyOf(dataFolders), LinkedFolders.scan(home).targets());
+        references = new FileReferences(
+                List.copyOf(dataFolders), LinkedFolders.scan(home).targets());
     }
 
     /** Returns AION's home folder. */
@@ -85,7 +85,9 @@ public final class DataPaths {
         Set<String> result = new LinkedHashSet<>(listedPaths);
         for (String path : listedPaths) {
             try {
-                currentReferences.toDataPath(home.resolve(path).toRealPath().toString()).ifPresent(result::add);
+                currentReferences
+                        .toDataPath(home.resolve(path).toRealPath().toString())
+                        .ifPresent(result::add);
             } catch (IOException e) {
                 // The file does not exist, so there is no link to resolve.
             }

@@ -97,7 +97,9 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
         // A file dated in the future was written before the clock was set back, so it may be older than the unseen
         // kanban.
         boolean isInFuture = writtenAt > clock.millis() + KanbanLogWatch.CAUGHT_UP_TTL_MILLIS;
-        return state.unseenBefore().filter(date -> writtenAt <= date || isInFuture).isPresent()
+        return state.unseenBefore()
+                        .filter(date -> writtenAt <= date || isInFuture)
+                        .isPresent()
                 ? "a kanban that AION has not seen may need it"
                 : "";
     }
@@ -135,7 +137,8 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
             servicesView.reload();
             logWatch.pollEndOffset();
             drainWatch.poll();
-            if (QueuedKanbanState.monotonicMillis() - savedAt >= settings.checkpointInterval().toMillis()) {
+            if (QueuedKanbanState.monotonicMillis() - savedAt
+                    >= settings.checkpointInterval().toMillis()) {
                 saveCheckpoint();
             }
         } catch (InterruptedException e) {

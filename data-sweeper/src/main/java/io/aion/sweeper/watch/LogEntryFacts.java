@@ -4,8 +4,8 @@ import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.Trail;
 import io.aion.log.LogEntry;
-import io.aion.topology.OutputRoutingKey;
 import io.aion.topology.Names;
+import io.aion.topology.OutputRoutingKey;
 import io.aion.topology.TracedRoute;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +47,8 @@ record LogEntryFacts(String inputQueue, List<String> handledIds, LoggedRoute rou
             // A microservice with `traced: yes` has named the target queue itself. Queues of other virtual hosts can't
             // be tracked.
             boolean isLocal = traced.get().virtualHost().isEmpty();
-            LoggedRoute route = isLocal ? new LoggedRoute.NamedQueue(traced.get().target()) : new LoggedRoute.NoQueue();
+            LoggedRoute route =
+                    isLocal ? new LoggedRoute.NamedQueue(traced.get().target()) : new LoggedRoute.NoQueue();
             return new LogEntryFacts(
                     Names.beforeQueue(traced.get().service(), traced.get().number()),
                     trail.parents(),
@@ -57,7 +58,8 @@ record LogEntryFacts(String inputQueue, List<String> handledIds, LoggedRoute rou
         Optional<OutputRoutingKey> key = OutputRoutingKey.parse(entry.routingKey());
         // Local microservices publish to their exchange after.<service>. Other entries don't show their route.
         if (!entry.exchange().startsWith(Names.AFTER_PREFIX) || key.isEmpty()) {
-            return new LogEntryFacts("", List.of(), new LoggedRoute.UnknownQueue(), folderName(trail.service(), trail.number()));
+            return new LogEntryFacts(
+                    "", List.of(), new LoggedRoute.UnknownQueue(), folderName(trail.service(), trail.number()));
         }
         String service = Names.unescape(entry.exchange().substring(Names.AFTER_PREFIX.length()));
         String inputQueue = Names.beforeQueue(service, key.get().number());
@@ -68,7 +70,8 @@ record LogEntryFacts(String inputQueue, List<String> handledIds, LoggedRoute rou
         if (Names.isReceiptKey(entry.routingKey())) {
             return new LogEntryFacts(inputQueue, handledIdsInReceipt(entry), new LoggedRoute.NoQueue(), instanceFolder);
         }
-        return new LogEntryFacts(inputQueue, trail.parents(), new LoggedRoute.ByServicesFile(service, key.get()), instanceFolder);
+        return new LogEntryFacts(
+                inputQueue, trail.parents(), new LoggedRoute.ByServicesFile(service, key.get()), instanceFolder);
     }
 
     private static String folderName(String service, int number) {

@@ -108,7 +108,9 @@ final class QueueDrainWatch {
                 if (currentChannel == null) {
                     return Set.of();
                 }
-                if (depths.read(currentChannel, name).filter(depth -> depth.ready() == 0).isPresent()) {
+                if (depths.read(currentChannel, name)
+                        .filter(depth -> depth.ready() == 0)
+                        .isPresent()) {
                     empty.add(name);
                 }
             }

@@ -47,7 +47,8 @@ final class QueuedKanbanState {
         targets = new TargetQueues(settings.routeChangeGrace().toMillis());
         queues = new QueueTracker(settings.margins(), targets);
         index = new WaitingKanbanIndex(queues, pathHash -> lastUses.recordUse(pathHash, clock.millis()));
-        jumpDetector = new ClockJumpDetector(clock::millis, QueuedKanbanState::monotonicMillis, ClockJumpDetector::readUptime);
+        jumpDetector =
+                new ClockJumpDetector(clock::millis, QueuedKanbanState::monotonicMillis, ClockJumpDetector::readUptime);
     }
 
     /** Returns the monotonic time in milliseconds. */
@@ -158,7 +159,8 @@ final class QueuedKanbanState {
     }
 
     /** Processes RabbitMQ's statistics, see {@link QueueTracker#update}. */
-    synchronized void onCounts(Map<String, QueueCount> counts, Predicate<String> isTracked, Predicate<String> isConfirmedEmpty) {
+    synchronized void onCounts(
+            Map<String, QueueCount> counts, Predicate<String> isTracked, Predicate<String> isConfirmedEmpty) {
         queues.update(monotonicMillis(), counts, isTracked, isConfirmedEmpty);
         index.prune(monotonicMillis());
     }

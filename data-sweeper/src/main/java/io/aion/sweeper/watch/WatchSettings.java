@@ -14,7 +14,8 @@ import java.time.Duration;
  * @param routeChangeGrace how long old routes may still apply after a change of {@code services.yml}
  * @param checkpointInterval interval between saves of the tracked state to disk
  */
-public record WatchSettings(Duration pollInterval, SafetyMargins margins, Duration routeChangeGrace, Duration checkpointInterval) {
+public record WatchSettings(
+        Duration pollInterval, SafetyMargins margins, Duration routeChangeGrace, Duration checkpointInterval) {
 
     /**
      * The defaults. RabbitMQ counts its queues every 5 s and reports within 10 s, so a lag of 30 s allows for a busy

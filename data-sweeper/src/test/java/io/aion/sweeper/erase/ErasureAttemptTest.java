@@ -117,8 +117,8 @@ class ErasureAttemptTest {
         Files.createDirectories(home.resolve("Data/door_1"));
         Files.createSymbolicLink(home.resolve("Data/door_1/usb"), usb);
         Item linked = new Item("linked", "f", "door", "default", "", "door_1/usb", List.of("picture"), List.of());
-        HttpServer server = keepers(
-                new LogCalls.SearchResponse(List.of(kanban("free"), kanban("needed"), outside, linked), "", false, BEGIN));
+        HttpServer server = keepers(new LogCalls.SearchResponse(
+                List.of(kanban("free"), kanban("needed"), outside, linked), "", false, BEGIN));
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         try (TestVirtualHost host = TestBroker.get().newVirtualHost();
                 Connection connection = host.connect();

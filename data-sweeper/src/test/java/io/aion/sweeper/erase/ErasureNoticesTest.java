@@ -64,7 +64,8 @@ class ErasureNoticesTest {
             channel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", "quorum"));
             devices.send("far", told);
             devices.send("gone", told);
-            assertThat(devices.devicesWithPendingNotices(List.of("far", "gone"))).containsExactly("far", "gone");
+            assertThat(devices.devicesWithPendingNotices(List.of("far", "gone")))
+                    .containsExactly("far", "gone");
             GetResponse sent = channel.basicGet(queue, true);
             assertThat(sent.getProps().getAppId()).isEqualTo(Names.ERASURES_QUEUE);
             assertThat(devices.devicesWithPendingNotices(List.of("far"))).isEmpty();

@@ -3,12 +3,12 @@ package io.aion.sweeper.erase;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.messaging.state.StateJournal;
 import io.aion.messaging.state.JournalRecord;
+import io.aion.messaging.state.StateJournal;
 import io.aion.messaging.state.StoredState;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.spring.erase.Person;
 import io.aion.spring.erase.ServiceTimeRange;
-import io.aion.spring.erase.ErasureCriteria;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -67,7 +67,10 @@ class HandlerJournalsTest {
         Path other = journal("other_1", COUNTED + SENT);
         Instant now = Instant.now();
         new HandlerJournals(data)
-                .erase(new ErasureCriteria(null, new ServiceTimeRange("door", Instant.EPOCH, now), now, List.of(), false), remains::add);
+                .erase(
+                        new ErasureCriteria(
+                                null, new ServiceTimeRange("door", Instant.EPOCH, now), now, List.of(), false),
+                        remains::add);
         assertThat(Files.readString(door)).doesNotContain("4711");
         assertThat(Files.readString(other)).contains("4711");
         assertThat(remains).singleElement().asString().contains("door_1");
@@ -90,7 +93,8 @@ class HandlerJournalsTest {
 
     private void erasePerson(boolean dryRun) {
         Person person = Person.of("00ff", "P-4711", List.of("who"));
-        new HandlerJournals(data).erase(new ErasureCriteria(person, null, Instant.now(), List.of(), dryRun), remains::add);
+        new HandlerJournals(data)
+                .erase(new ErasureCriteria(person, null, Instant.now(), List.of(), dryRun), remains::add);
     }
 
     private StoredState open(String instance) {

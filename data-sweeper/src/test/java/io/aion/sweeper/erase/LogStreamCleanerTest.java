@@ -47,7 +47,8 @@ class LogStreamCleanerTest {
                     Names.LOG_STREAM,
                     TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE),
                     "{\"metadata\":{\"person\":\"4711\"}}".getBytes(StandardCharsets.UTF_8));
-            await().atMost(Duration.ofSeconds(30)).until(() -> copies.oldestSendTime().isPresent());
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> copies.oldestSendTime().isPresent());
             Instant asked = clock.instant();
             assertThat(copies.oldestSendTime().orElseThrow()).isBefore(asked);
             await().atMost(Duration.ofSeconds(60))

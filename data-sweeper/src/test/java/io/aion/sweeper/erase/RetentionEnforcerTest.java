@@ -166,8 +166,11 @@ class RetentionEnforcerTest {
                         "unsaid_1/g",
                         "unsure_1/f");
         RetentionStatus camera = terms.statuses().getFirst();
-        assertThat(terms.statuses()).extracting(RetentionStatus::service).containsExactly("camera", "door", "unsaid", "unsure");
-        assertThat(terms.statuses().getLast().waits()).anyMatch(reason -> reason.startsWith("all files of unsure stay"));
+        assertThat(terms.statuses())
+                .extracting(RetentionStatus::service)
+                .containsExactly("camera", "door", "unsaid", "unsure");
+        assertThat(terms.statuses().getLast().waits())
+                .anyMatch(reason -> reason.startsWith("all files of unsure stay"));
         assertThat(camera.gone().files()).isEqualTo(2);
         assertThat(camera.waits())
                 .containsExactlyInAnyOrder(

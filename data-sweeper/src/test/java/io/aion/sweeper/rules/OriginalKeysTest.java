@@ -61,7 +61,8 @@ class OriginalKeysTest {
         assertThat(rule(set, "Data/front-camera_1", "the-last.csv")).endsWith("keeps");
         assertThat(rule(set, "Data/x_1", "front-camera-7.jpg")).endsWith("keeps");
         assertThat(rule(set, "Data/lidar_2", "a.csv")).endsWith("keeps");
-        assertThat(set.rules().get(set.userRuleCount() - 1).schedule()).isEqualTo(new SweepSchedule.Daily(LocalTime.of(2, 30)));
+        assertThat(set.rules().get(set.userRuleCount() - 1).schedule())
+                .isEqualTo(new SweepSchedule.Daily(LocalTime.of(2, 30)));
     }
 
     @Test

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.aion.sweeper.rules.SweepTime;
-import io.aion.time.TrustedTimeFiles;
-import io.aion.time.TrustedClock;
 import io.aion.time.SteadyClock;
+import io.aion.time.TrustedClock;
+import io.aion.time.TrustedTimeFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,7 +122,8 @@ class ClockTest {
         assertThat(calendar.now().isOlder(written, week)).isFalse();
         assertThat(calendar.now().isOlder(lastYear, week)).isTrue();
         calendar.save(calendar.now());
-        assertThat(TrustedTimeFiles.trustedTime(data, Files.createDirectories(data.resolve("camera_1/payload")), clock.instant()))
+        assertThat(TrustedTimeFiles.trustedTime(
+                        data, Files.createDirectories(data.resolve("camera_1/payload")), clock.instant()))
                 .as("what clients read")
                 .isBefore(TrustedClock.EARLIEST_PLAUSIBLE);
         SweepClock restarted = new SweepClock(data, clock, new SteadyClock(clock, nanos::get));

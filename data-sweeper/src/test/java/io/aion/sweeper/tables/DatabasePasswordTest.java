@@ -80,8 +80,9 @@ class DatabasePasswordTest {
             DatabaseSettings database = RulesFile.parse(file.getBytes(US_ASCII), Duration.ZERO)
                     .database()
                     .orElseThrow();
-            String trouble =
-                    new IgnoreTableReader(home, new DataPaths(home)).read(database).error();
+            String trouble = new IgnoreTableReader(home, new DataPaths(home))
+                    .read(database)
+                    .error();
             return new Outcome(learned.get(), trouble);
         }
     }

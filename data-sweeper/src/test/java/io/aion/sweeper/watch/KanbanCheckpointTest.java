@@ -3,9 +3,9 @@ package io.aion.sweeper.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.log.LogPosition;
-import io.aion.sweeper.waiting.SafetyMargins;
 import io.aion.sweeper.waiting.LastUses;
 import io.aion.sweeper.waiting.QueueTracker;
+import io.aion.sweeper.waiting.SafetyMargins;
 import io.aion.sweeper.waiting.TargetQueues;
 import io.aion.sweeper.waiting.WaitingKanbanIndex;
 import java.io.ByteArrayOutputStream;

@@ -22,8 +22,8 @@ import io.aion.messaging.handling.KanbanReceiver;
 import io.aion.messaging.message.LogBatch;
 import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.sending.KanbanSender;
-import io.aion.sweeper.waiting.SafetyMargins;
 import io.aion.sweeper.waiting.PathHash;
+import io.aion.sweeper.waiting.SafetyMargins;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestBroker;
 import io.aion.testing.TestVirtualHost;
@@ -139,10 +139,16 @@ abstract class WatchScene {
                         Kanban.empty().withFiles("", List.of(home.resolve(file).toString())),
                         Kanban.empty())
                 .map(kanban -> new LogBatch.KanbanCopy(
-                        service + ".1", Trail.first(KanbanId.newFlowId(CLOCK), "camera", 1, 0), KanbanCodec.toJson(kanban)))
+                        service + ".1",
+                        Trail.first(KanbanId.newFlowId(CLOCK), "camera", 1, 0),
+                        KanbanCodec.toJson(kanban)))
                 .toList());
         sender.sendNotice(
-                        new PublishTarget(Names.afterExchange("camera"), Names.batchKey(1)), "camera", 1, LogBatch.CONTENT_TYPE, body)
+                        new PublishTarget(Names.afterExchange("camera"), Names.batchKey(1)),
+                        "camera",
+                        1,
+                        LogBatch.CONTENT_TYPE,
+                        body)
                 .get(60, TimeUnit.SECONDS);
     }
 

@@ -64,7 +64,8 @@ public record ApplyResult(
     /** Compares two valid files, each split into this device's own part and the parts of its workers. */
     static ApplyResult between(SplitFile before, SplitFile after, boolean changed, List<Fault> warnings) {
         List<Change> changes = new ArrayList<>(ServicesDiff.between(
-                before.masterFile().orElse(ServicesFile.empty()), after.masterFile().orElse(ServicesFile.empty())));
+                before.masterFile().orElse(ServicesFile.empty()),
+                after.masterFile().orElse(ServicesFile.empty())));
         List<WorkerChanges> workers = new ArrayList<>();
         after.workerParts().forEach((name, part) -> {
             // A new worker has no old part, so compare with an empty one.
@@ -112,7 +113,8 @@ public record ApplyResult(
         return !oldNames.isEmpty()
                 && Collections.disjoint(oldNames, after.microservices().keySet())
                 && Collections.disjoint(
-                        oldNames, after.withRenamesOf(before).servicesByFormerName().keySet());
+                        oldNames,
+                        after.withRenamesOf(before).servicesByFormerName().keySet());
     }
 
     /** Returns a copy with the paths that the file needs in {@code AION_SERVICES_DIR}. */
@@ -123,17 +125,41 @@ public record ApplyResult(
 
     public ApplyResult withFaults(List<Fault> newFaults) {
         return new ApplyResult(
-                changed, newFaults, changes, workers, pipelineBefore, pipelineAfter, endsEverything, servicesDir, addresses);
+                changed,
+                newFaults,
+                changes,
+                workers,
+                pipelineBefore,
+                pipelineAfter,
+                endsEverything,
+                servicesDir,
+                addresses);
     }
 
     public ApplyResult withChanges(List<Change> newChanges) {
         return new ApplyResult(
-                changed, faults, newChanges, workers, pipelineBefore, pipelineAfter, endsEverything, servicesDir, addresses);
+                changed,
+                faults,
+                newChanges,
+                workers,
+                pipelineBefore,
+                pipelineAfter,
+                endsEverything,
+                servicesDir,
+                addresses);
     }
 
     public ApplyResult withAddresses(List<String> newAddresses) {
         return new ApplyResult(
-                changed, faults, changes, workers, pipelineBefore, pipelineAfter, endsEverything, servicesDir, newAddresses);
+                changed,
+                faults,
+                changes,
+                workers,
+                pipelineBefore,
+                pipelineAfter,
+                endsEverything,
+                servicesDir,
+                newAddresses);
     }
 
     /** Returns whether the file was rejected. */

@@ -60,7 +60,8 @@ public final class DeliveringSource implements ServicesSource {
         // the text invalid, or no file would be delivered. The parser downgrades such an error to a warning if the text
         // is already in effect, so pretend that it is.
         ParsedFile assumedInEffect = new ParsedFile(text, SplitFile.invalid(List.of()));
-        List<String> referencedPaths = servicesDir.filesToUploadFor(ServicesText.parse(text, name(), maxBytes, fleet, assumedInEffect));
+        List<String> referencedPaths =
+                servicesDir.filesToUploadFor(ServicesText.parse(text, name(), maxBytes, fleet, assumedInEffect));
         Map<String, byte[]> contents = source.bundledFiles();
         ProgramManifest manifest = new ProgramManifest(contents.entrySet().stream()
                 .filter(file -> ProgramManifest.isValidPath(file.getKey()))
@@ -74,7 +75,8 @@ public final class DeliveringSource implements ServicesSource {
             deliver(manifest, contents, referencedPaths);
             deliveredManifestId = manifest.id();
         }
-        return new SourceContent.Text(ProgramPins.replace(text, Map.of(ProgramFolders.UPLOADED_FILES, deliveredManifestId)));
+        return new SourceContent.Text(
+                ProgramPins.replace(text, Map.of(ProgramFolders.UPLOADED_FILES, deliveredManifestId)));
     }
 
     /** Marks a file as executable if it starts with {@code #!}, because a ConfigMap has no file modes. */

@@ -210,7 +210,8 @@ public final class DesiredFile implements DesiredState, PendingFile, AutoCloseab
     /** Stores the last valid file as a revision, if it is new and this is the active service broker. */
     public synchronized void storeRevision() {
         if (validText.length > 0 && isLeader.getAsBoolean()) {
-            revisions.store(validText, split.masterText(), runningFile.pendingEdges().isPresent(), source.location());
+            revisions.store(
+                    validText, split.masterText(), runningFile.pendingEdges().isPresent(), source.location());
             newestRevision = revisions.newest();
             newestRevision.ifPresent(revisionListener);
         }
@@ -233,7 +234,9 @@ public final class DesiredFile implements DesiredState, PendingFile, AutoCloseab
         List<Fault> allFaults = new ArrayList<>(next.faults());
         allFaults.addAll(warningFinder.apply(next.withRenamesOf(current())));
         runningFile.edgesToDrain(next.masterFile().get()).ifPresent(movedEdges -> allFaults.add(movedEdges.warning()));
-        FileFaults.masterOverwriteWarning(source.name(), validText).filter(_ -> isChanged).ifPresent(allFaults::addFirst);
+        FileFaults.masterOverwriteWarning(source.name(), validText)
+                .filter(_ -> isChanged)
+                .ifPresent(allFaults::addFirst);
         return ApplyResult.between(split, next, isChanged, allFaults);
     }
 
@@ -253,7 +256,8 @@ public final class DesiredFile implements DesiredState, PendingFile, AutoCloseab
      * @param isExpectedText tests whether the current text is the one on which the new text is based
      * @throws ConcurrentChangeException if that test fails
      */
-    public synchronized ApplyResult apply(byte[] text, Predicate<byte[]> isExpectedText, Author author) throws ApplyException {
+    public synchronized ApplyResult apply(byte[] text, Predicate<byte[]> isExpectedText, Author author)
+            throws ApplyException {
         byte[] content = ServicesText.toUtf8(text, maxBytes);
         if (!isExpectedText.test(sourceText())) {
             throw new ConcurrentChangeException(source.name());
@@ -410,7 +414,8 @@ public final class DesiredFile implements DesiredState, PendingFile, AutoCloseab
      * @param storeOutcome stores the outcome before the listeners are notified
      */
     private synchronized void activate(boolean mayWait, Runnable storeOutcome) {
-        if (runningFile.offer(split.masterFile().orElseThrow(), mayWait && !revisions.isInEffect(validText), storeOutcome)) {
+        if (runningFile.offer(
+                split.masterFile().orElseThrow(), mayWait && !revisions.isInEffect(validText), storeOutcome)) {
             log.info(
                     "{}: {} microservices",
                     source.location(),

@@ -36,7 +36,12 @@ final class FileFaults {
         String nameList = String.join(", ", names.subList(0, Math.min(names.size(), MAX_LISTED_NAMES)))
                 + (names.size() > MAX_LISTED_NAMES ? ", ..." : "");
         Fault warning = new Fault(
-                Severity.WARNING, fileName, 1, 1, REMOVES_ALL_PREFIX + nameList, "if that was not meant: aionctl rollback");
+                Severity.WARNING,
+                fileName,
+                1,
+                1,
+                REMOVES_ALL_PREFIX + nameList,
+                "if that was not meant: aionctl rollback");
         return Stream.concat(Stream.of(warning), faults.stream()).toList();
     }
 

@@ -30,6 +30,7 @@ final class FolderSource implements ServicesSource {
     private final Duration pollInterval;
     /** The last content that stayed unchanged for {@link #DEBOUNCE_DELAY}, or null if there is none yet. */
     private byte @Nullable [] stableContent;
+
     private @Nullable FolderWatch watch;
 
     /**
@@ -99,8 +100,8 @@ final class FolderSource implements ServicesSource {
 
     @Override
     public void watch(Runnable onChange) {
-        FolderWatch newWatch =
-                new FolderWatch(FileSystems.getDefault()::newWatchService, folder, pollInterval, () -> notifyIfStable(onChange));
+        FolderWatch newWatch = new FolderWatch(
+                FileSystems.getDefault()::newWatchService, folder, pollInterval, () -> notifyIfStable(onChange));
         watch = newWatch;
         newWatch.start();
     }

@@ -106,7 +106,8 @@ public final class MaskedYaml {
     private static String maskComment(String text) {
         Matcher matcher = NAME_WITH_VALUE.matcher(text);
         while (matcher.find()) {
-            if (Secrets.containsSecret(matcher.group(1), text.substring(matcher.end()).strip())
+            if (Secrets.containsSecret(
+                            matcher.group(1), text.substring(matcher.end()).strip())
                     && Secrets.isSecret(matcher.group(1))) {
                 return text.substring(0, matcher.end()) + Secrets.MASK;
             }
@@ -123,7 +124,8 @@ public final class MaskedYaml {
         }
         switch (node) {
             case ScalarNode scalar -> {
-                if (Secrets.containsSecret(key, scalar.getValue()) || containsSecretName(OPTION_WITH_VALUE, scalar.getValue())) {
+                if (Secrets.containsSecret(key, scalar.getValue())
+                        || containsSecretName(OPTION_WITH_VALUE, scalar.getValue())) {
                     secrets.add(scalar);
                 }
             }

@@ -25,14 +25,16 @@ public final class RevisionChanges {
         Optional<SplitFile> newFile = parseRevision(file, id);
         // The IDs are sorted newest first, so the next ID is the previous revision.
         return parseRevision(file, ids.get(index + 1))
-                .flatMap(
-                        oldFile -> newFile.map(next -> withWorkerChanges(ApplyResult.between(oldFile, next, true, List.of()))));
+                .flatMap(oldFile ->
+                        newFile.map(next -> withWorkerChanges(ApplyResult.between(oldFile, next, true, List.of()))));
     }
 
     /** Returns the changes on worker devices, followed by those on this device. Identical changes appear only once. */
     private static List<Change> withWorkerChanges(ApplyResult applied) {
         Stream<Change> workerChanges = applied.workers().stream().flatMap(worker -> worker.changes().stream());
-        return Stream.concat(workerChanges, applied.changes().stream()).distinct().toList();
+        return Stream.concat(workerChanges, applied.changes().stream())
+                .distinct()
+                .toList();
     }
 
     private static Optional<SplitFile> parseRevision(DesiredFile file, String id) throws IOException {

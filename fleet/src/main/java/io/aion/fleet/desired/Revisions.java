@@ -124,9 +124,10 @@ final class Revisions {
             failureMessage = "";
         } catch (IOException e) {
             if (failureMessage.isEmpty()) {
-                failureMessage = location + " is in effect in the service broker, but can't be written to " + folder + " (" + e
-                        + "). Until it is, AION's other services follow the file before. Free space on that disk; the"
-                        + " service broker tries again by itself";
+                failureMessage =
+                        location + " is in effect in the service broker, but can't be written to " + folder + " (" + e
+                                + "). Until it is, AION's other services follow the file before. Free space on that disk; the"
+                                + " service broker tries again by itself";
                 log.warn("{}", failureMessage);
             }
         }

@@ -62,12 +62,15 @@ public record ServicesDir(Path folder, Path home, boolean runsLocalProcesses) {
         ServicesFile localFile = split.masterFile().orElse(ServicesFile.empty());
         return Stream.of(
                         localFile.microservices().values().stream()
-                                .filter(service -> runsLocalProcesses || service.isRule() || NamedFiles.isMountNeeded(service))
+                                .filter(service ->
+                                        runsLocalProcesses || service.isRule() || NamedFiles.isMountNeeded(service))
                                 .flatMap(this::filesToUploadFor),
                         split.workerParts().values().stream()
                                 .flatMap(part -> part.file().microservices().values().stream())
                                 .flatMap(this::filesToUploadFor),
-                        localFile.pages().values().stream().map(UserPage::folder).flatMap(NamedFiles::normalize))
+                        localFile.pages().values().stream()
+                                .map(UserPage::folder)
+                                .flatMap(NamedFiles::normalize))
                 .flatMap(paths -> paths)
                 .distinct()
                 .toList();
@@ -100,8 +103,9 @@ public record ServicesDir(Path folder, Path home, boolean runsLocalProcesses) {
         Map<String, String> missing = new TreeMap<>(programs);
         missing.keySet().removeIf(name -> !runsLocalProcesses && !ProgramFolders.isInServicesDir(name));
         missing.values()
-                .removeIf(id -> !ProgramPins.VERSION_ID.matcher(String.valueOf(id)).matches()
-                        || Files.isDirectory(new ProgramStore(home).versionPath(id)));
+                .removeIf(id ->
+                        !ProgramPins.VERSION_ID.matcher(String.valueOf(id)).matches()
+                                || Files.isDirectory(new ProgramStore(home).versionPath(id)));
         return missing;
     }
 
@@ -114,7 +118,8 @@ public record ServicesDir(Path folder, Path home, boolean runsLocalProcesses) {
         return service.command().stream()
                 .limit(1)
                 .filter(program -> program.contains("/") && !program.startsWith("/") && !program.contains("$("))
-                .filter(program -> Stream.of(workingDirectory.resolve(program), workingDirectory.resolveSibling(program))
+                .filter(program -> Stream.of(
+                                workingDirectory.resolve(program), workingDirectory.resolveSibling(program))
                         .map(Path::normalize)
                         .noneMatch(Files::exists));
     }

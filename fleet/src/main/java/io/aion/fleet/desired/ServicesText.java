@@ -59,7 +59,11 @@ public final class ServicesText {
                     "raise aion.service-broker.file-limit, or use several devices")));
         }
         SplitFile split = ServicesSplitter.split(
-                content, fileName, fleet.workers(), fleet.joinedDevices(), () -> ServicesParser.parse(content, fileName));
+                content,
+                fileName,
+                fleet.workers(),
+                fleet.joinedDevices(),
+                () -> ServicesParser.parse(content, fileName));
         boolean isUnchanged = ProgramPins.equalIgnoringPins(content, inEffect.text());
         // Reject a changed file in which a typo in targetNode would stop a microservice on all its workers.
         List<Fault> lostWorkerErrors = isUnchanged
@@ -71,7 +75,8 @@ public final class ServicesText {
             Stream<Fault> otherFaults = split.faults().stream()
                     .filter(fault -> lostWorkerErrors.stream()
                             .noneMatch(error -> error.line() == fault.line() && error.column() == fault.column()));
-            return SplitFile.invalid(Stream.concat(lostWorkerErrors.stream(), otherFaults).toList());
+            return SplitFile.invalid(
+                    Stream.concat(lostWorkerErrors.stream(), otherFaults).toList());
         }
         // masterFile() is this device's part, and is empty if the whole file is invalid.
         if (split.masterFile().isEmpty() || !ApplyResult.containsError(split.faults())) {
@@ -79,7 +84,11 @@ public final class ServicesText {
         }
         // Only the workers' files have errors. Accept the file if it is unchanged, or if those errors are not new.
         return isUnchanged || addsNoWorkerErrors(split, inEffect.split(), fleet)
-                ? new SplitFile(split.masterFile(), split.masterText(), split.workerParts(), FileFaults.asWarnings(split.faults()))
+                ? new SplitFile(
+                        split.masterFile(),
+                        split.masterText(),
+                        split.workerParts(),
+                        FileFaults.asWarnings(split.faults()))
                 : SplitFile.invalid(split.faults());
     }
 
@@ -87,7 +96,8 @@ public final class ServicesText {
     private static boolean addsNoWorkerErrors(SplitFile next, SplitFile before, FleetFacts fleet) {
         return fleet.workers().stream()
                 .filter(worker -> !worker.removed())
-                .allMatch(worker -> errorMessages(before, worker.name()).containsAll(errorMessages(next, worker.name())));
+                .allMatch(
+                        worker -> errorMessages(before, worker.name()).containsAll(errorMessages(next, worker.name())));
     }
 
     private static List<String> errorMessages(SplitFile file, String worker) {

@@ -38,8 +38,10 @@ final class SourceReader {
     void checkForChange(boolean hasValidFile, Consumer<byte[]> onText, Consumer<List<Fault>> onFaults) {
         try {
             switch (source.readContent(maxBytes)) {
-                case ServicesSource.SourceContent.NotLoaded _ -> log.debug("{} has not been told yet", source.location());
-                case ServicesSource.SourceContent.Missing missing -> reportMissing(hasValidFile, missing.advice(), onFaults);
+                case ServicesSource.SourceContent.NotLoaded _ ->
+                    log.debug("{} has not been told yet", source.location());
+                case ServicesSource.SourceContent.Missing missing ->
+                    reportMissing(hasValidFile, missing.advice(), onFaults);
                 case ServicesSource.SourceContent.Text(byte[] bytes) -> {
                     isMissing = false;
                     lastError = "";

@@ -29,8 +29,8 @@ record BlockDevice(Path folder) {
         try {
             long deviceNumber = (Long) Files.getAttribute(file, "unix:dev");
             // Decode Linux's device number into MAJOR:MINOR, as in /sys/dev/block/179:2.
-            Path entry = sysfsRoot.resolve(
-                    "dev/block/" + ((deviceNumber >> 8) & 0xfff) + ":" + ((deviceNumber & 0xff) | ((deviceNumber >> 12) & 0xfff00)));
+            Path entry = sysfsRoot.resolve("dev/block/" + ((deviceNumber >> 8) & 0xfff) + ":"
+                    + ((deviceNumber & 0xff) | ((deviceNumber >> 12) & 0xfff00)));
             if (!Files.exists(entry)) {
                 // Btrfs uses virtual device numbers, but its mount entry names the device.
                 entry = sysfsRoot.resolve("class/block/"
@@ -52,7 +52,9 @@ record BlockDevice(Path folder) {
                         realPath.resolve("slaves").toFile().list())
                 .flatMap(Arrays::stream)
                 .min(Comparator.naturalOrder());
-        return lowerDevice.isPresent() ? underlyingDisk(realPath.resolve("slaves").resolve(lowerDevice.get())) : new BlockDevice(realPath);
+        return lowerDevice.isPresent()
+                ? underlyingDisk(realPath.resolve("slaves").resolve(lowerDevice.get()))
+                : new BlockDevice(realPath);
     }
 
     String name() {

@@ -66,8 +66,10 @@ final class DiskSpaceTroubles {
     /** Combines the spills of one receiver into alerts. A receiver has one spill for each of its queues. */
     private static List<DeviceTrouble> ofSpills(String receiver, List<SpillStatus> spills) {
         long kanbanCount = spills.stream().mapToLong(SpillStatus::kanban).sum();
-        Optional<Double> hoursLeft =
-                spills.stream().map(SpillStatus::hoursLeft).filter(Objects::nonNull).findAny();
+        Optional<Double> hoursLeft = spills.stream()
+                .map(SpillStatus::hoursLeft)
+                .filter(Objects::nonNull)
+                .findAny();
         Instant since = spills.stream()
                 .map(SpillStatus::since)
                 .min(Comparator.naturalOrder())
@@ -77,7 +79,8 @@ final class DiskSpaceTroubles {
                 .createAlert(
                         receiver,
                         kanbanCount + " kanban wait on disk"
-                                + hoursLeft.map(hours -> "; " + describeTimeLeft(hours))
+                                + hoursLeft
+                                        .map(hours -> "; " + describeTimeLeft(hours))
                                         .orElse(""))
                 .withFigures(hoursLeft.map(hours -> Map.of("hours", hours)).orElse(Map.of()))
                 .withStart(since.toString()));

@@ -35,6 +35,7 @@ final class HealthTally {
     private long totalDeadLettered;
     /** The time of the last new dead letter. The initial value is old enough to raise no alert. */
     private long lastDeadLetterAtMs = -Troubles.ALERT_RETENTION_MS;
+
     private DeviceTrouble deadLetterAlert = PipelineTrouble.GIVES_UP.createAlert("", "");
     private DeviceTrouble worstAlert = HEALTHY;
     private long worstAlertSinceMs;
@@ -103,7 +104,8 @@ final class HealthTally {
         Set<String> names = new HashSet<>();
         for (HealthFacts.Instance instance : facts.broker().instances()) {
             names.add(instance.service());
-            ServiceCounters counters = countersByService.computeIfAbsent(instance.service(), _ -> new ServiceCounters());
+            ServiceCounters counters =
+                    countersByService.computeIfAbsent(instance.service(), _ -> new ServiceCounters());
             counters.restarts.update(instance.number(), instance.restarts());
             // Error lines are counted per microservice, not per instance, so they use the dummy instance number 0.
             counters.errorLines.update(0, facts.avis().errorLines().getOrDefault(instance.service(), 0L));
@@ -149,7 +151,8 @@ final class HealthTally {
         }
     }
 
-    private WorkerHealth.Service buildServiceReport(HealthFacts.Instance worstInstance, List<DeviceTrouble> pipelineAlerts) {
+    private WorkerHealth.Service buildServiceReport(
+            HealthFacts.Instance worstInstance, List<DeviceTrouble> pipelineAlerts) {
         ServiceCounters counters = countersByService.getOrDefault(worstInstance.service(), new ServiceCounters());
         DeviceTrouble trouble = pipelineAlerts.stream()
                 .filter(alert -> alert.subject().equals(worstInstance.service()))

@@ -50,6 +50,7 @@ public final class HealthWatch {
     private volatile @Nullable WorkerHealth latestHealth;
     /** The start of the last background check. The initial value makes the first check due at once. */
     private long checkedAtMs = -CHECK_INTERVAL.toMillis();
+
     private HealthFacts facts = HealthFacts.NONE;
     /** The total number of dead letters when their details were last read. */
     private long deadLettersAtLastRead;
@@ -59,7 +60,8 @@ public final class HealthWatch {
      *
      * @param localAlertFinder finds the alerts that no service reports, such as a read-only disk
      */
-    public HealthWatch(HealthSource api, Function<HealthFacts.Board, List<DeviceTrouble>> localAlertFinder, Clock clock) {
+    public HealthWatch(
+            HealthSource api, Function<HealthFacts.Board, List<DeviceTrouble>> localAlertFinder, Clock clock) {
         this.api = api;
         this.localAlertFinder = localAlertFinder;
         this.clock = clock;
@@ -97,8 +99,9 @@ public final class HealthWatch {
      */
     public synchronized WorkerHealth current(boolean includeDeadLetters) {
         WorkerHealth health = latestHealth;
-        boolean lacksDeadLetters =
-                includeDeadLetters && facts.board().parked() > 0 && facts.parked().isEmpty();
+        boolean lacksDeadLetters = includeDeadLetters
+                && facts.board().parked() > 0
+                && facts.parked().isEmpty();
         return health != null && !lacksDeadLetters && uptimeMs() - health.uptimeMs() < CHECK_INTERVAL.toMillis()
                 ? health
                 : check(includeDeadLetters);
@@ -126,14 +129,18 @@ public final class HealthWatch {
         var disk = fetchFacts("data-sweeper", facts.disk(), unreachable);
         var avis = fetchFacts("avis-backend", facts.avis(), unreachable);
         Map<String, HealthFacts.ParkedCount> deadLetters = fetchDeadLetters(board.join(), includeDeadLetters);
-        facts = new HealthFacts(broker.join(), board.join(), log.join(), disk.join(), avis.join(), deadLetters, unreachable);
+        facts = new HealthFacts(
+                broker.join(), board.join(), log.join(), disk.join(), avis.join(), deadLetters, unreachable);
         if (unreachable.containsKey("avis-backend")) {
             // Requests to the other services go through avis-backend, so their failures are only a consequence.
             unreachable.keySet().retainAll(Set.of("avis-backend"));
         }
         List<DeviceTrouble> previousAlerts = latestHealth instanceof WorkerHealth last ? last.troubles() : List.of();
         List<DeviceTrouble> troubles = Troubles.evaluate(
-                facts, localAlertFinder.apply(facts.board()), previousAlerts, clock.instant().truncatedTo(ChronoUnit.MILLIS));
+                facts,
+                localAlertFinder.apply(facts.board()),
+                previousAlerts,
+                clock.instant().truncatedTo(ChronoUnit.MILLIS));
         WorkerHealth health = tally.buildReport(facts, troubles, uptimeMs());
         latestHealth = health;
         return health;
@@ -172,7 +179,9 @@ public final class HealthWatch {
             deadLettersAtLastRead = 0;
             return Map.of();
         }
-        if (board.uncountedMs() != null || board.parked() == deadLettersAtLastRead || (!includeDeadLetters && deadLettersAtLastRead == 0)) {
+        if (board.uncountedMs() != null
+                || board.parked() == deadLettersAtLastRead
+                || (!includeDeadLetters && deadLettersAtLastRead == 0)) {
             return facts.parked();
         }
         try {

@@ -114,7 +114,8 @@ public final class HomeWatch {
         String[] nameParts = notice.name().split("\\.", 2);
         PipelineTrouble kind = PipelineTrouble.ofCode(nameParts[0]);
         String subject = kind == PipelineTrouble.OTHER ? notice.name() : nameParts.length > 1 ? nameParts[1] : "";
-        return kind.createAlert(subject, notice.text()).withStart(notice.writtenAt().toString());
+        return kind.createAlert(subject, notice.text())
+                .withStart(notice.writtenAt().toString());
     }
 
     /**

@@ -77,7 +77,9 @@ final class Troubles {
         Map<List<String>, String> startTimes = new HashMap<>();
         for (DeviceTrouble previous : previousAlerts) {
             startTimes.put(previous.identity(), previous.since());
-            collector.addIf(isLiveStatusUnknown && previous.worker().isEmpty() && LIVE_STATUS_CODES.contains(previous.code()), previous);
+            collector.addIf(
+                    isLiveStatusUnknown && previous.worker().isEmpty() && LIVE_STATUS_CODES.contains(previous.code()),
+                    previous);
         }
         Map<List<String>, DeviceTrouble> alertsByIdentity = new LinkedHashMap<>();
         collector.alerts.forEach(alert -> alertsByIdentity.putIfAbsent(alert.identity(), alert));
@@ -99,7 +101,10 @@ final class Troubles {
      * @param deadLetterAlert the alert for the microservice that most recently produced dead letters
      */
     static List<DeviceTrouble> pipelineAlerts(
-            List<DeviceTrouble> allAlerts, DeviceTrouble deadLetterAlert, long deadLetterCount, long msSinceLastDeadLetter) {
+            List<DeviceTrouble> allAlerts,
+            DeviceTrouble deadLetterAlert,
+            long deadLetterCount,
+            long msSinceLastDeadLetter) {
         List<DeviceTrouble> result = new ArrayList<>(allAlerts);
         result.removeIf(alert -> !alert.worker().isEmpty() || !alert.kind().harmsPipeline());
         if (deadLetterCount > 0 && msSinceLastDeadLetter < ALERT_RETENTION_MS) {
@@ -127,8 +132,10 @@ final class Troubles {
         return switch (instance.condition()) {
             case FAILED -> PipelineTrouble.DOWN;
             case BACKING_OFF -> keepsFailing ? PipelineTrouble.DOWN : defaultKind;
-            case OBSTRUCTED -> keepsFailing || instance.forMs() >= OBSTRUCTED_TIMEOUT_MS ? PipelineTrouble.DOWN : defaultKind;
-            case STARTING -> keepsFailing || instance.forMs() >= STARTUP_TIMEOUT_MS ? PipelineTrouble.DOWN : defaultKind;
+            case OBSTRUCTED ->
+                keepsFailing || instance.forMs() >= OBSTRUCTED_TIMEOUT_MS ? PipelineTrouble.DOWN : defaultKind;
+            case STARTING ->
+                keepsFailing || instance.forMs() >= STARTUP_TIMEOUT_MS ? PipelineTrouble.DOWN : defaultKind;
             case RUNNING -> keepsFailing && instance.forMs() < RECOVERY_TIME_MS ? PipelineTrouble.DOWN : defaultKind;
             case RESTING -> defaultKind;
             case NOT_HANDLING -> instance.failures() > 1 ? defaultKind : PipelineTrouble.STUCK;
@@ -142,8 +149,8 @@ final class Troubles {
             String name = worstInstance.service();
             PipelineTrouble kind = kindOf(worstInstance);
             // Rules run inside status-kanban. If that service is down, its own alert already covers them.
-            boolean isSecondary =
-                    worstInstance.cause().equals("rule-not-run") && facts.silent().containsKey("status-kanban");
+            boolean isSecondary = worstInstance.cause().equals("rule-not-run")
+                    && facts.silent().containsKey("status-kanban");
             if (kind != PipelineTrouble.NONE && !isSecondary) {
                 List<PipelineTrouble> kinds = facts.broker().instances().stream()
                         .filter(instance -> instance.service().equals(name))
@@ -153,8 +160,8 @@ final class Troubles {
                 double instanceNumber = worstInstance.number();
                 alerts.add(kind.createAlert(name, worstInstance.reason())
                         .withCause(worstInstance.cause(), worstInstance.cure())
-                        .withFigures(
-                                Map.of("number", instanceNumber, "affected", affectedCount, "instances", (double) kinds.size())));
+                        .withFigures(Map.of("number", instanceNumber, "affected", affectedCount, "instances", (double)
+                                kinds.size())));
             } else if (facts.board().traffic().stream()
                     .anyMatch(traffic -> traffic.growing() && traffic.service().equals(name))) {
                 alerts.add(PipelineTrouble.BEHIND.createAlert(name, ""));
@@ -184,11 +191,15 @@ final class Troubles {
     }
 
     private void checkLiveStatus(HealthFacts.Board board, Map<String, HealthFacts.ParkedCount> deadLetters) {
-        addIf(board.lostAgoMs() instanceof Long agoMs && agoMs < ALERT_RETENTION_MS, PipelineTrouble.LOST.createAlert("", ""));
+        addIf(
+                board.lostAgoMs() instanceof Long agoMs && agoMs < ALERT_RETENTION_MS,
+                PipelineTrouble.LOST.createAlert("", ""));
         if (board.uncountedMs() instanceof Long missingForMs && missingForMs >= QUEUE_LENGTHS_TIMEOUT_MS) {
             alerts.add(PipelineTrouble.UNKNOWN.createAlert("RabbitMQ", "it does not report its queue lengths"));
         }
-        addIf(!board.redisWorks(), PipelineTrouble.UNKNOWN.createAlert("Redis", "the state of the rules can't be saved"));
+        addIf(
+                !board.redisWorks(),
+                PipelineTrouble.UNKNOWN.createAlert("Redis", "the state of the rules can't be saved"));
         for (HealthFacts.MissedCycle cycle : board.cycles()) {
             String reason = cycle.onTime() + " % are on time, and the goal is " + cycle.goal() + " %";
             alerts.add(PipelineTrouble.CYCLE
@@ -198,17 +209,20 @@ final class Troubles {
         }
         String hint = "'aionctl dead list' shows ";
         addIf(board.parked() > 0 && deadLetters.isEmpty(), PipelineTrouble.DEAD.createAlert("", hint + board.parked()));
-        deadLetters.forEach((name, details) -> alerts.add(
-                PipelineTrouble.DEAD.createAlert(name, hint + details.count() + ". The last reason: " + details.reason())));
+        deadLetters.forEach((name, details) -> alerts.add(PipelineTrouble.DEAD.createAlert(
+                name, hint + details.count() + ". The last reason: " + details.reason())));
     }
 
     private void checkOtherServices(HealthFacts facts) {
         facts.silent().forEach((service, reason) -> alerts.add(PipelineTrouble.UNKNOWN.createAlert(service, reason)));
-        for (var pageProblems : List.of(facts.avis().pageProblems(), facts.broker().refusedPages())) {
-            pageProblems.forEach((page, reason) -> alerts.add(PipelineTrouble.PAGE.createAlert("page " + page, reason)));
+        for (var pageProblems :
+                List.of(facts.avis().pageProblems(), facts.broker().refusedPages())) {
+            pageProblems.forEach(
+                    (page, reason) -> alerts.add(PipelineTrouble.PAGE.createAlert("page " + page, reason)));
         }
         if (facts.log() instanceof HealthFacts.Log(long seconds, String message) && !message.isEmpty()) {
-            alerts.add(PipelineTrouble.LOG_BEHIND.createAlert("", message).withFigures(Map.of("seconds", (double) seconds)));
+            alerts.add(PipelineTrouble.LOG_BEHIND.createAlert("", message).withFigures(Map.of("seconds", (double)
+                    seconds)));
         }
         // staysAtPercent() is the disk usage that remains after a sweep; null unless it is too high.
         if (facts.disk().staysAtPercent() instanceof Double percent) {

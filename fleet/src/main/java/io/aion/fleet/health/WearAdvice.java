@@ -31,7 +31,8 @@ final class WearAdvice {
                                 from.name(),
                                 to,
                                 Math.min(
-                                        totalRate(board, from.name(), Traffic::outRate), totalRate(board, to, Traffic::inRate)))))
+                                        totalRate(board, from.name(), Traffic::outRate),
+                                        totalRate(board, to, Traffic::inRate)))))
                 .filter(edge -> edge.rate() >= MIN_KANBAN_PER_SECOND)
                 .max(Comparator.comparingDouble(EdgeRate::rate))
                 .map(edge -> String.format(

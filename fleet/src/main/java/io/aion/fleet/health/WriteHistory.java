@@ -46,7 +46,8 @@ final class WriteHistory {
     boolean exceedsLimit() {
         int lastIndex = samples.size() - 1;
         boolean isSustained = lastIndex >= SUSTAINED_MINUTES
-                && IntStream.range(lastIndex - SUSTAINED_MINUTES, lastIndex).allMatch(i -> bytesPerDayBetween(i, i + 1) > MAX_BYTES_PER_DAY);
+                && IntStream.range(lastIndex - SUSTAINED_MINUTES, lastIndex)
+                        .allMatch(i -> bytesPerDayBetween(i, i + 1) > MAX_BYTES_PER_DAY);
         return bytesPerDay() instanceof Long rate
                 && rate > MAX_BYTES_PER_DAY
                 && (isSustained

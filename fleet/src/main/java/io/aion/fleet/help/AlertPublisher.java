@@ -66,7 +66,11 @@ public record AlertPublisher(BrokerAddress address, ManagementQueues management,
         channel.basicPublish(target.exchange(), target.routingKey(), propertiesForSender.apply(""), body);
         channel.waitForConfirmsOrDie(TIMEOUT_MS);
         // Also send a copy to the message history, without waiting for a confirm.
-        channel.basicPublish("", Names.LOG_STREAM, DirectCopy.withTarget(propertiesForSender.apply(ManualAction.SERVICE), target.exchange()), body);
+        channel.basicPublish(
+                "",
+                Names.LOG_STREAM,
+                DirectCopy.withTarget(propertiesForSender.apply(ManualAction.SERVICE), target.exchange()),
+                body);
     }
 
     /**

@@ -47,7 +47,8 @@ public final class EventPlanner {
             String key = trouble.identity().toString();
             clearedKeys.remove(key);
             String title = (trouble.worker().isEmpty() ? "" : trouble.worker() + ": ") + trouble.text();
-            TrackedAlert previous = trackedAlerts.computeIfAbsent(key, _ -> new TrackedAlert(title, "", now + DEBOUNCE_MS, false));
+            TrackedAlert previous =
+                    trackedAlerts.computeIfAbsent(key, _ -> new TrackedAlert(title, "", now + DEBOUNCE_MS, false));
             // Report a rejected services.yml at once, and again whenever its error changes.
             boolean isNewFileError = trouble.kind() == PipelineTrouble.REFUSED_FILE
                     && !trouble.reason().equals(previous.reason());
@@ -63,7 +64,11 @@ public final class EventPlanner {
                 boolean isOngoing = !trouble.kind().isEvent();
                 trackedAlerts.put(
                         key,
-                        new TrackedAlert(title, trouble.reason(), isOngoing ? now + REPEAT_INTERVAL_MS : Long.MAX_VALUE, isOngoing));
+                        new TrackedAlert(
+                                title,
+                                trouble.reason(),
+                                isOngoing ? now + REPEAT_INTERVAL_MS : Long.MAX_VALUE,
+                                isOngoing));
             }
         }
         for (String key : clearedKeys) {

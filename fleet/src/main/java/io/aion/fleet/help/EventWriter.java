@@ -1,8 +1,8 @@
 package io.aion.fleet.help;
 
 import io.aion.fleet.help.EventPlanner.DueEvent;
-import io.aion.spring.ServiceResponse;
 import io.aion.spring.ServiceRequest;
+import io.aion.spring.ServiceResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -89,7 +89,8 @@ public record EventWriter(Clock clock) implements Consumer<DueEvent> {
                     CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
                 trustStore.setCertificateEntry("authority-" + trustStore.size(), certificate);
             }
-            TrustManagerFactory trustManagerFactory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            TrustManagerFactory trustManagerFactory =
+                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trustManagerFactory.init(trustStore);
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, trustManagerFactory.getTrustManagers(), null);

@@ -59,7 +59,9 @@ record NotificationRoute(Set<String> services) {
      */
     boolean stopsHeartbeat(DeviceTrouble trouble) {
         PipelineTrouble kind = trouble.kind();
-        return trouble.worker().isEmpty() && !kind.isEvent() && (isAffectedBy(trouble) || !TOLERATED_KINDS.contains(kind));
+        return trouble.worker().isEmpty()
+                && !kind.isEvent()
+                && (isAffectedBy(trouble) || !TOLERATED_KINDS.contains(kind));
     }
 
     private static void collectReachable(ServicesFile file, String name, Set<String> reached) {

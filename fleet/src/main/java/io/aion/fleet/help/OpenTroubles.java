@@ -82,7 +82,8 @@ final class OpenTroubles {
         }
 
         private boolean isCleared(long now) {
-            return phase == AlertPhase.RAISED && now - lastSeenAt >= Debounce.of(trouble).clearDelaySeconds() * 1_000;
+            return phase == AlertPhase.RAISED
+                    && now - lastSeenAt >= Debounce.of(trouble).clearDelaySeconds() * 1_000;
         }
 
         private TroubleNotification toNotification(boolean cleared) {
@@ -112,7 +113,8 @@ final class OpenTroubles {
         openAlerts.values().removeIf(entry -> entry.phase == AlertPhase.SEEN && entry.lastSeenAt < now);
         List<TroubleNotification> due = new ArrayList<>();
         for (TrackedTrouble entry : List.copyOf(openAlerts.values())) {
-            if (entry.phase == AlertPhase.RAISED && currentAlerts.stream().anyMatch(other -> hides(other, entry.trouble))) {
+            if (entry.phase == AlertPhase.RAISED
+                    && currentAlerts.stream().anyMatch(other -> hides(other, entry.trouble))) {
                 entry.lastSeenAt = Math.max(entry.lastSeenAt, now);
             }
             if (entry.phase == AlertPhase.SEEN
@@ -187,12 +189,12 @@ final class OpenTroubles {
             return false;
         }
         return openAlerts.values().stream()
-                        .anyMatch(
-                                other -> other.phase != AlertPhase.RAISED && isServerAlert(other.trouble, trouble.worker()))
+                        .anyMatch(other ->
+                                other.phase != AlertPhase.RAISED && isServerAlert(other.trouble, trouble.worker()))
                 || (hasKind(trouble, PipelineTrouble.DEAD)
                         && Stream.of("down", "slow")
-                                .anyMatch(group ->
-                                        openAlerts.containsKey(List.of(group, trouble.worker(), trouble.subject(), ""))));
+                                .anyMatch(group -> openAlerts.containsKey(
+                                        List.of(group, trouble.worker(), trouble.subject(), ""))));
     }
 
     /** Returns whether {@code other} makes {@code trouble} unobservable. An unobservable alert must not be cleared. */

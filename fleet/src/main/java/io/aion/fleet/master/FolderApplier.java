@@ -1,7 +1,7 @@
 package io.aion.fleet.master;
 
-import io.aion.fleet.desired.ApplyResult;
 import io.aion.fleet.desired.ApplyException;
+import io.aion.fleet.desired.ApplyResult;
 import io.aion.fleet.desired.Author;
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.ServicesDir;
@@ -42,7 +42,11 @@ public final class FolderApplier {
     private final DeliveredFiles deliveredFiles;
     private final ProgramStore store;
 
-    public FolderApplier(DesiredFile desiredFile, ProgramApplier programApplier, ServicesDir servicesDir, DeliveredFiles deliveredFiles) {
+    public FolderApplier(
+            DesiredFile desiredFile,
+            ProgramApplier programApplier,
+            ServicesDir servicesDir,
+            DeliveredFiles deliveredFiles) {
         this.desiredFile = desiredFile;
         this.programApplier = programApplier;
         this.servicesDir = servicesDir;
@@ -56,7 +60,9 @@ public final class FolderApplier {
      * @param uploadId the ID of the manifest that a client has uploaded; empty for none
      */
     public ApplyResult preview(byte[] text, String uploadId, boolean isRollback) throws IOException {
-        return withFileSteps(programApplier.preview(pinUpload(text, uploadId), isRollback), planFileSteps(text, uploadId, isRollback));
+        return withFileSteps(
+                programApplier.preview(pinUpload(text, uploadId), isRollback),
+                planFileSteps(text, uploadId, isRollback));
     }
 
     /**
@@ -111,7 +117,9 @@ public final class FolderApplier {
         } else if (isRollback && pins.get(ProgramFolders.UPLOADED_FILES) instanceof String id) {
             offeredFiles.addAll(manifestFiles(id));
         }
-        return offeredFiles.isEmpty() ? List.of() : deliveredFiles.plan(offeredFiles, servicesDir.filesToUploadFor(desiredFile.parseAccepted(text)));
+        return offeredFiles.isEmpty()
+                ? List.of()
+                : deliveredFiles.plan(offeredFiles, servicesDir.filesToUploadFor(desiredFile.parseAccepted(text)));
     }
 
     /**
@@ -126,7 +134,8 @@ public final class FolderApplier {
         return servicesDir.runsLocalProcesses() || !ProgramFolders.isInServicesDir(pinName)
                 ? List.of()
                 : manifestFiles(manifestId).stream()
-                        .map(entry -> entry.withPrefix(Path.of(pinName).normalize().toString()))
+                        .map(entry ->
+                                entry.withPrefix(Path.of(pinName).normalize().toString()))
                         .toList();
     }
 

@@ -34,7 +34,11 @@ final class MissingPins {
      *     half-edited programs
      */
     static ParsedFile addTo(
-            ParsedFile file, ParsedFile inEffect, ProgramSnapshots programs, String fileName, Function<byte[], SplitFile> parse) {
+            ParsedFile file,
+            ParsedFile inEffect,
+            ProgramSnapshots programs,
+            String fileName,
+            Function<byte[], SplitFile> parse) {
         byte[] text = file.text();
         SplitFile split = file.split();
         Map<String, ProgramSnapshots.FolderReference> folders = ProgramSnapshots.requiredFolders(split);
@@ -47,7 +51,9 @@ final class MissingPins {
         if (!hasNewUpload && ProgramPins.equalIgnoringPins(text, inEffect.text())) {
             oldPins.keySet().retainAll(folders.keySet());
             oldPins.forEach(pins::putIfAbsent);
-            folders.keySet().removeAll(ProgramSnapshots.requiredFolders(inEffect.split()).keySet());
+            folders.keySet()
+                    .removeAll(
+                            ProgramSnapshots.requiredFolders(inEffect.split()).keySet());
         }
         byte[] withOldPins = pins.equals(ProgramPins.read(text)) ? text : ProgramPins.replace(text, pins);
         PinnedText pinned = programs.pin(withOldPins, folders, fileName, PinMode.STORE, oldPins.keySet());
@@ -57,7 +63,9 @@ final class MissingPins {
         }
         Map<String, DevicePart> parts = new LinkedHashMap<>(pinnedSplit.workerParts());
         parts.replaceAll((_, part) -> withPinErrors(part, pinned.faults()));
-        return new ParsedFile(pinned.text(), new SplitFile(pinnedSplit.masterFile(), pinnedSplit.masterText(), parts, pinnedSplit.faults()));
+        return new ParsedFile(
+                pinned.text(),
+                new SplitFile(pinnedSplit.masterFile(), pinnedSplit.masterText(), parts, pinnedSplit.faults()));
     }
 
     /** Replaces a worker's generated services.yml (its part) with the errors, if a folder that it needs has any. */

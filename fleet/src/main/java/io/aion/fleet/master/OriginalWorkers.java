@@ -45,7 +45,8 @@ public final class OriginalWorkers {
      * @param lastSentText the text of the part that was last sent to it; empty before the first
      * @param startedServices whether the worker has started each microservice, by name
      */
-    private record WorkerSession(String address, Connection connection, String lastSentText, Map<String, Boolean> startedServices) {}
+    private record WorkerSession(
+            String address, Connection connection, String lastSentText, Map<String, Boolean> startedServices) {}
 
     private final DesiredFile desiredFile;
     private final WorkerList workers;
@@ -91,10 +92,12 @@ public final class OriginalWorkers {
         if (name.equals(masterName())) {
             return Optional.of("'" + name + "' is the master, which runs its microservices itself; delete this worker");
         }
-        if (workers.whereRunsOriginal(false).stream().anyMatch(other -> other.name().equals(name) && !other.removed())) {
+        if (workers.whereRunsOriginal(false).stream()
+                .anyMatch(other -> other.name().equals(name) && !other.removed())) {
             return Optional.of("a worker '" + name + "' has joined with its key, and keeps that name");
         }
-        if (sessions.get(name) instanceof WorkerSession other && !other.address().equals(address)) {
+        if (sessions.get(name) instanceof WorkerSession other
+                && !other.address().equals(address)) {
             return Optional.of("a worker '" + name + "' is connected from another address");
         }
         registered.removeIf(other -> other.name().equals(name));
@@ -148,7 +151,9 @@ public final class OriginalWorkers {
                     && !part.text().equals(session.lastSentText())) {
                 session.connection().send(part.file());
                 sessions.put(
-                        name, new WorkerSession(session.address(), session.connection(), part.text(), session.startedServices()));
+                        name,
+                        new WorkerSession(
+                                session.address(), session.connection(), part.text(), session.startedServices()));
             }
         }
         List<Worker> remaining = registered.stream()
@@ -175,7 +180,8 @@ public final class OriginalWorkers {
         return workers.whereRunsOriginal(true).stream()
                 .map(worker -> {
                     DevicePart part = desiredFile.workerParts().get(worker.name());
-                    int microserviceCount = part == null ? 0 : part.file().microservices().size();
+                    int microserviceCount =
+                            part == null ? 0 : part.file().microservices().size();
                     return decide(worker, part)
                             .toStatus(worker.name(), microserviceCount, "it runs the original AION")
                             .asOriginal();

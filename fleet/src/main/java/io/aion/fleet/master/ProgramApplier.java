@@ -1,7 +1,7 @@
 package io.aion.fleet.master;
 
-import io.aion.fleet.desired.ApplyResult;
 import io.aion.fleet.desired.ApplyException;
+import io.aion.fleet.desired.ApplyResult;
 import io.aion.fleet.desired.Author;
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.DesiredSettings;
@@ -59,9 +59,13 @@ public final class ProgramApplier {
     public ApplyResult apply(byte[] text, boolean isRollback, Predicate<byte[]> isExpectedText, Author author)
             throws ApplyException {
         PinnedText pinned = pin(text, isRollback ? PinMode.LEAVE : PinMode.STORE);
-        boolean isRejected = ApplyResult.containsError(List.copyOf(pinned.faults().values()));
+        boolean isRejected =
+                ApplyResult.containsError(List.copyOf(pinned.faults().values()));
         return withPinFaults(
-                isRejected ? desiredFile.preview(pinned.text()) : desiredFile.apply(pinned.text(), isExpectedText, author), pinned);
+                isRejected
+                        ? desiredFile.preview(pinned.text())
+                        : desiredFile.apply(pinned.text(), isExpectedText, author),
+                pinned);
     }
 
     /**
@@ -109,7 +113,8 @@ public final class ProgramApplier {
                         1,
                         1,
                         RolloutMessages.formatNames(names) + (names.size() == 1 ? " runs " : " run ")
-                                + WorkerHolds.UNKNOWN_PART_TEXT + ". A worker keeps it until a file changes that worker",
+                                + WorkerHolds.UNKNOWN_PART_TEXT
+                                + ". A worker keeps it until a file changes that worker",
                         "to give it its part of this file in any case: aionctl device release NAME"));
     }
 }

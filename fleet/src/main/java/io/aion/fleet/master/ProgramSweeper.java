@@ -74,9 +74,11 @@ public final class ProgramSweeper implements AutoCloseable {
         if (!isLeader.getAsBoolean() || !desiredFile.isLoaded()) {
             return;
         }
-        Set<String> usedIds = new HashSet<>(ProgramPins.read(desiredFile.validText()).values());
+        Set<String> usedIds =
+                new HashSet<>(ProgramPins.read(desiredFile.validText()).values());
         for (Revision revision : desiredFile.revisions()) {
-            desiredFile.revisionText(revision.id())
+            desiredFile
+                    .revisionText(revision.id())
                     .ifPresent(text -> usedIds.addAll(ProgramPins.read(text).values()));
         }
         // A roll-out can roll back to a file that is older than all revisions, so also keep every ID in the roll-out's

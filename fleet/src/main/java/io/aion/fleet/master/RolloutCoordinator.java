@@ -112,7 +112,9 @@ final class RolloutCoordinator {
 
     /** Returns the ID of the revision that {@link #currentPart} comes from; may be empty. */
     String currentRevision(String worker) {
-        return plannedState != null && isWaiting(worker) ? plannedState.earlier().revision() : revisionInEffect;
+        return plannedState != null && isWaiting(worker)
+                ? plannedState.earlier().revision()
+                : revisionInEffect;
     }
 
     /** Returns the release and the part that the worker should run once the roll-out is over. */

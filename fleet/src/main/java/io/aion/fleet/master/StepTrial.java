@@ -37,17 +37,23 @@ record StepTrial(String worker, Set<String> changedServices, boolean isRewired, 
             List<AffectedWorker> workers,
             Map<String, PartChanges.WorkerChange> changes) {
         List<String> stepWorkers = rollout.currentStep().devices();
-        List<PartChanges.WorkerChange> stepChanges =
-                stepWorkers.stream().filter(changes::containsKey).map(changes::get).toList();
+        List<PartChanges.WorkerChange> stepChanges = stepWorkers.stream()
+                .filter(changes::containsKey)
+                .map(changes::get)
+                .toList();
         return workers.stream()
                 .filter(worker -> worker.hasNewPart() && worker.isAvailable() && stepWorkers.contains(worker.name()))
                 .map(AffectedWorker::name)
-                .filter(name -> changes.get(name) instanceof PartChanges.WorkerChange workerChange && changesReadyMade(workerChange))
+                .filter(name -> changes.get(name) instanceof PartChanges.WorkerChange workerChange
+                        && changesReadyMade(workerChange))
                 .findFirst()
                 .map(name -> new StepTrial(
                         name,
-                        stepChanges.stream().flatMap(workerChange -> workerChange.servicesToTest().stream()).collect(Collectors.toSet()),
-                        stepChanges.stream().anyMatch(workerChange -> workerChange.change().changesWiring()),
+                        stepChanges.stream()
+                                .flatMap(workerChange -> workerChange.servicesToTest().stream())
+                                .collect(Collectors.toSet()),
+                        stepChanges.stream()
+                                .anyMatch(workerChange -> workerChange.change().changesWiring()),
                         trials.start(name, state.target(), state.earlier().revision(), rollout.startedAt())));
     }
 

@@ -76,7 +76,10 @@ final class StepWatch {
             cancelTrial();
         }
         long elapsedSlots = (evaluatedAtNanos - timer.startNanos()) / slotNanos;
-        if (trial == null && rollout.active() && phase == Phase.UNTRIED && elapsedSlots >= ActivityHistory.MIN_STEP_SLOTS) {
+        if (trial == null
+                && rollout.active()
+                && phase == Phase.UNTRIED
+                && elapsedSlots >= ActivityHistory.MIN_STEP_SLOTS) {
             trial = StepTrial.start(trials, state, rollout, workers, changes).orElse(null);
         }
         regressionSinceNanos = verdict.hasRegression() ? regressionSinceNanos : evaluatedAtNanos;
@@ -92,7 +95,12 @@ final class StepWatch {
         Rollout next = activity.upgradeFailure(changes)
                 .map(failure -> rollout.ended(Rollout.State.STOPPED, verdict, failure, now))
                 .orElseGet(() -> RolloutPlan.advance(
-                        rollout, workers, verdict, elapsedSlots, (evaluatedAtNanos - regressionSinceNanos) / slotNanos, now));
+                        rollout,
+                        workers,
+                        verdict,
+                        elapsedSlots,
+                        (evaluatedAtNanos - regressionSinceNanos) / slotNanos,
+                        now));
         if (next.equals(rollout)) {
             next = RolloutPlan.afterTrial(rollout, workers, verdict, trialVerdict(), now);
         }
@@ -115,8 +123,8 @@ final class StepWatch {
     /** Returns the time until the step can pass. Returns zero in any phase other than {@code WATCHING}. */
     Duration timeLeft() {
         return timer != null && timer.phase() == Phase.WATCHING
-                ? Duration.ofNanos(
-                        Math.max(0, timer.startNanos() + ActivityHistory.MIN_STEP_SLOTS * slotNanos - nanoClock.getAsLong()))
+                ? Duration.ofNanos(Math.max(
+                        0, timer.startNanos() + ActivityHistory.MIN_STEP_SLOTS * slotNanos - nanoClock.getAsLong()))
                 : Duration.ZERO;
     }
 

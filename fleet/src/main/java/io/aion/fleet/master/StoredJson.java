@@ -26,6 +26,7 @@ final class StoredJson<T> {
     private volatile @Nullable T value;
     /** The bytes that were last read from or written to the file. */
     private byte[] lastContent = {};
+
     private boolean isDirty;
     private boolean isFailureLogged;
 
@@ -81,7 +82,10 @@ final class StoredJson<T> {
         } catch (IOException | JacksonException e) {
             if (!isFailureLogged) {
                 log.error(
-                        "{} can't be {}, so a restart forgets it: {}", file, isDirty ? "written" : "read", e.toString());
+                        "{} can't be {}, so a restart forgets it: {}",
+                        file,
+                        isDirty ? "written" : "read",
+                        e.toString());
             }
             isFailureLogged = true;
         }

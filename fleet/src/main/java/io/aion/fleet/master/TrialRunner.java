@@ -73,7 +73,8 @@ public final class TrialRunner {
      * @param servicesYaml the changed {@code services.yml}. It may hold secrets, so it is passed through a pipe
      * @param options the options for {@code aionctl try}
      */
-    public void run(byte[] servicesYaml, List<String> options, Listener listener) throws IOException, InterruptedException {
+    public void run(byte[] servicesYaml, List<String> options, Listener listener)
+            throws IOException, InterruptedException {
         Process process = start(options);
         BlockingQueue<String> lines = new ArrayBlockingQueue<>(16);
         Thread pumpThread = Thread.ofVirtual().name("trial").start(() -> pumpStreams(process, servicesYaml, lines));
@@ -87,14 +88,16 @@ public final class TrialRunner {
                     if (line != null && line.startsWith(RESULT_PREFIX)) {
                         return;
                     }
-                } else if (recentOutput.add(line.replaceFirst("^aionctl: ", "")) && recentOutput.size() > MAX_OUTPUT_LINES) {
+                } else if (recentOutput.add(line.replaceFirst("^aionctl: ", ""))
+                        && recentOutput.size() > MAX_OUTPUT_LINES) {
                     recentOutput.remove();
                 }
             }
             int exitCode = process.waitFor();
             // Codes above 128 mean a signal. 137 is SIGKILL, which the kernel sends when memory runs out.
             String reason = exitCode > 128 || recentOutput.isEmpty()
-                    ? "the trial ended with exit code " + exitCode + (exitCode == 137 ? "; is the device short of memory?" : "")
+                    ? "the trial ended with exit code " + exitCode
+                            + (exitCode == 137 ? "; is the device short of memory?" : "")
                     : String.join("\n", recentOutput);
             listener.onEvent(JsonMapper.shared().writeValueAsString(Map.of("failure", reason)));
         } finally {

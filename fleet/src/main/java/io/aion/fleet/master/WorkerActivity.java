@@ -49,7 +49,8 @@ final class WorkerActivity {
     void recordReports(Map<String, WorkerReport> reports) {
         latestReports = reports;
         long slot = currentSlot();
-        reports.forEach((name, report) -> historyOf(name).add(slot, report.file().version(), report.health()));
+        reports.forEach(
+                (name, report) -> historyOf(name).add(slot, report.file().version(), report.health()));
     }
 
     /** Forgets the history of every worker that is not in the set. */
@@ -68,13 +69,15 @@ final class WorkerActivity {
      * @param isHeld whether the master currently sends this worker no new version
      * @param isPreferredFirst whether the operator wants this worker in the first step
      */
-    AffectedWorker describeAffected(String name, PartChanges.WorkerChange change, boolean isHeld, boolean isPreferredFirst) {
+    AffectedWorker describeAffected(
+            String name, PartChanges.WorkerChange change, boolean isHeld, boolean isPreferredFirst) {
         WorkerReport report = latestReports.get(name);
         ActivityHistory history = historyOf(name);
         boolean runsNewVersion = history.version().equals(change.newVersion());
         // An empty version during an upgrade means that the worker is restarting into the new AION. Count the worker as
         // changed. Otherwise the roll-out would move on and give further workers an untested version.
-        boolean isUpgrading = change.change().changesAionVersion() && history.version().isEmpty();
+        boolean isUpgrading =
+                change.change().changesAionVersion() && history.version().isEmpty();
         // The second argument is whether the worker can help to test now. It must be reporting and not upgrading. It
         // must also send metrics if it runs the new version, or else not be held.
         //
@@ -124,8 +127,8 @@ final class WorkerActivity {
             if (workerChange == null || !rollout.shouldEvaluate(name)) {
                 controlGroup.add(new ComparedWorker(name, history, baselines, false));
             } else if (history.version().equals(workerChange.newVersion())) {
-                changedWorkers.add(
-                        new ComparedWorker(name, history, baselines, workerChange.change().changesWiring()));
+                changedWorkers.add(new ComparedWorker(
+                        name, history, baselines, workerChange.change().changesWiring()));
             }
         });
         return StepVerdict.of(changedWorkers, controlGroup);

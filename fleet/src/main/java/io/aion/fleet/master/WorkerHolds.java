@@ -96,8 +96,8 @@ final class WorkerHolds {
         }
         return Optional.ofNullable(unknownParts.get(worker))
                 .map(UnknownPart::targetWhenFound)
-                .filter(targetWhenFound ->
-                        targetWhenFound.releaseVersion().equals(target.releaseVersion()) || targetWhenFound.partText().equals(target.partText()))
+                .filter(targetWhenFound -> targetWhenFound.releaseVersion().equals(target.releaseVersion())
+                        || targetWhenFound.partText().equals(target.partText()))
                 .map(_ -> "it runs " + UNKNOWN_PART_TEXT
                         + ". Apply the newer file here. Or, to give it its part of this file: " + releaseCommand);
     }
@@ -115,7 +115,8 @@ final class WorkerHolds {
         PartLedger ledger = PartLedger.EMPTY;
         try {
             for (Revision revision : desiredFile.revisions().reversed()) {
-                Map<String, DevicePart> parts = desiredFile.revisionText(revision.id())
+                Map<String, DevicePart> parts = desiredFile
+                        .revisionText(revision.id())
                         .map(text -> desiredFile.parseAccepted(text).workerParts())
                         .orElse(Map.of());
                 for (Map.Entry<String, DevicePart> part : parts.entrySet()) {

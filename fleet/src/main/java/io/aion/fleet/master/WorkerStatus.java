@@ -41,7 +41,8 @@ public record WorkerStatus(
     }
 
     WorkerStatus withHealth(WorkerHealth lastHealth, Duration age) {
-        return new WorkerStatus(name, state, why, microservices, age.toMillis(), lastHealth, revision, aionVersion, original);
+        return new WorkerStatus(
+                name, state, why, microservices, age.toMillis(), lastHealth, revision, aionVersion, original);
     }
 
     WorkerStatus withVersions(String newRevision, String newVersion) {
@@ -130,7 +131,9 @@ public record WorkerStatus(
         if (report == null || !isConnected) {
             return withoutSending(
                     State.AWAY,
-                    isUpToDate && !isWaiting ? "it has its part" : hasNoMicroservices ? "" : "it gets its part when it is back");
+                    isUpToDate && !isWaiting
+                            ? "it has its part"
+                            : hasNoMicroservices ? "" : "it gets its part when it is back");
         }
         if (isUpToDate) {
             return withoutSending(isWaiting ? State.WAITING : State.CURRENT, "");

@@ -85,7 +85,12 @@ public final class Workers {
      * @param nanoClock a monotonic clock, like {@link System#nanoTime()}
      */
     public Workers(
-            DesiredFile desiredFile, FleetStore store, TrialStarter trials, Duration minStepDuration, Clock clock, LongSupplier nanoClock) {
+            DesiredFile desiredFile,
+            FleetStore store,
+            TrialStarter trials,
+            Duration minStepDuration,
+            Clock clock,
+            LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
         holds = new WorkerHolds(desiredFile, store.ledger());
         rollouts = new RolloutCoordinator(desiredFile, store, holds, trials, minStepDuration, clock, nanoClock);
@@ -126,8 +131,10 @@ public final class Workers {
                 state.assignedVersion = state.version;
                 assignments.put(worker.name(), new Assignment(state.version, state.part.text()));
             }
-            if (decision.shouldSend() || (report != null && report.file().version().equals(state.version))) {
-                ledger = ledger.withSentPart(worker.name(), new SentPart(state.version, rollouts.currentRevision(worker.name())));
+            if (decision.shouldSend()
+                    || (report != null && report.file().version().equals(state.version))) {
+                ledger = ledger.withSentPart(
+                        worker.name(), new SentPart(state.version, rollouts.currentRevision(worker.name())));
             }
             logChange(worker.name(), state, decision);
         }
@@ -187,7 +194,8 @@ public final class Workers {
     public synchronized List<String> fetchableProgramIds(String worker) {
         return workerStates.get(worker) instanceof WorkerState state
                         && state.part instanceof DevicePart part
-                        && holds.holdReason(worker, rollouts.finalTarget(worker)).isEmpty()
+                        && holds.holdReason(worker, rollouts.finalTarget(worker))
+                                .isEmpty()
                 ? List.copyOf(part.file().programs().values())
                 : List.of();
     }
@@ -221,8 +229,10 @@ public final class Workers {
 
     private WorkerStatus status(Worker worker) {
         WorkerState state = stateOf(worker.name());
-        int microserviceCount = state.part == null ? 0 : state.part.file().microservices().size();
-        WorkerStatus status = decide(worker, state).toStatus(worker.name(), microserviceCount, statusNote(worker.name(), state));
+        int microserviceCount =
+                state.part == null ? 0 : state.part.file().microservices().size();
+        WorkerStatus status =
+                decide(worker, state).toStatus(worker.name(), microserviceCount, statusNote(worker.name(), state));
         if (state.report instanceof WorkerReport report) {
             status = status.withVersions(
                     holds.ledger()
@@ -260,7 +270,8 @@ public final class Workers {
     private void storeWorkers(Roster newRoster) {
         Map<String, Worker> next = new TreeMap<>();
         for (Worker stored : workers.whereRunsOriginal(false)) {
-            if (!stored.removed() && stored.publicKey().equals(newRoster.joined().get(stored.name()))) {
+            if (!stored.removed()
+                    && stored.publicKey().equals(newRoster.joined().get(stored.name()))) {
                 next.put(stored.name(), stored);
             } else if (!stored.removed() || desiredFile.workerParts().containsKey(stored.name())) {
                 next.put(stored.name(), stored.asRemoved());
@@ -348,7 +359,8 @@ public final class Workers {
 
     /** Logs a worker's state and reason if they have changed. */
     private static void logChange(String worker, WorkerState state, Decision decision) {
-        String line = decision.toStatus(worker, 0, "").state() + (decision.reason().isEmpty() ? "" : ": " + decision.reason());
+        String line = decision.toStatus(worker, 0, "").state()
+                + (decision.reason().isEmpty() ? "" : ": " + decision.reason());
         if (!line.equals(state.lastLoggedStatus)) {
             state.lastLoggedStatus = line;
             switch (decision.state()) {

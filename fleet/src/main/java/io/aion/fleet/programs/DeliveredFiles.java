@@ -75,7 +75,9 @@ public final class DeliveredFiles {
      */
     public List<FileStep> plan(Collection<ProgramFile> offeredFiles, List<String> referencedPaths) throws IOException {
         Map<String, ProgramFile> desiredFiles = new TreeMap<>();
-        offeredFiles.stream().filter(file -> isAtOrBelow(file, referencedPaths)).forEach(file -> desiredFiles.put(file.path(), file));
+        offeredFiles.stream()
+                .filter(file -> isAtOrBelow(file, referencedPaths))
+                .forEach(file -> desiredFiles.put(file.path(), file));
         List<String> offeredPaths = referencedPaths.stream()
                 .filter(path -> offeredFiles.stream().anyMatch(file -> isAtOrBelow(file, List.of(path))))
                 .toList();

@@ -81,7 +81,8 @@ public final class ProgramSnapshots {
         for (DevicePart part : split.workerParts().values()) {
             for (Microservice service : part.file().microservices().values()) {
                 ProgramFolders.deliverables(service)
-                        .forEach(folder -> references.putIfAbsent(folder, new FolderReference(service.name(), service.line())));
+                        .forEach(folder ->
+                                references.putIfAbsent(folder, new FolderReference(service.name(), service.line())));
             }
             part.file().releaseFolder().ifPresent(folder -> references.put(folder, FolderReference.AION_ARCHIVES));
         }
@@ -97,7 +98,11 @@ public final class ProgramSnapshots {
      *     {@link ProgramPins#NONE}
      */
     public PinnedText pin(
-            byte[] text, Map<String, FolderReference> folders, String fileName, PinMode mode, Set<String> pinnedBefore) {
+            byte[] text,
+            Map<String, FolderReference> folders,
+            String fileName,
+            PinMode mode,
+            Set<String> pinnedBefore) {
         Map<String, String> existingPins = ProgramPins.read(text);
         Map<String, FolderReference> unpinnedFolders = new TreeMap<>(folders);
         unpinnedFolders.keySet().removeAll(existingPins.keySet());
@@ -162,7 +167,8 @@ public final class ProgramSnapshots {
      */
     private static boolean isDistributed(String name, Path path, Set<String> allNames) {
         return ProgramFolders.copiedPath(name)
-                .map(copiedPath -> Files.isRegularFile(path) || (Files.isDirectory(path) && !allNames.contains("./" + copiedPath)))
+                .map(copiedPath ->
+                        Files.isRegularFile(path) || (Files.isDirectory(path) && !allNames.contains("./" + copiedPath)))
                 .orElseGet(() -> Files.isDirectory(path));
     }
 

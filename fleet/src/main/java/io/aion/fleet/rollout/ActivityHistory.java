@@ -50,6 +50,7 @@ public final class ActivityHistory {
     private String version = "";
     /** The slot in which the worker first reported its current part. */
     private long changeSlot;
+
     private @Nullable WorkerHealth lastHealth;
     private long lastHealthSlot;
 
@@ -71,12 +72,16 @@ public final class ActivityHistory {
         }
         // The counters are cumulative, so record the difference from the last report. Skip that after a restart of the
         // worker or a long gap, because the difference cannot be assigned to a slot.
-        if (lastHealth != null && health.uptimeMs() > lastHealth.uptimeMs() && slot - lastHealthSlot <= MIN_STEP_SLOTS) {
+        if (lastHealth != null
+                && health.uptimeMs() > lastHealth.uptimeMs()
+                && slot - lastHealthSlot <= MIN_STEP_SLOTS) {
             addDifference(slot, lastHealth, health);
         }
         lastHealth = health;
         lastHealthSlot = slot;
-        slotsByService.values().forEach(bySlot -> bySlot.headMap(slot - MAX_STEP_SLOTS).clear());
+        slotsByService
+                .values()
+                .forEach(bySlot -> bySlot.headMap(slot - MAX_STEP_SLOTS).clear());
     }
 
     private void addDifference(long slot, WorkerHealth from, WorkerHealth to) {
@@ -189,7 +194,8 @@ public final class ActivityHistory {
         Map<String, Baseline> baselines = new TreeMap<>();
         // During an outage of a remote system, past rates do not predict future ones.
         boolean hasOutage = lastHealth != null
-                && lastHealth.services().stream().anyMatch(serviceHealth -> serviceHealth.trouble().equals("outage"));
+                && lastHealth.services().stream()
+                        .anyMatch(serviceHealth -> serviceHealth.trouble().equals("outage"));
         for (String service : services()) {
             Collection<Activity> stableSlots = slotsFrom(firstStableSlot(service), service);
             Activity sum = totalSince(firstStableSlot(service), service);

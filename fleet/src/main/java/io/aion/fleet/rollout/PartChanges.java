@@ -22,7 +22,8 @@ public final class PartChanges {
      * @param newVersion the hash of the new part
      * @param servicesToTest the microservices that must process kanban to test the change
      */
-    public record WorkerChange(DevicePart earlierPart, String newVersion, PartChange change, Set<String> servicesToTest) {}
+    public record WorkerChange(
+            DevicePart earlierPart, String newVersion, PartChange change, Set<String> servicesToTest) {}
 
     private PartChanges() {}
 

@@ -64,8 +64,8 @@ public record ReleasePlan(
         if (changes.isEmpty()) {
             return state.withoutRollout(release);
         }
-        boolean mustChangeTogether =
-                changes.values().stream().anyMatch(workerChange -> workerChange.change().mustChangeTogether());
+        boolean mustChangeTogether = changes.values().stream()
+                .anyMatch(workerChange -> workerChange.change().mustChangeTogether());
         return state.withNewRollout(release, Rollout.begin(changes.size(), mustChangeTogether, now), baselines(state));
     }
 

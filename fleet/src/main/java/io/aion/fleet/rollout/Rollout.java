@@ -112,7 +112,8 @@ public record Rollout(
      * the earlier workers are the control group, unless an operator has promoted the roll-out.
      */
     public boolean shouldEvaluate(String worker) {
-        return currentStep().devices().contains(worker) || (hasReached(worker) && (!atLastStep() || state == State.PROMOTED));
+        return currentStep().devices().contains(worker)
+                || (hasReached(worker) && (!atLastStep() || state == State.PROMOTED));
     }
 
     /** Returns the current step. */

@@ -153,8 +153,9 @@ public final class RolloutPlan {
                         : rollout;
             case UNDELIVERED -> hasMinTimeElapsed ? addSubstitutes(rollout, workers, verdict, now) : rollout;
             case SILENT -> {
-                String reason = RolloutMessages.formatNames(rollout.currentStep().devices())
-                        + " took the change, and is unreachable or reports no metrics";
+                String reason =
+                        RolloutMessages.formatNames(rollout.currentStep().devices())
+                                + " took the change, and is unreachable or reports no metrics";
                 yield hasMaxTimeElapsed ? rollout.ended(State.STOPPED, verdict, reason, now) : rollout;
             }
         };
@@ -197,10 +198,11 @@ public final class RolloutPlan {
     }
 
     /** Returns the changed microservices whose total activity on these workers is insufficient. */
-    private static List<String> servicesLackingActivity(List<AffectedWorker> workers, Predicate<Activity> isSufficient) {
+    private static List<String> servicesLackingActivity(
+            List<AffectedWorker> workers, Predicate<Activity> isSufficient) {
         Map<String, Activity> sums = new TreeMap<>();
-        workers.forEach(
-                worker -> worker.testActivity().forEach((name, activity) -> sums.merge(name, activity, Activity::plus)));
+        workers.forEach(worker ->
+                worker.testActivity().forEach((name, activity) -> sums.merge(name, activity, Activity::plus)));
         sums.values().removeIf(isSufficient);
         return List.copyOf(sums.keySet());
     }
@@ -228,8 +230,9 @@ public final class RolloutPlan {
     /** Completes the current step and starts the next, skipping steps for which no worker is available. */
     private static Rollout passStep(
             Rollout rollout, List<AffectedWorker> workers, StepVerdict verdict, String note, Instant now) {
-        Rollout withNote =
-                note.isEmpty() ? rollout : rollout.withStep(rollout.currentStep().devices(), note);
+        Rollout withNote = note.isEmpty()
+                ? rollout
+                : rollout.withStep(rollout.currentStep().devices(), note);
         if (rollout.atLastStep()) {
             return endIfProven(withNote.withState(State.DONE), workers, verdict, now);
         }

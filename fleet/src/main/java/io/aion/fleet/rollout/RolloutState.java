@@ -111,7 +111,8 @@ public record RolloutState(
     }
 
     /** Returns the state for a new roll-out from {@link #baseRelease}. */
-    public RolloutState withNewRollout(Release next, Rollout newRollout, Map<String, Map<String, Baseline>> newBaselines) {
+    public RolloutState withNewRollout(
+            Release next, Rollout newRollout, Map<String, Map<String, Baseline>> newBaselines) {
         return new RolloutState(baseRelease(), next, acceptedVersions(), newRollout, newBaselines);
     }
 

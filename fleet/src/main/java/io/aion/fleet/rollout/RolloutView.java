@@ -71,12 +71,13 @@ public record RolloutView(
             List<String> held,
             boolean isUntestedTooLong,
             String trialText) {
-        String trialSentence =
-                trialText.isEmpty() ? "" : trialText.substring(0, 1).toUpperCase(Locale.ROOT) + trialText.substring(1) + ".";
+        String trialSentence = trialText.isEmpty()
+                ? ""
+                : trialText.substring(0, 1).toUpperCase(Locale.ROOT) + trialText.substring(1) + ".";
         List<StepView> steps = new ArrayList<>();
         for (Step step : rollout.steps()) {
-            steps.add(
-                    new StepView(step.name(), stepState(rollout, steps.size()), step.size(), step.devices(), step.note()));
+            steps.add(new StepView(
+                    step.name(), stepState(rollout, steps.size()), step.size(), step.devices(), step.note()));
         }
         return new RolloutView(
                 rollout.wasAccepted() ? "done" : rollout.state().name().toLowerCase(Locale.ROOT),

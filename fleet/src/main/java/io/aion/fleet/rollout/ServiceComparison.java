@@ -56,7 +56,13 @@ final class ServiceComparison {
     }
 
     List<Evidence> evidence() {
-        return Stream.of(compareDeadLetters(), compareRestarts(), compareHandlingTime(), compareThroughput(), detectMissingOutput(), compareErrorLines())
+        return Stream.of(
+                        compareDeadLetters(),
+                        compareRestarts(),
+                        compareHandlingTime(),
+                        compareThroughput(),
+                        detectMissingOutput(),
+                        compareErrorLines())
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -100,7 +106,8 @@ final class ServiceComparison {
                 canary.current().givenUp(),
                 attemptCount,
                 formatNames(canary));
-        long baselineAttempts = canary.baseline().kanbanCount() + canary.baseline().givenUp();
+        long baselineAttempts =
+                canary.baseline().kanbanCount() + canary.baseline().givenUp();
         if (baselineAttempts > 0) {
             text += "; before, " + canary.baseline().givenUp() + " of " + baselineAttempts;
         }
@@ -118,11 +125,12 @@ final class ServiceComparison {
         double usualDownShare = expectedRate(canary, control, Activity::downSeconds, Activity::seconds);
         // Beyond the usual values, tolerate being down for 25 % of the time, and 0.1 restarts a minute. Long.MIN_VALUE
         // selects all retained slots.
-        boolean isDownTooLong = isMeasuredLongEnough(canary, Long.MIN_VALUE) && current.downSeconds() > current.seconds() * (0.25 + usualDownShare);
-        double expected =
-                minutes(current) * (0.1 + expectedRate(canary, control, Activity::restarts, ServiceComparison::minutes));
-        String text = service + (isDownTooLong ? " does not keep running on " : " restarted on ") + formatNames(canary) + ": "
-                + current.restarts() + " restarts" + describePeriodAndBaseline(canary, Activity::restarts);
+        boolean isDownTooLong = isMeasuredLongEnough(canary, Long.MIN_VALUE)
+                && current.downSeconds() > current.seconds() * (0.25 + usualDownShare);
+        double expected = minutes(current)
+                * (0.1 + expectedRate(canary, control, Activity::restarts, ServiceComparison::minutes));
+        String text = service + (isDownTooLong ? " does not keep running on " : " restarted on ") + formatNames(canary)
+                + ": " + current.restarts() + " restarts" + describePeriodAndBaseline(canary, Activity::restarts);
         return toEvidence(
                 "restarts",
                 isDownTooLong || exceedsThreshold(current.restarts(), expected, 3),
@@ -138,13 +146,14 @@ final class ServiceComparison {
                 stableActivity(worker -> worker.baselineOf(service).activity().seconds() > 0);
         GroupActivity control = controlFor(canary, _ -> true);
         Activity current = canary.current();
-        double expected =
-                minutes(current) * (1 + expectedRate(canary, control, Activity::errorLines, ServiceComparison::minutes));
+        double expected = minutes(current)
+                * (1 + expectedRate(canary, control, Activity::errorLines, ServiceComparison::minutes));
         String text = service + " logged " + current.errorLines() + " errors on " + formatNames(canary)
                 + describePeriodAndBaseline(canary, Activity::errorLines);
         return toEvidence(
                 "errors",
-                isMeasuredLongEnough(canary, firstStableSlot(canary)) && exceedsThreshold(current.errorLines(), expected, 20),
+                isMeasuredLongEnough(canary, firstStableSlot(canary))
+                        && exceedsThreshold(current.errorLines(), expected, 20),
                 canary,
                 control,
                 ratio(Activity::errorLines, ServiceComparison::minutes),
@@ -160,17 +169,25 @@ final class ServiceComparison {
         if (canary.current().handled() == 0) {
             return Optional.empty();
         }
-        Function<Activity, @Nullable Double> millisPerKanban = ratio(activity -> activity.workMicros() / 1_000.0, Activity::handled);
+        Function<Activity, @Nullable Double> millisPerKanban =
+                ratio(activity -> activity.workMicros() / 1_000.0, Activity::handled);
         double currentMillis = orZero(millisPerKanban.apply(canary.current()));
         double baselineMillis = orZero(millisPerKanban.apply(canary.baseline()));
         double controlBaselineMillis = orZero(millisPerKanban.apply(control.baseline()));
         // The drift is the factor by which the control group has slowed down, and at least 1.
-        double drift = controlBaselineMillis == 0 ? 1 : Math.max(1, orZero(millisPerKanban.apply(control.current())) / controlBaselineMillis);
+        double drift = controlBaselineMillis == 0
+                ? 1
+                : Math.max(1, orZero(millisPerKanban.apply(control.current())) / controlBaselineMillis);
         boolean isRegression = isMeasuredLongEnough(canary, firstStableSlot(canary))
                 && Math.min(canary.current().handled(), canary.baseline().handled()) >= MIN_KANBAN_FOR_TIMING
                 && currentMillis > MAX_TIME_RATIO * baselineMillis * drift + NEGLIGIBLE_MILLIS;
         String text = String.format(
-                Locale.ROOT, "%s takes %.0f ms a kanban on %s; before, %.0f ms", service, currentMillis, formatNames(canary), baselineMillis);
+                Locale.ROOT,
+                "%s takes %.0f ms a kanban on %s; before, %.0f ms",
+                service,
+                currentMillis,
+                formatNames(canary),
+                baselineMillis);
         return toEvidence("time", isRegression, canary, control, millisPerKanban, text);
     }
 
@@ -179,7 +196,8 @@ final class ServiceComparison {
      * Skips workers whose baseline rate is unknown (dispersion 0), and rewired ones, whose rate may differ by design.
      */
     private Optional<Evidence> compareThroughput() {
-        Predicate<ComparedWorker> hasBaseline = worker -> worker.baselineOf(service).dispersion() > 0;
+        Predicate<ComparedWorker> hasBaseline =
+                worker -> worker.baselineOf(service).dispersion() > 0;
         GroupActivity canary = stableActivity(hasBaseline.and(worker -> !worker.isRewired()));
         GroupActivity control = controlFor(canary, hasBaseline);
         double usualCount = 0;
@@ -200,7 +218,8 @@ final class ServiceComparison {
                         * worker.history().totalSince(fromSlot, service).seconds())
                 .sum();
         // The drift is the share of its usual throughput that the control group still reaches.
-        double drift = controlUsualCount == 0 ? 1 : Math.min(1, control.current().kanbanCount() / controlUsualCount);
+        double drift =
+                controlUsualCount == 0 ? 1 : Math.min(1, control.current().kanbanCount() / controlUsualCount);
         // The drift is an estimate too. A small control group can double the variance.
         variance *= controlUsualCount == 0 ? 1 : 1 + Math.min(1, usualCount / controlUsualCount);
         double expected = usualCount * drift;
@@ -225,7 +244,8 @@ final class ServiceComparison {
                 worker -> worker.baselineOf(service).activity().sent() >= MIN_SAMPLE_SIZE;
         GroupActivity canary = stableActivity(hasBaseline.and(worker -> !worker.isRewired()));
         GroupActivity control = controlFor(canary, hasBaseline);
-        double usualOutputRatio = orZero(ratio(Activity::sent, Activity::handled).apply(canary.baseline()));
+        double usualOutputRatio =
+                orZero(ratio(Activity::sent, Activity::handled).apply(canary.baseline()));
         boolean isRegression = isMeasuredLongEnough(canary, firstStableSlot(canary))
                 && canary.current().sent() == 0
                 && canary.current().handled() * usualOutputRatio >= MIN_SAMPLE_SIZE
@@ -260,9 +280,13 @@ final class ServiceComparison {
             ToDoubleFunction<Activity> denominator) {
         Function<Activity, @Nullable Double> rate = ratio(numerator, denominator);
         double controlRate = orZero(rate.apply(control.current()));
-        Double upperBaseline = ratio(activity -> numerator.applyAsDouble(activity) + Math.sqrt(numerator.applyAsDouble(activity)), denominator)
+        Double upperBaseline = ratio(
+                        activity -> numerator.applyAsDouble(activity) + Math.sqrt(numerator.applyAsDouble(activity)),
+                        denominator)
                 .apply(canary.baseline());
-        return upperBaseline == null ? controlRate : upperBaseline + Math.max(0, controlRate - orZero(rate.apply(control.baseline())));
+        return upperBaseline == null
+                ? controlRate
+                : upperBaseline + Math.max(0, controlRate - orZero(rate.apply(control.baseline())));
     }
 
     private Optional<Evidence> toEvidence(
@@ -336,14 +360,18 @@ final class ServiceComparison {
 
     /** Returns whether a canary worker has been measured for long enough since the slot {@code fromSlot}. */
     private boolean isMeasuredLongEnough(GroupActivity canary, long fromSlot) {
-        return canary.workers().stream().anyMatch(worker -> worker.history().countSlotsSince(fromSlot, service) > MIN_WINDOW_SLOTS);
+        return canary.workers().stream()
+                .anyMatch(worker -> worker.history().countSlotsSince(fromSlot, service) > MIN_WINDOW_SLOTS);
     }
 
-    private GroupActivity sumActivity(List<ComparedWorker> workers, Function<ComparedWorker, Activity> currentActivity) {
+    private GroupActivity sumActivity(
+            List<ComparedWorker> workers, Function<ComparedWorker, Activity> currentActivity) {
         return new GroupActivity(
                 workers,
                 workers.stream().map(currentActivity).reduce(Activity.NONE, Activity::plus),
-                workers.stream().map(worker -> worker.baselineOf(service).activity()).reduce(Activity.NONE, Activity::plus));
+                workers.stream()
+                        .map(worker -> worker.baselineOf(service).activity())
+                        .reduce(Activity.NONE, Activity::plus));
     }
 
     private List<ComparedWorker> workersRunningService(Collection<ComparedWorker> workers) {
@@ -354,7 +382,9 @@ final class ServiceComparison {
 
     private static Function<Activity, @Nullable Double> ratio(
             ToDoubleFunction<Activity> dividend, ToDoubleFunction<Activity> divisor) {
-        return activity -> divisor.applyAsDouble(activity) == 0 ? null : dividend.applyAsDouble(activity) / divisor.applyAsDouble(activity);
+        return activity -> divisor.applyAsDouble(activity) == 0
+                ? null
+                : dividend.applyAsDouble(activity) / divisor.applyAsDouble(activity);
     }
 
     private static double orZero(@Nullable Double value) {
@@ -372,7 +402,8 @@ final class ServiceComparison {
 
     private static String describePeriodAndBaseline(GroupActivity canary, ToDoubleFunction<Activity> events) {
         int deviceCount = canary.workers().size();
-        String periodText = String.format(Locale.ROOT, " in %.0f s", canary.current().seconds() / deviceCount);
+        String periodText =
+                String.format(Locale.ROOT, " in %.0f s", canary.current().seconds() / deviceCount);
         return canary.baseline().seconds() == 0
                 ? periodText
                 : String.format(

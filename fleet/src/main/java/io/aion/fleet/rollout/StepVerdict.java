@@ -74,7 +74,8 @@ public record StepVerdict(List<Evidence> evidence, boolean enough, Map<String, L
         return new StepVerdict(
                 evidence.stream()
                         .filter(metric -> metric.figure().equals("givenUp")
-                                || (metric.figure().equals("restarts") && changedServices.contains(metric.microservice())))
+                                || (metric.figure().equals("restarts")
+                                        && changedServices.contains(metric.microservice())))
                         .toList(),
                 enough,
                 givenUp);

@@ -70,7 +70,8 @@ public record TrialVerdict(Outcome outcome, String text) {
         }
         if (!result.untried().isEmpty()) {
             TrialResult.Untried firstUntried = result.untried().getFirst();
-            return new TrialVerdict(Outcome.OPEN, prefix + firstUntried.name() + " was not tried: " + firstUntried.text());
+            return new TrialVerdict(
+                    Outcome.OPEN, prefix + firstUntried.name() + " was not tried: " + firstUntried.text());
         }
         if (!unprovenServices.isEmpty() || isRewired) {
             String untested = isRewired ? "the new wiring" : RolloutMessages.formatNames(unprovenServices);

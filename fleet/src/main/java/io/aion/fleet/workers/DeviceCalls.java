@@ -112,7 +112,12 @@ public final class DeviceCalls {
         LinkAnswer response = call(device, call, BROADCAST_TIMEOUT);
         JsonNode nullNode = NullNode.getInstance();
         DeviceAnswer answer = new DeviceAnswer(
-                device, response.status(), response.status() == 200 ? response.json() : nullNode, response.errorMessage(), 0L, nullNode);
+                device,
+                response.status(),
+                response.status() == 200 ? response.json() : nullNode,
+                response.errorMessage(),
+                0L,
+                nullNode);
         if (answer.hasDefiniteAnswer()) {
             return answer;
         }

@@ -84,11 +84,12 @@ public record FlowAcrossDevices(
     /** Sorts topologically, and otherwise by time. Time alone is unreliable, because the devices' clocks differ. */
     private static List<ObjectNode> sortParentsFirst(Map<String, ObjectNode> hops) {
         Map<String, List<ObjectNode>> childrenByParent = new HashMap<>();
-        Queue<ObjectNode> ready = new PriorityQueue<>(
-                Comparator.comparing((ObjectNode hop) -> stringField(hop, "sent")).thenComparing(hop -> stringField(hop, "id")));
+        Queue<ObjectNode> ready = new PriorityQueue<>(Comparator.comparing((ObjectNode hop) -> stringField(hop, "sent"))
+                .thenComparing(hop -> stringField(hop, "id")));
         for (ObjectNode hop : hops.values()) {
             parentIds(hop)
-                    .forEach(parent -> childrenByParent.computeIfAbsent(parent, _ -> new ArrayList<>())
+                    .forEach(parent -> childrenByParent
+                            .computeIfAbsent(parent, _ -> new ArrayList<>())
                             .add(hop));
             if (parentIds(hop).stream().noneMatch(hops::containsKey)) {
                 ready.add(hop);

@@ -105,7 +105,11 @@ public final class MasterLink implements AutoCloseable {
         this.api = api;
         this.healthWatch = healthWatch;
         partInstaller = new PartInstaller(
-                broker, programs, path -> call(LinkCall.get(path), DeviceApi.TIMEOUT), servicesFile, wakeSignal::release);
+                broker,
+                programs,
+                path -> call(LinkCall.get(path), DeviceApi.TIMEOUT),
+                servicesFile,
+                wakeSignal::release);
         this.servicesFile = servicesFile;
         this.settings = settings;
         // The delay doubles after each attempt.
@@ -250,13 +254,17 @@ public final class MasterLink implements AutoCloseable {
                         refusal.reason(),
                         healthWatch.latestAndRefresh(wakeSignal::release));
                 if (!report.equals(lastReport)
-                        || System.nanoTime() - lastReportNanos > settings.heartbeatInterval().toNanos()) {
+                        || System.nanoTime() - lastReportNanos
+                                > settings.heartbeatInterval().toNanos()) {
                     socket.send(LinkMessage.ofReport(report));
                     lastReport = report;
                     lastReportNanos = System.nanoTime();
                 }
                 wakeSignal.tryAcquire(
-                        Math.min(POLL_INTERVAL.toMillis(), settings.heartbeatInterval().toMillis()), TimeUnit.MILLISECONDS);
+                        Math.min(
+                                POLL_INTERVAL.toMillis(),
+                                settings.heartbeatInterval().toMillis()),
+                        TimeUnit.MILLISECONDS);
             }
         } catch (IOException e) {
             endReason.compareAndSet(null, ConnectionFaults.describe(e));

@@ -125,7 +125,9 @@ final class PartInstaller implements AutoCloseable {
             } else {
                 Thread previousFetch = fetchThread;
                 fetchingVersion.set(part.version());
-                fetchThread = Thread.ofVirtual().name("program-fetch").start(() -> fetch(part, missingPrograms, previousFetch));
+                fetchThread = Thread.ofVirtual()
+                        .name("program-fetch")
+                        .start(() -> fetch(part, missingPrograms, previousFetch));
             }
         } catch (IOException e) {
             refuse(part, String.valueOf(e.getMessage()));
@@ -148,7 +150,9 @@ final class PartInstaller implements AutoCloseable {
             }
             // Unless the fetch was cancelled, mark it as finished. After a success, offer the part again for
             // installation.
-            if (!Thread.currentThread().isInterrupted() && fetchingVersion.compareAndSet(part.version(), "") && succeeded) {
+            if (!Thread.currentThread().isInterrupted()
+                    && fetchingVersion.compareAndSet(part.version(), "")
+                    && succeeded) {
                 pendingOffer.compareAndSet(null, new OfferedPart(part, true));
                 wakeUp.run();
             }
@@ -179,7 +183,9 @@ final class PartInstaller implements AutoCloseable {
                 // Two folders may have the same content.
                 if (!Files.isDirectory(store.versionPath(program.getValue()))) {
                     new ProgramUnpacker(store)
-                            .unpack(fetch.download(), servicesFile.get().programs().getOrDefault(folder, ""));
+                            .unpack(
+                                    fetch.download(),
+                                    servicesFile.get().programs().getOrDefault(folder, ""));
                     LOG.info("the folder {} is here; {} bytes came from the master", folder, fetch.bytesReceived());
                 }
                 // Ask whether the part is still assigned. If the master has rolled back to the part that already runs
@@ -198,7 +204,8 @@ final class PartInstaller implements AutoCloseable {
                     boolean hasUserMessage = e instanceof IOException && !(e instanceof FileSystemException);
                     refuse(
                             part,
-                            "it can't fetch the folder " + folder + ": " + (hasUserMessage ? e.getMessage() : e.toString()));
+                            "it can't fetch the folder " + folder + ": "
+                                    + (hasUserMessage ? e.getMessage() : e.toString()));
                 }
                 return false;
             }

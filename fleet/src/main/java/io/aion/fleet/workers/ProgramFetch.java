@@ -126,7 +126,8 @@ final class ProgramFetch {
     private int downloadPiece(List<ProgramFile> files, List<Integer> indexes) throws IOException, InterruptedException {
         long fileOffset = resumeOffset(files.get(indexes.getFirst()));
         int requestedBytes = pieceBytes;
-        byte[] piece = requestRange(indexes.stream().map(String::valueOf).collect(Collectors.joining(",")), fileOffset, requestedBytes);
+        byte[] piece = requestRange(
+                indexes.stream().map(String::valueOf).collect(Collectors.joining(",")), fileOffset, requestedBytes);
         int pieceOffset = 0;
         int completed = 0;
         for (int index : indexes) {
@@ -175,7 +176,8 @@ final class ProgramFetch {
      */
     private byte[] requestRange(String fileIndexes, long offset, int length) throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
-        LinkAnswer answer = master.get("/api/programs/" + versionId + "?files=" + fileIndexes + "&from=" + offset + "&bytes=" + length);
+        LinkAnswer answer = master.get(
+                "/api/programs/" + versionId + "?files=" + fileIndexes + "&from=" + offset + "&bytes=" + length);
         if (answer.status() != 200) {
             throw answer.status() == 503 || answer.status() == 404
                     ? new NoAnswerException(answer.errorMessage())

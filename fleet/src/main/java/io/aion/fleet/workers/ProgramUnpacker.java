@@ -64,7 +64,9 @@ final class ProgramUnpacker {
         Set<ProgramFile> previousFiles = Set.copyOf(
                 previousId.isEmpty()
                         ? List.of()
-                        : store.readManifest(previousId).map(ProgramManifest::files).orElse(List.of()));
+                        : store.readManifest(previousId)
+                                .map(ProgramManifest::files)
+                                .orElse(List.of()));
         FileTime now = FileTime.from(Instant.now());
         Set<Path> folders = new TreeSet<>(Set.of(Files.createDirectories(stagingFolder)));
         for (ProgramFile file : manifest.files()) {
@@ -76,11 +78,14 @@ final class ProgramUnpacker {
             writeFile(
                     file,
                     target,
-                    previousFiles.contains(file) && Files.exists(previousCopy) ? Files.getLastModifiedTime(previousCopy) : now);
+                    previousFiles.contains(file) && Files.exists(previousCopy)
+                            ? Files.getLastModifiedTime(previousCopy)
+                            : now);
         }
         for (Path folder : folders) {
             for (String name : ENVIRONMENT_FOLDERS) {
-                Path environment = previousFolder.resolve(stagingFolder.relativize(folder)).resolve(name);
+                Path environment =
+                        previousFolder.resolve(stagingFolder.relativize(folder)).resolve(name);
                 if (!previousFiles.isEmpty() && Files.isDirectory(environment, LinkOption.NOFOLLOW_LINKS)) {
                     cloneEnvironment(environment, folder.resolve(name), previousFolder, versionFolder);
                 }
@@ -110,7 +115,8 @@ final class ProgramUnpacker {
      * Clones an environment with hard links, which take no space. pip and npm replace files instead of modifying them,
      * so the earlier version stays intact.
      */
-    private static void cloneEnvironment(Path from, Path to, Path previousFolder, Path versionFolder) throws IOException {
+    private static void cloneEnvironment(Path from, Path to, Path previousFolder, Path versionFolder)
+            throws IOException {
         try (Stream<Path> paths = Files.walk(from)) {
             for (Path source : (Iterable<Path>) paths::iterator) {
                 String path = from.relativize(source).toString();
@@ -123,7 +129,9 @@ final class ProgramUnpacker {
                     // Replace the old version ID in the paths. IDs have a fixed length, so the replacement does not
                     // corrupt a binary file.
                     String text = Files.readString(source, StandardCharsets.ISO_8859_1)
-                            .replace(String.valueOf(previousFolder.getFileName()), String.valueOf(versionFolder.getFileName()));
+                            .replace(
+                                    String.valueOf(previousFolder.getFileName()),
+                                    String.valueOf(versionFolder.getFileName()));
                     Files.writeString(target, text, StandardCharsets.ISO_8859_1);
                     Files.setPosixFilePermissions(target, Files.getPosixFilePermissions(source));
                     AtomicFile.fsync(target);

@@ -2,8 +2,8 @@ package io.aion.fleet.workers;
 
 import io.aion.spring.ApiToken;
 import io.aion.spring.CallerHeaders;
-import io.aion.spring.ServiceResponse;
 import io.aion.spring.ServiceRequest;
+import io.aion.spring.ServiceResponse;
 import io.aion.spring.WorkerReport.Assignment;
 import io.aion.spring.WorkerReport.FileStatus;
 import io.aion.spring.WorkerReport.Roster;
@@ -76,7 +76,8 @@ public final class ServiceBrokerClient {
     Map<String, Assignment> reportRoster(Roster roster) throws IOException, InterruptedException {
         JsonNode response = call(request("PUT", "/api/workers").json(roster));
         Map<String, Assignment> parts = new LinkedHashMap<>();
-        response.forEachEntry((name, part) -> parts.put(name, JsonMapper.shared().convertValue(part, Assignment.class)));
+        response.forEachEntry(
+                (name, part) -> parts.put(name, JsonMapper.shared().convertValue(part, Assignment.class)));
         return parts;
     }
 

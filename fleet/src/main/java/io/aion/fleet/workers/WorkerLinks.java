@@ -60,6 +60,7 @@ public final class WorkerLinks implements AutoCloseable {
         private volatile WorkerReport report;
         /** The version last queued; empty if the worker needed no part, and null before the first offer. */
         private @Nullable String offeredVersion;
+
         private long offeredAtNanos;
 
         private WorkerLink(JsonSocket socket, LinkCalls calls, WorkerReport report) {
@@ -76,7 +77,8 @@ public final class WorkerLinks implements AutoCloseable {
         private void offer(@Nullable Assignment part) {
             String version = part == null ? "" : part.version();
             boolean isRetryDue = part != null
-                    && System.nanoTime() - offeredAtNanos > settings.maxBackoff().toNanos();
+                    && System.nanoTime() - offeredAtNanos
+                            > settings.maxBackoff().toNanos();
             if (isRetryDue || !version.equals(offeredVersion)) {
                 offeredVersion = version;
                 offeredAtNanos = System.nanoTime();
@@ -137,7 +139,8 @@ public final class WorkerLinks implements AutoCloseable {
                 LinkCalls calls = new LinkCalls(socket, workerName, call -> handleRequest(workerName, call))) {
             // Read the first report even from a device that will be refused. Closing a socket with unread bytes resets
             // the connection, and the refusal could be lost.
-            WorkerLink link = new WorkerLink(socket, calls, requireValidReport(socket.receive(LinkMessage.class, LinkMessage.MAX_BYTES)));
+            WorkerLink link = new WorkerLink(
+                    socket, calls, requireValidReport(socket.receive(LinkMessage.class, LinkMessage.MAX_BYTES)));
             String refusal = trustError.isEmpty() ? register(workerName, link) : trustError;
             if (!refusal.isEmpty()) {
                 socket.send(LinkMessage.ofRefusal(refusal));
@@ -172,7 +175,8 @@ public final class WorkerLinks implements AutoCloseable {
         }
         Map<String, String> callerHeaders = Map.of(CallerHeaders.USER, CallerHeaders.encode(worker));
         // Forward the request with only viewer rights (false).
-        return api.call(new LinkCall("GET", call.path(), callerHeaders, new byte[0], false, call.limit()), DeviceApi.TIMEOUT);
+        return api.call(
+                new LinkCall("GET", call.path(), callerHeaders, new byte[0], false, call.limit()), DeviceApi.TIMEOUT);
     }
 
     /**
@@ -224,10 +228,12 @@ public final class WorkerLinks implements AutoCloseable {
                 Roster roster = buildRoster();
                 // A restarted service broker must learn the joined devices, even while no worker is connected.
                 boolean isResendDue = !roster.joined().isEmpty()
-                        && System.nanoTime() - lastRosterNanos > settings.idleTimeout().toNanos();
+                        && System.nanoTime() - lastRosterNanos
+                                > settings.idleTimeout().toNanos();
                 // Report nothing while the list of trusted devices is damaged, because all workers would seem removed.
                 // Also skip an unchanged roster without connected workers.
-                if (!devices.loadError().isEmpty() || (roster.connected().isEmpty() && roster.equals(lastRoster) && !isResendDue)) {
+                if (!devices.loadError().isEmpty()
+                        || (roster.connected().isEmpty() && roster.equals(lastRoster) && !isResendDue)) {
                     continue;
                 }
                 try {
@@ -251,7 +257,8 @@ public final class WorkerLinks implements AutoCloseable {
         long now = System.nanoTime();
         duplicates
                 .values()
-                .removeIf(duplicate -> now - duplicate.refusedAtNanos() > settings.idleTimeout().toNanos());
+                .removeIf(duplicate -> now - duplicate.refusedAtNanos()
+                        > settings.idleTimeout().toNanos());
         Map<String, WorkerReport> reports = new HashMap<>();
         linksByWorker.forEach((name, link) -> reports.put(name, link.report));
         Map<String, String> duplicateHosts = new HashMap<>();

@@ -185,7 +185,8 @@ class DesiredFileTest {
             assertThat(file.apply(bytes(A + "# " + i + "\n")).changed()).isTrue();
         }
         assertThat(file.revisions()).hasSize(20);
-        assertThat(file.revisionText(file.revisions().get(1).id()).orElseThrow()).isEqualTo(bytes(A + "# 23\n"));
+        assertThat(file.revisionText(file.revisions().get(1).id()).orElseThrow())
+                .isEqualTo(bytes(A + "# 23\n"));
         assertThat(file.revisionText("../services.yml")).isEmpty();
         assertThat(Files.readString(folder.resolve("services.yml"))).isEqualTo(A + "# 24\n");
         assertThat(heard).hasSize(1); // comments change nothing

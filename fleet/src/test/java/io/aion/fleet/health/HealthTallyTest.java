@@ -148,7 +148,13 @@ class HealthTallyTest {
         var traffic = new HealthFacts.Traffic("press", 1, handled, 0, 0, 0, 0, 0, false);
         HealthFacts facts = new HealthFacts(
                 new HealthFacts.Broker(
-                        List.of(RUNNING, second), "", "", null, workers, HealthFacts.RemainingSpace.NO_PROBLEMS, Map.of()),
+                        List.of(RUNNING, second),
+                        "",
+                        "",
+                        null,
+                        workers,
+                        HealthFacts.RemainingSpace.NO_PROBLEMS,
+                        Map.of()),
                 new HealthFacts.Board(List.of(traffic), List.of(), 0, dead, 0, null, null, true),
                 HealthFacts.NONE.log(),
                 HealthFacts.NONE.disk(),

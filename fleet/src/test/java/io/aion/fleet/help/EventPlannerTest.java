@@ -17,7 +17,8 @@ class EventPlannerTest {
 
     @Test
     void aTroubleIsAnEventWhenItHasSettledBeforeThatExpiresAndWhenItEnds() {
-        assertThat(at(0, DOWN, PipelineTrouble.UNKNOWN.createAlert("Redis", ""))).isEmpty();
+        assertThat(at(0, DOWN, PipelineTrouble.UNKNOWN.createAlert("Redis", "")))
+                .isEmpty();
         assertThatIllegalStateException()
                 .isThrownBy(() -> plan.update(List.of(DOWN), 20_000, _ -> {
                     throw new IllegalStateException("no API server");
@@ -34,8 +35,10 @@ class EventPlannerTest {
                 .singleElement()
                 .asString()
                 .startsWith("RefusedFile");
-        assertThat(at(30, PipelineTrouble.REFUSED_FILE.createAlert("", "line 3"))).isEmpty();
-        assertThat(at(40, PipelineTrouble.REFUSED_FILE.createAlert("", "line 7"))).hasSize(1);
+        assertThat(at(30, PipelineTrouble.REFUSED_FILE.createAlert("", "line 3")))
+                .isEmpty();
+        assertThat(at(40, PipelineTrouble.REFUSED_FILE.createAlert("", "line 7")))
+                .hasSize(1);
     }
 
     private List<String> at(long seconds, DeviceTrouble... troubles) {

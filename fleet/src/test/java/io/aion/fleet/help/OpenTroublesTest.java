@@ -43,8 +43,10 @@ class OpenTroublesTest {
 
     @Test
     void aCrashLoopWithItsDeadKanbanIsOneTroubleAlsoOverARestart() {
-        assertThat(during(120, DOWN, PipelineTrouble.DEAD.createAlert("press", ""))).containsExactly("raised down");
-        assertThat(during(120, PipelineTrouble.CRASHING.createAlert("press", ""))).isEmpty();
+        assertThat(during(120, DOWN, PipelineTrouble.DEAD.createAlert("press", "")))
+                .containsExactly("raised down");
+        assertThat(during(120, PipelineTrouble.CRASHING.createAlert("press", "")))
+                .isEmpty();
         open = new OpenTroubles(open.raisedNotifications());
         now = 0;
 

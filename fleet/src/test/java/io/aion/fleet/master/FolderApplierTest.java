@@ -2,8 +2,8 @@ package io.aion.fleet.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.fleet.desired.ApplyResult;
 import io.aion.fleet.desired.ApplyException;
+import io.aion.fleet.desired.ApplyResult;
 import io.aion.fleet.desired.Author;
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.DesiredSettings;
@@ -123,7 +123,8 @@ class FolderApplierTest {
 
     @Test
     void aWrongFileChangesNothingBesideIt() throws Exception {
-        assertThat(master.upload(FILE + "  wrong: {scale: many}\n").wasRejected()).isTrue();
+        assertThat(master.upload(FILE + "  wrong: {scale: many}\n").wasRejected())
+                .isTrue();
         assertThat(root.resolve("master/config/limits.csv")).doesNotExist();
     }
 
@@ -173,7 +174,8 @@ class FolderApplierTest {
             place = new ServicesDir(root.resolve(name + "/config"), root.resolve(name), processes);
             DesiredSettings settings = new DesiredSettings(place.folder(), 1 << 20, 3, Duration.ofHours(1));
             fleet = new FleetStore(place.folder());
-            file = DesiredFile.open(settings.createFolderSource(), settings, fleet, _ -> List.of(), () -> true, Clock.systemUTC());
+            file = DesiredFile.open(
+                    settings.createFolderSource(), settings, fleet, _ -> List.of(), () -> true, Clock.systemUTC());
             Workers workers = new Workers(
                     file, fleet, (_, _, _, _) -> new CompletableFuture<>(), Duration.ZERO, Clock.systemUTC(), () -> 0);
             delivered = new DeliveredFiles(place.home(), place.folder());

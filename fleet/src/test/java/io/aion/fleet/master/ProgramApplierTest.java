@@ -2,8 +2,8 @@ package io.aion.fleet.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.fleet.desired.ApplyResult;
 import io.aion.fleet.desired.ApplyException;
+import io.aion.fleet.desired.ApplyResult;
 import io.aion.fleet.desired.Author;
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.DesiredSettings;
@@ -214,7 +214,8 @@ class ProgramApplierTest {
 
     private void open() throws IOException {
         fleet = new FleetStore(settings.folder());
-        file = DesiredFile.open(settings.createFolderSource(), settings, fleet, _ -> List.of(), () -> true, Clock.systemUTC());
+        file = DesiredFile.open(
+                settings.createFolderSource(), settings, fleet, _ -> List.of(), () -> true, Clock.systemUTC());
     }
 
     private ProgramApplier programApply() {

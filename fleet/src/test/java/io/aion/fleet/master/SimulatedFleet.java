@@ -109,7 +109,8 @@ final class SimulatedFleet implements AutoCloseable {
     void open() throws IOException {
         DesiredSettings settings = new DesiredSettings(folder, 1 << 20, 20, Duration.ofHours(1));
         FleetStore store = new FleetStore(folder);
-        file = DesiredFile.open(settings.createFolderSource(), settings, store, _ -> List.of(), () -> true, Clock.systemUTC());
+        file = DesiredFile.open(
+                settings.createFolderSource(), settings, store, _ -> List.of(), () -> true, Clock.systemUTC());
         workers = new Workers(
                 file, store, this::tryOnLog, Duration.ofMinutes(1), Clock.systemUTC(), () -> seconds * 1_000_000_000);
     }

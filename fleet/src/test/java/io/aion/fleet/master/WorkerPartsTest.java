@@ -2,8 +2,8 @@ package io.aion.fleet.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.fleet.desired.ApplyResult;
 import io.aion.fleet.desired.ApplyException;
+import io.aion.fleet.desired.ApplyResult;
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.DesiredSettings;
 import io.aion.fleet.desired.RevisionChanges;
@@ -54,7 +54,8 @@ class WorkerPartsTest {
     void open() throws IOException {
         DesiredSettings settings = new DesiredSettings(folder, 1 << 20, 5, Duration.ofHours(1));
         FleetStore store = new FleetStore(folder);
-        file = DesiredFile.open(settings.createFolderSource(), settings, store, _ -> List.of(), () -> true, Clock.systemUTC());
+        file = DesiredFile.open(
+                settings.createFolderSource(), settings, store, _ -> List.of(), () -> true, Clock.systemUTC());
         workers = new Workers(
                 file,
                 store,

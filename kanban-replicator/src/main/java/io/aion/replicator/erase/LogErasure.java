@@ -6,17 +6,17 @@ import io.aion.kanban.Kanban;
 import io.aion.messaging.message.Micros;
 import io.aion.replicator.store.KanbanResult;
 import io.aion.replicator.store.KanbanStore;
-import io.aion.replicator.store.PageCursor;
 import io.aion.replicator.store.LogSelection;
+import io.aion.replicator.store.PageCursor;
 import io.aion.replicator.store.StoredKanban;
-import io.aion.spring.erase.LogCalls.SearchResponse;
-import io.aion.spring.erase.LogCalls.MarkRequest;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.spring.erase.LogCalls.Item;
-import io.aion.spring.erase.LogCalls.SearchRequest;
+import io.aion.spring.erase.LogCalls.MarkRequest;
 import io.aion.spring.erase.LogCalls.Ref;
+import io.aion.spring.erase.LogCalls.SearchRequest;
+import io.aion.spring.erase.LogCalls.SearchResponse;
 import io.aion.spring.erase.Person;
 import io.aion.spring.erase.ServiceTimeRange;
-import io.aion.spring.erase.ErasureCriteria;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -108,7 +108,9 @@ public final class LogErasure {
      */
     private static PageCursor parseCursor(String cursor) {
         String[] words = cursor.split(" ", 3);
-        return cursor.startsWith(FIRST_PHASE_PREFIX) ? new PageCursor(Long.parseLong(words[1]), words[2]) : PageCursor.NEWEST;
+        return cursor.startsWith(FIRST_PHASE_PREFIX)
+                ? new PageCursor(Long.parseLong(words[1]), words[2])
+                : PageCursor.NEWEST;
     }
 
     private SearchResponse findMatches(ErasureCriteria criteria, PageCursor from) {
@@ -138,7 +140,9 @@ public final class LogErasure {
         }
         // Descendants beyond the limit are found in the second phase.
         return new SearchResponse(
-                toItems(withDescendants(matches).kanban()), hasMore ? FIRST_PHASE_PREFIX + cursor.at() + " " + cursor.id() : SECOND_PHASE_PREFIX, false);
+                toItems(withDescendants(matches).kanban()),
+                hasMore ? FIRST_PHASE_PREFIX + cursor.at() + " " + cursor.id() : SECOND_PHASE_PREFIX,
+                false);
     }
 
     private static LogSelection toSelection(ServiceTimeRange span) {
@@ -206,7 +210,9 @@ public final class LogErasure {
                         kanban.key(),
                         kanban.toDevice(),
                         // Without a dataPath, the files are in the sending instance's folder.
-                        kanban.dataPath().isEmpty() ? kanban.service() + "_" + kanban.instanceNumber() : kanban.dataPath(),
+                        kanban.dataPath().isEmpty()
+                                ? kanban.service() + "_" + kanban.instanceNumber()
+                                : kanban.dataPath(),
                         kanban.fileList(),
                         payloadPaths(kanban)))
                 .toList();

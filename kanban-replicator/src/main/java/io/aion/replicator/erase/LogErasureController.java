@@ -2,10 +2,10 @@ package io.aion.replicator.erase;
 
 import io.aion.replicator.store.LogConvertingException;
 import io.aion.spring.ProblemException;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.spring.erase.ErasureResponse;
 import io.aion.spring.erase.LogCalls;
 import io.aion.spring.erase.ServiceTimeRange;
-import io.aion.spring.erase.ErasureCriteria;
 import java.util.List;
 import java.util.function.Supplier;
 import org.slf4j.Logger;

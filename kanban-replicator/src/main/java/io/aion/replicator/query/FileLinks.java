@@ -31,7 +31,8 @@ public final class FileLinks {
         if (name.startsWith("/")) {
             return name;
         }
-        String folder = kanban.dataPath().isEmpty() ? kanban.service() + "_" + kanban.instanceNumber() : kanban.dataPath();
+        String folder =
+                kanban.dataPath().isEmpty() ? kanban.service() + "_" + kanban.instanceNumber() : kanban.dataPath();
         return folder + "/" + name;
     }
 }

@@ -3,8 +3,8 @@ package io.aion.replicator.query;
 import io.aion.messaging.message.Micros;
 import io.aion.replicator.store.KanbanResult;
 import io.aion.replicator.store.KanbanStore;
-import io.aion.replicator.store.PageCursor;
 import io.aion.replicator.store.LogSelection;
+import io.aion.replicator.store.PageCursor;
 import io.aion.replicator.store.StoredKanban;
 import io.aion.time.SteadyClock;
 import java.time.Clock;
@@ -47,7 +47,8 @@ public final class KanbanLog {
     private static final long MAX_BYTES = 8 << 20;
 
     /** How far before and after a trace's start {@link #parentRange} searches for first parents. */
-    private static final long PARENT_SEARCH_MARGIN_MICROS = Duration.ofMinutes(1).toNanos() / 1_000;
+    private static final long PARENT_SEARCH_MARGIN_MICROS =
+            Duration.ofMinutes(1).toNanos() / 1_000;
 
     private final KanbanStore store;
     private final Clock clock;
@@ -207,6 +208,8 @@ public final class KanbanLog {
             return LogSelection.ALL;
         }
         long startMicros = trace.stream().mapToLong(StoredKanban::at).min().orElse(0);
-        return LogSelection.ALL.since(startMicros - PARENT_SEARCH_MARGIN_MICROS).before(startMicros + PARENT_SEARCH_MARGIN_MICROS);
+        return LogSelection.ALL
+                .since(startMicros - PARENT_SEARCH_MARGIN_MICROS)
+                .before(startMicros + PARENT_SEARCH_MARGIN_MICROS);
     }
 }

@@ -36,7 +36,18 @@ public final class KanbanLogController {
     /** Finds kanban by flow, service, connection key, time and metadata, newest first. */
     @GetMapping("/api/kanban")
     KanbanView.Page find(
-            @QueryParameterNames({"flow", "service", "key", "text", "receipts", "next", "from", "to", "limit", "meta.PATH"})
+            @QueryParameterNames({
+                        "flow",
+                        "service",
+                        "key",
+                        "text",
+                        "receipts",
+                        "next",
+                        "from",
+                        "to",
+                        "limit",
+                        "meta.PATH"
+                    })
                     @RequestParam
                     MultiValueMap<String, String> parameters) {
         return queryStore(() -> kanbanLog.find(parameters));
@@ -69,8 +80,8 @@ public final class KanbanLogController {
     KanbanView.Detail get(@PathVariable("id") String id, @RequestParam(name = "flow", defaultValue = "") String flow) {
         return queryStore(() -> kanbanLog.get(id, flow))
                 .map(found -> new KanbanView.Detail(KanbanView.of(found), links.filesOf(found)))
-                .orElseThrow(() ->
-                        notFoundOrLagging("kanban " + id, "kanban " + id + " is not in the log, which keeps it only so long"));
+                .orElseThrow(() -> notFoundOrLagging(
+                        "kanban " + id, "kanban " + id + " is not in the log, which keeps it only so long"));
     }
 
     /** Returns all kanban of a flow with the duration of each hop. */
@@ -93,7 +104,8 @@ public final class KanbanLogController {
     private ProblemException notFoundOrLagging(String item, String notFoundMessage) {
         LogLag currentLag = lagSupplier.get();
         return currentLag.behind()
-                ? ProblemException.unavailable(item + " may not be stored yet; " + currentLag.message() + ". Ask again later")
+                ? ProblemException.unavailable(
+                        item + " may not be stored yet; " + currentLag.message() + ". Ask again later")
                 : ProblemException.notFound(notFoundMessage);
     }
 

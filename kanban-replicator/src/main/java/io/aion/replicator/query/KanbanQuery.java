@@ -1,9 +1,9 @@
 package io.aion.replicator.query;
 
+import io.aion.replicator.store.LogSelection;
 import io.aion.replicator.store.MetadataCondition;
 import io.aion.replicator.store.MetadataKeys;
 import io.aion.replicator.store.PageCursor;
-import io.aion.replicator.store.LogSelection;
 import io.aion.spring.ProblemException;
 import io.aion.spring.TimeParameter;
 import java.math.BigDecimal;
@@ -41,6 +41,7 @@ record KanbanQuery(LogSelection selection, KanbanFilter filter, PageCursor curso
     private static final int MAX_CONDITIONS = 16;
     /** The format of a cursor: the time in epoch microseconds, a hyphen, and the kanban's ID in hexadecimal. */
     private static final Pattern CURSOR_PATTERN = Pattern.compile("(\\d{1,18})-((?:[0-9a-f]{2})*)");
+
     private static final Set<String> PARAMETER_NAMES =
             Set.of("flow", "service", "key", "text", "from", "to", "limit", "next", "receipts");
 
@@ -144,7 +145,8 @@ record KanbanQuery(LogSelection selection, KanbanFilter filter, PageCursor curso
         if (from != null && to != null && !from.isBefore(to)) {
             throw ProblemException.badRequest("from must be before to");
         }
-        LogSelection withStart = from == null ? selection : selection.since(ChronoUnit.MICROS.between(Instant.EPOCH, from));
+        LogSelection withStart =
+                from == null ? selection : selection.since(ChronoUnit.MICROS.between(Instant.EPOCH, from));
         return to == null ? withStart : withStart.before(ChronoUnit.MICROS.between(Instant.EPOCH, to));
     }
 
@@ -154,7 +156,8 @@ record KanbanQuery(LogSelection selection, KanbanFilter filter, PageCursor curso
                     + String.join(", ", PARAMETER_NAMES.stream().sorted().toList())
                     + " and meta.<path>, for instance meta.load=1");
         }
-        return new MetadataCondition(MetadataKeys.toFieldPath(name.substring(METADATA_PREFIX.length())), possibleValues(value));
+        return new MetadataCondition(
+                MetadataKeys.toFieldPath(name.substring(METADATA_PREFIX.length())), possibleValues(value));
     }
 
     /**

@@ -66,7 +66,12 @@ record KanbanView(
             List<KanbanView> views = kanban.stream().map(KanbanView::of).toList();
             return nextCursor == null
                     ? new Page(views, true, null, null, LogTimes.format(oldestMicros))
-                    : new Page(views, false, KanbanQuery.formatCursor(nextCursor), LogTimes.format(nextCursor.at()), LogTimes.format(oldestMicros));
+                    : new Page(
+                            views,
+                            false,
+                            KanbanQuery.formatCursor(nextCursor),
+                            LogTimes.format(nextCursor.at()),
+                            LogTimes.format(oldestMicros));
         }
     }
 

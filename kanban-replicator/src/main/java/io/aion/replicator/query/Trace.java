@@ -95,6 +95,7 @@ public record Trace(String flow, List<Hop> hops, boolean complete) {
         }
         ManualAction manualAction = ManualAction.read(entry.key(), entry.metadata());
         String receiver = manualAction.instance().service();
-        return manualAction.action().equals(ManualAction.SENT_AGAIN) && (receiver.isEmpty() || receiver.equals(kanban.service()));
+        return manualAction.action().equals(ManualAction.SENT_AGAIN)
+                && (receiver.isEmpty() || receiver.equals(kanban.service()));
     }
 }

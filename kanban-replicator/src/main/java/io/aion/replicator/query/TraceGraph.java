@@ -23,7 +23,8 @@ final class TraceGraph {
         for (StoredKanban kanban : batch) {
             if (kanbanById.putIfAbsent(kanban.id(), kanban) == null) {
                 kanban.parents()
-                        .forEach(parent -> childIdsByParentId.computeIfAbsent(parent, id -> new ArrayList<>())
+                        .forEach(parent -> childIdsByParentId
+                                .computeIfAbsent(parent, id -> new ArrayList<>())
                                 .add(kanban.id()));
             }
         }
@@ -40,7 +41,9 @@ final class TraceGraph {
 
     /** Returns the kanban that have the given one as a parent. */
     List<StoredKanban> childrenOf(String id) {
-        return childIdsByParentId.getOrDefault(id, List.of()).stream().map(kanbanById::get).toList();
+        return childIdsByParentId.getOrDefault(id, List.of()).stream()
+                .map(kanbanById::get)
+                .toList();
     }
 
     /** Returns the IDs that the trace's kanban name as parents, but that are not in this graph yet. */
@@ -54,7 +57,9 @@ final class TraceGraph {
     /** Returns the trace from the kanban added so far, in chronological order. */
     List<StoredKanban> traceOf(String flow) {
         Set<String> flowMemberIds = new HashSet<>();
-        kanbanById.values().stream().filter(kanban -> kanban.flow().equals(flow)).forEach(kanban -> flowMemberIds.add(kanban.id()));
+        kanbanById.values().stream()
+                .filter(kanban -> kanban.flow().equals(flow))
+                .forEach(kanban -> flowMemberIds.add(kanban.id()));
         Set<String> traceIds = new HashSet<>(flowMemberIds);
         addReachable(flowMemberIds, traceIds, id -> {
             StoredKanban kanban = kanbanById.get(id);
@@ -67,7 +72,8 @@ final class TraceGraph {
                 .toList();
     }
 
-    private static void addReachable(Set<String> startIds, Set<String> result, Function<String, List<String>> neighbours) {
+    private static void addReachable(
+            Set<String> startIds, Set<String> result, Function<String, List<String>> neighbours) {
         Deque<String> stack = new ArrayDeque<>(startIds);
         Set<String> visited = new HashSet<>(startIds);
         while (!stack.isEmpty()) {

@@ -66,8 +66,9 @@ record WaitingQuery(
         if (incomingRoutes.isEmpty()) {
             return LogSelection.ALL;
         }
-        Set<String> services =
-                incomingRoutes.stream().map(route -> route.split("/", 2)[0]).collect(Collectors.toCollection(HashSet::new));
+        Set<String> services = incomingRoutes.stream()
+                .map(route -> route.split("/", 2)[0])
+                .collect(Collectors.toCollection(HashSet::new));
         services.addAll(List.of(service, ManualAction.SERVICE));
         return LogSelection.ALL.ofServices(services);
     }
@@ -84,6 +85,7 @@ record WaitingQuery(
         }
         String route = kanban.service() + "/" + kanban.key();
         return incomingRoutes.contains(route)
-                || (incomingRoutes.contains(kanban.service() + "/" + Kanban.DEFAULT_KEY) && !otherRoutes.contains(route));
+                || (incomingRoutes.contains(kanban.service() + "/" + Kanban.DEFAULT_KEY)
+                        && !otherRoutes.contains(route));
     }
 }

@@ -98,7 +98,8 @@ final class WaitingSearch {
 
     /** Returns whether older entries can no longer change the result. */
     boolean isDone() {
-        return arrivalTimes.size() > query.count() + recentArrivals || instancesAtHead.containsAll(query.instanceNumbers());
+        return arrivalTimes.size() > query.count() + recentArrivals
+                || instancesAtHead.containsAll(query.instanceNumbers());
     }
 
     /**
@@ -107,16 +108,25 @@ final class WaitingSearch {
      */
     void add(StoredKanban entry) {
         if (entry.service().equals(query.service())) {
-            entry.parents().forEach(parent -> handlingById.put(parent, new Handling(entry.instanceNumber(), entry.at())));
-            hasRecentHandling |= !entry.parents().isEmpty() && entry.at() > query.countedAtMicros() - MAX_COUNT_AGE_MICROS;
-            if (processingTimes.size() < PROCESSING_TIME_SAMPLES && entry.entered() > 0 && entry.left() >= entry.entered()) {
+            entry.parents()
+                    .forEach(parent -> handlingById.put(parent, new Handling(entry.instanceNumber(), entry.at())));
+            hasRecentHandling |=
+                    !entry.parents().isEmpty() && entry.at() > query.countedAtMicros() - MAX_COUNT_AGE_MICROS;
+            if (processingTimes.size() < PROCESSING_TIME_SAMPLES
+                    && entry.entered() > 0
+                    && entry.left() >= entry.entered()) {
                 processingTimes.add(entry.left() - entry.entered());
             }
         }
         Optional<ManualAction> manualAction = findManualAction(entry);
-        if (manualAction.filter(manual -> manual.action().equals(ManualAction.DROPPED)).isPresent()) {
-            handlingById.put(idOf(entry), new Handling(manualAction.get().instance().number(), entry.at()));
-        } else if (!isDone() && entry.at() <= query.countedAtMicros() && (manualAction.isPresent() || query.isAddressedToService(entry))) {
+        if (manualAction
+                .filter(manual -> manual.action().equals(ManualAction.DROPPED))
+                .isPresent()) {
+            handlingById.put(
+                    idOf(entry), new Handling(manualAction.get().instance().number(), entry.at()));
+        } else if (!isDone()
+                && entry.at() <= query.countedAtMicros()
+                && (manualAction.isPresent() || query.isAddressedToService(entry))) {
             addArrival(entry);
         }
     }
@@ -199,8 +209,9 @@ final class WaitingSearch {
                 .skip(processingTimes.size() / 2)
                 .findFirst()
                 .orElse(0L);
-        int missing =
-                Math.max(0, query.count() - snapshot.arrivalCount()) + snapshot.listed().size() - listed.size();
+        int missing = Math.max(0, query.count() - snapshot.arrivalCount())
+                + snapshot.listed().size()
+                - listed.size();
         // If the search reached the head, some counted kanban may be missing only because they were just handled. If it
         // stopped before the head, it must have found all counted kanban, and no recent arrival may have made the count
         // outdated.
@@ -226,6 +237,11 @@ final class WaitingSearch {
         }
         // Measure over a minute, or over ten processing times if that is longer.
         long windowMicros = Math.min(longestWaitMicros, Math.max(60 * SECOND_MICROS, 10 * processingMicros));
-        return arrivalTimes.stream().filter(arrivalMicros -> query.countedAtMicros() - arrivalMicros < windowMicros).count() * 60.0 * SECOND_MICROS / windowMicros;
+        return arrivalTimes.stream()
+                        .filter(arrivalMicros -> query.countedAtMicros() - arrivalMicros < windowMicros)
+                        .count()
+                * 60.0
+                * SECOND_MICROS
+                / windowMicros;
     }
 }

@@ -3,8 +3,8 @@ package io.aion.replicator.retention;
 import io.aion.messaging.message.Micros;
 import io.aion.replicator.store.KanbanStore;
 import io.aion.replicator.store.LogSelection;
-import io.aion.time.TrustedClock;
 import io.aion.time.SteadyClock;
+import io.aion.time.TrustedClock;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -137,7 +137,8 @@ public final class RetentionTask implements AutoCloseable {
      */
     private Optional<Instant> lastTrustedTime() {
         Optional<Instant> newest = newestTime(LogSelection.ALL);
-        return newest.flatMap(date -> newestTime(LogSelection.ALL.before(Micros.of(date.minus(TrustedClock.JUMP_GRACE_PERIOD)))))
+        return newest.flatMap(date ->
+                        newestTime(LogSelection.ALL.before(Micros.of(date.minus(TrustedClock.JUMP_GRACE_PERIOD)))))
                 .or(() -> newest);
     }
 

@@ -28,7 +28,9 @@ final class BsonMaps {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         byte[] bytes = in.array();
         var document = new RawBsonDocument(bytes, in.position(), in.getInt());
-        for (byte type = in.get(); type != 0 && !(searchFieldsOnly && fields.containsKey(KanbanFields.AT)); type = in.get()) {
+        for (byte type = in.get();
+                type != 0 && !(searchFieldsOnly && fields.containsKey(KanbanFields.AT));
+                type = in.get()) {
             int nameEnd = in.position();
             while (bytes[nameEnd] != 0) {
                 nameEnd++;

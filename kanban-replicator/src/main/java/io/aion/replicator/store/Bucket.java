@@ -197,7 +197,8 @@ record Bucket(
                 .toList();
         long listBytes = Stream.of(services, flows, links, sectionKeys)
                 .flatMap(List::stream)
-                .mapToLong(element -> LIST_ELEMENT_OVERHEAD_BYTES + element.toString().length())
+                .mapToLong(element ->
+                        LIST_ELEMENT_OVERHEAD_BYTES + element.toString().length())
                 .sum();
         long bytes = listBytes + HEADER_BYTES + hashes.capacity() + compressedBytes;
         return new Bucket(

@@ -67,9 +67,9 @@ final class BucketContents {
 
     /** On MongoDB, creates the collection with zstd, because the default compression needs about twice the space. */
     void prepare() {
-        storesArrays =
-                mongo.executeCommand(new Document("collStats", Bucket.HEADER_COLLECTION)).containsKey("wiredTiger")
-                        && Boolean.TRUE.equals(mongo.execute(BucketContents::createWithZstd));
+        storesArrays = mongo.executeCommand(new Document("collStats", Bucket.HEADER_COLLECTION))
+                        .containsKey("wiredTiger")
+                && Boolean.TRUE.equals(mongo.execute(BucketContents::createWithZstd));
     }
 
     private static boolean createWithZstd(MongoDatabase database) {
@@ -126,7 +126,8 @@ final class BucketContents {
     private void put(String id, BsonDocument content) {
         mongo.execute(
                 COLLECTION,
-                collection -> collection.withDocumentClass(BsonDocument.class)
+                collection -> collection
+                        .withDocumentClass(BsonDocument.class)
                         .replaceOne(
                                 Filters.eq(id),
                                 content.append(KanbanFields.ID, new BsonString(id)),
@@ -145,7 +146,8 @@ final class BucketContents {
     Map<String, RawBsonDocument> fetch(List<String> ids) {
         return ids.isEmpty()
                 ? Map.of()
-                : find(Filters.in(KanbanFields.ID, ids)).collect(Collectors.toMap(BucketContents::id, bucket -> bucket));
+                : find(Filters.in(KanbanFields.ID, ids))
+                        .collect(Collectors.toMap(BucketContents::id, bucket -> bucket));
     }
 
     /** Returns whether buckets are stored as plain arrays, so that the store returns them uncompressed. */
@@ -155,7 +157,9 @@ final class BucketContents {
 
     private Stream<RawBsonDocument> find(Bson filter) {
         List<RawBsonDocument> found = new ArrayList<>();
-        mongo.execute(COLLECTION, collection -> collection.find(filter, RawBsonDocument.class).into(found));
+        mongo.execute(
+                COLLECTION,
+                collection -> collection.find(filter, RawBsonDocument.class).into(found));
         return found.stream();
     }
 
@@ -213,7 +217,8 @@ final class BucketContents {
         for (int offset = data.position(), length; offset < data.limit(); offset += length) {
             length = data.getInt(offset);
             if (prefilter == null || prefilter.accepts(data.array(), offset, offset + length)) {
-                content.add(RawKanban.of(new RawBsonDocument(Arrays.copyOfRange(data.array(), offset, offset + length))));
+                content.add(
+                        RawKanban.of(new RawBsonDocument(Arrays.copyOfRange(data.array(), offset, offset + length))));
             }
         }
     }

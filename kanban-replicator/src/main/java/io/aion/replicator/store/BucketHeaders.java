@@ -77,8 +77,10 @@ final class BucketHeaders {
      * it. An empty key stands for all sections.
      */
     Stream<Bucket> findSentLate(String sectionKey, long micros) {
-        Criteria filter =
-                where(SECTIONS).is(LogSection.LATE_KEY + sectionKey).and("lateFrom").lt(micros / 1_000);
+        Criteria filter = where(SECTIONS)
+                .is(LogSection.LATE_KEY + sectionKey)
+                .and("lateFrom")
+                .lt(micros / 1_000);
         return stream(filter, LogSelection.ALL.since(micros), true);
     }
 
@@ -92,7 +94,8 @@ final class BucketHeaders {
         Predicate<Bucket> visitOnce = bucket -> !visited.add(bucket.id()) || visitor.test(bucket);
         // Query each key separately, so that the index provides the order.
         // The argument false means oldest first.
-        return flowKeys(flows).stream().allMatch(key -> visit(where(FLOWS).is(key), LogSelection.ALL, false, visitOnce));
+        return flowKeys(flows).stream()
+                .allMatch(key -> visit(where(FLOWS).is(key), LogSelection.ALL, false, visitOnce));
     }
 
     /**
@@ -111,7 +114,8 @@ final class BucketHeaders {
 
     /** Returns the next headers in the order of their IDs. */
     List<Bucket> pageAfter(String id) {
-        return ShrinkingQuery.run(MAX_PAGE_SIZE, pageLimit -> read(where(KanbanFields.ID).gt(id), Sort.by(KanbanFields.ID), pageLimit));
+        return ShrinkingQuery.run(
+                MAX_PAGE_SIZE, pageLimit -> read(where(KanbanFields.ID).gt(id), Sort.by(KanbanFields.ID), pageLimit));
     }
 
     /** Returns the store's estimate of the number of headers. */

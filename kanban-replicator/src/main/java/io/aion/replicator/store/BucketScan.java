@@ -90,7 +90,8 @@ final class BucketScan {
                         batch.get(bucket) instanceof RawBsonDocument stored
                                 ? BucketContents.read(stored, prefilter)
                                 : List.of(),
-                        kanban -> bucket.isLate() == (kanban.at() >= timeRange.to()) && !inMemoryIds.contains(kanban.id()));
+                        kanban -> bucket.isLate() == (kanban.at() >= timeRange.to())
+                                && !inMemoryIds.contains(kanban.id()));
             }
             batch = prefetch.join();
         }

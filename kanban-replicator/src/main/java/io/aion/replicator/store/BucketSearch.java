@@ -46,7 +46,9 @@ final class BucketSearch {
     /** Adds the matching kanban of the given flows. */
     void findByFlows(Set<String> flows, Predicate<RawKanban> filter, MatchCollector matches) {
         headers.visitByFlows(
-                flows, bucket -> collectMatches(bucket, kanban -> flows.contains(kanban.flow()) && filter.test(kanban), matches));
+                flows,
+                bucket -> collectMatches(
+                        bucket, kanban -> flows.contains(kanban.flow()) && filter.test(kanban), matches));
     }
 
     /** Adds the kanban with the given IDs. Reads the selected headers newest first, until all IDs are found. */
@@ -67,7 +69,8 @@ final class BucketSearch {
         int[] hashes = Bucket.sortedHashes(ids);
         headers.visitByFlows(
                 flows,
-                bucket -> !bucket.mayContainAny(hashes) || collectMatches(bucket, kanban -> ids.contains(kanban.id()), matches));
+                bucket -> !bucket.mayContainAny(hashes)
+                        || collectMatches(bucket, kanban -> ids.contains(kanban.id()), matches));
     }
 
     /** Returns the subset of the IDs that are stored in a bucket of the given flows. */
@@ -89,7 +92,9 @@ final class BucketSearch {
     /** Adds the kanban that have one of these IDs as a second or later parent. They may belong to other flows. */
     void findLinkedTo(Set<String> ids, MatchCollector matches) {
         headers.visitLinkedTo(
-                ids, bucket -> collectMatches(bucket, kanban -> kanban.links().stream().anyMatch(ids::contains), matches));
+                ids,
+                bucket ->
+                        collectMatches(bucket, kanban -> kanban.links().stream().anyMatch(ids::contains), matches));
     }
 
     /**
@@ -100,7 +105,8 @@ final class BucketSearch {
         List<Long> startTimes = new ArrayList<>();
         // Read only the first page of headers. The visitor returns false after that.
         headers.visitOldestFirst(
-                LogSelection.ALL, bucket -> startTimes.add(bucket.from()) && startTimes.size() < BucketHeaders.FIRST_PAGE_SIZE);
+                LogSelection.ALL,
+                bucket -> startTimes.add(bucket.from()) && startTimes.size() < BucketHeaders.FIRST_PAGE_SIZE);
         return startTimes.stream().min(Long::compare);
     }
 

@@ -137,8 +137,9 @@ final class BucketWriter {
         int[] hashes = Bucket.sortedHashes(ids);
         long[] removedCount = {0};
         headers.visitByFlows(flows, bucket -> {
-            removedCount[0] +=
-                    bucket.mayContainAny(hashes) ? remove(bucket, kanban -> ids.contains(kanban.id()), Integer.MAX_VALUE) : 0;
+            removedCount[0] += bucket.mayContainAny(hashes)
+                    ? remove(bucket, kanban -> ids.contains(kanban.id()), Integer.MAX_VALUE)
+                    : 0;
             return true;
         });
         return removedCount[0];
@@ -162,7 +163,10 @@ final class BucketWriter {
                     drop(bucket);
                     removedCount[0] += bucket.count();
                 } else {
-                    removedCount[0] += remove(bucket, kanban -> selection.matches(kanban) && !excludedIds.contains(kanban.id()), remaining);
+                    removedCount[0] += remove(
+                            bucket,
+                            kanban -> selection.matches(kanban) && !excludedIds.contains(kanban.id()),
+                            remaining);
                 }
                 return removedCount[0] < targetCount;
             });
@@ -190,7 +194,9 @@ final class BucketWriter {
             totalKanban += bucket.count();
             totalBytes += bucket.bytes();
         }
-        return uncounted.isEmpty() ? Optional.of(new LogSize(totalKanban + bufferedCount, totalBytes)) : Optional.empty();
+        return uncounted.isEmpty()
+                ? Optional.of(new LogSize(totalKanban + bufferedCount, totalBytes))
+                : Optional.empty();
     }
 
     /** Removes up to {@code limit} matching kanban from a bucket, and returns their number. */
@@ -201,7 +207,9 @@ final class BucketWriter {
         rewrite(
                 bucket,
                 content,
-                content.stream().filter(kanban -> !removedIds.contains(kanban.id())).toList());
+                content.stream()
+                        .filter(kanban -> !removedIds.contains(kanban.id()))
+                        .toList());
         return removedIds.size();
     }
 

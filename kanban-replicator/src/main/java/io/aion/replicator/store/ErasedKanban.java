@@ -84,7 +84,11 @@ public final class ErasedKanban {
         BulkOperations writes = mongo.bulkOps(BulkMode.ORDERED, Note.class);
         for (Ref ref : refs) {
             Note note = new Note(
-                    erasureId + "/" + ref.id(), erasureId, ref.id(), ref.flow(), waitingIds.contains(ref.id()) ? true : null);
+                    erasureId + "/" + ref.id(),
+                    erasureId,
+                    ref.id(),
+                    ref.flow(),
+                    waitingIds.contains(ref.id()) ? true : null);
             writes.replaceOne(
                     query(where(KanbanFields.ID).is(note.id())),
                     note,
@@ -110,7 +114,8 @@ public final class ErasedKanban {
      * @throws DataAccessException if the store is unreachable
      */
     public List<Ref> findPage(String erasureId, String afterId, int limit) {
-        Query pageQuery = query(where(ERASURE_FIELD).is(erasureId).and(KANBAN_FIELD).gt(afterId))
+        Query pageQuery = query(
+                        where(ERASURE_FIELD).is(erasureId).and(KANBAN_FIELD).gt(afterId))
                 .with(Sort.by(KANBAN_FIELD))
                 .limit(limit);
         return mongo.find(pageQuery, Note.class).stream()

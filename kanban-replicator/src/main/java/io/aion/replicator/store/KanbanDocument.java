@@ -6,8 +6,8 @@ import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.Trail;
 import io.aion.log.DirectCopy;
 import io.aion.log.LogEntry;
-import io.aion.topology.OutputRoutingKey;
 import io.aion.topology.Names;
+import io.aion.topology.OutputRoutingKey;
 import io.aion.topology.TracedRoute;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +24,8 @@ import org.bson.Document;
 public record KanbanDocument(RawKanban raw, String bodyError) {
 
     /** The earliest plausible send time. An earlier time comes from a clock that has not been set yet. */
-    private static final long MIN_SENT_MICROS = Instant.parse("2020-01-01T00:00:00Z").getEpochSecond() * 1_000_000;
+    private static final long MIN_SENT_MICROS =
+            Instant.parse("2020-01-01T00:00:00Z").getEpochSecond() * 1_000_000;
     /** How far another device's clock may be ahead before its send time is ignored. */
     private static final long MAX_CLOCK_SKEW_MICROS = Duration.ofHours(1).toNanos() / 1_000;
 
@@ -41,7 +42,9 @@ public record KanbanDocument(RawKanban raw, String bodyError) {
         if (Names.isProgressKey(entry.routingKey())) {
             return List.of();
         }
-        return Names.isReceiptKey(entry.routingKey()) ? ofReceipt(entry, nowMicros) : List.of(ofKanban(entry, nowMicros));
+        return Names.isReceiptKey(entry.routingKey())
+                ? ofReceipt(entry, nowMicros)
+                : List.of(ofKanban(entry, nowMicros));
     }
 
     /** Creates the document for an entry whose body can't be stored. */
@@ -82,7 +85,11 @@ public record KanbanDocument(RawKanban raw, String bodyError) {
         try {
             KanbanCodec.DecodedBody decoded = entry.decode();
             Builder builder = new Builder(
-                    entry.trail(), entry, decoded.kanban().routingConnectionKey(), nowMicros, TRAIL_BYTES + entry.size());
+                    entry.trail(),
+                    entry,
+                    decoded.kanban().routingConnectionKey(),
+                    nowMicros,
+                    TRAIL_BYTES + entry.size());
             builder.addMessageFields(entry);
             builder.addBody(decoded.kanban());
             if (decoded.foreign()) {
@@ -109,10 +116,13 @@ public record KanbanDocument(RawKanban raw, String bodyError) {
             this.trail = trail;
             // A microservice with "traced: yes" sends to a queue that it names itself. Store that queue as the key,
             // regardless of the connection key in the body.
-            TracedRoute traced = TracedRoute.parse(entry.exchange(), entry.routingKey()).orElse(null);
+            TracedRoute traced =
+                    TracedRoute.parse(entry.exchange(), entry.routingKey()).orElse(null);
             service = traced == null ? serviceOf(trail, entry.exchange()) : traced.service();
             // Use the send time if it is plausible, and otherwise the current time.
-            timeMicros = trail.sent() >= MIN_SENT_MICROS && trail.sent() <= nowMicros + MAX_CLOCK_SKEW_MICROS ? trail.sent() : nowMicros;
+            timeMicros = trail.sent() >= MIN_SENT_MICROS && trail.sent() <= nowMicros + MAX_CLOCK_SKEW_MICROS
+                    ? trail.sent()
+                    : nowMicros;
             buffer = new BsonBuffer(expectedBytes);
             buffer.add(KanbanFields.ID, trail.id());
             buffer.add(KanbanFields.FLOW, trail.flow());
@@ -120,7 +130,9 @@ public record KanbanDocument(RawKanban raw, String bodyError) {
                 buffer.add(KanbanFields.PARENTS, trail.parents());
             }
             if (trail.parents().size() > 1) {
-                buffer.add(KanbanFields.LINKS, trail.parents().subList(1, trail.parents().size()));
+                buffer.add(
+                        KanbanFields.LINKS,
+                        trail.parents().subList(1, trail.parents().size()));
             }
             buffer.addIfSet(KanbanFields.SERVICE, service);
             buffer.addIfSet(KanbanFields.NUMBER, traced == null ? trail.number() : traced.number());
@@ -164,7 +176,13 @@ public record KanbanDocument(RawKanban raw, String bodyError) {
             String flow = StorableText.sanitize(trail.flow());
             return new KanbanDocument(
                     new RawKanban(
-                            buffer.finish(), id, flow, service, timeMicros, trail.parents().size() > 1, section),
+                            buffer.finish(),
+                            id,
+                            flow,
+                            service,
+                            timeMicros,
+                            trail.parents().size() > 1,
+                            section),
                     bodyError);
         }
 

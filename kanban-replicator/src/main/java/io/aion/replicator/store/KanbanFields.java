@@ -46,6 +46,7 @@ public final class KanbanFields {
     public static final String FILE_LIST = "fileList";
     /** Whether the previous microservice reported success. */
     public static final String PRIOR_SUCCESS = "priorSuccess";
+
     public static final String START_AT = "startAt";
     public static final String FINISH_AT = "finishAt";
     /** The metadata, with keys escaped by {@link MetadataKeys}. */

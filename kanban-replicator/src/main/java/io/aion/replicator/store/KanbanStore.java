@@ -187,11 +187,13 @@ public final class KanbanStore implements AutoCloseable {
     /** Returns the kanban of the given flows that have one of {@code parentIds} as a parent. */
     public KanbanResult findChildren(Collection<String> parentIds, Collection<String> flows, int limit) {
         Set<String> parents = Set.copyOf(parentIds);
-        return findByFlows(Set.copyOf(flows), kanban -> kanban.parents().stream().anyMatch(parents::contains), limit);
+        return findByFlows(
+                Set.copyOf(flows), kanban -> kanban.parents().stream().anyMatch(parents::contains), limit);
     }
 
     private KanbanResult findByFlows(Set<String> flows, Predicate<RawKanban> filter, int limit) {
-        MatchCollector matches = collectFromBuffer(kanban -> flows.contains(kanban.flow()) && filter.test(kanban), limit);
+        MatchCollector matches =
+                collectFromBuffer(kanban -> flows.contains(kanban.flow()) && filter.test(kanban), limit);
         bucketSearch.findByFlows(flows, filter, matches);
         return matches.result();
     }
@@ -227,7 +229,8 @@ public final class KanbanStore implements AutoCloseable {
     /** Returns the kanban of any flow that have one of {@code parentIds} as a second or later parent. */
     public KanbanResult findLinkedTo(Collection<String> parentIds, int limit) {
         Set<String> parents = Set.copyOf(parentIds);
-        MatchCollector matches = collectFromBuffer(kanban -> kanban.links().stream().anyMatch(parents::contains), limit);
+        MatchCollector matches =
+                collectFromBuffer(kanban -> kanban.links().stream().anyMatch(parents::contains), limit);
         bucketSearch.findLinkedTo(parents, matches);
         return matches.result();
     }
@@ -282,7 +285,8 @@ public final class KanbanStore implements AutoCloseable {
             int removedCount = writer.removeOldest(selection, waitingIds, targetCount, limit);
             if (removedCount < targetCount && pending.snapshot().stream().anyMatch(selection::matches)) {
                 storePending();
-                removedCount += writer.removeOldest(selection, waitingIds, targetCount - removedCount, limit - removedCount);
+                removedCount +=
+                        writer.removeOldest(selection, waitingIds, targetCount - removedCount, limit - removedCount);
             }
             return removedCount;
         });

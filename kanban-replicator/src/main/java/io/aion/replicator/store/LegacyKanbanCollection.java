@@ -47,7 +47,10 @@ final class LegacyKanbanCollection {
 
     void remove(List<RawKanban> kanban) {
         mongo.remove(
-                query(where(KanbanFields.ID).in(kanban.stream().map(RawKanban::id).toList())), TextId.class, COLLECTION);
+                query(where(KanbanFields.ID)
+                        .in(kanban.stream().map(RawKanban::id).toList())),
+                TextId.class,
+                COLLECTION);
     }
 
     /** Maps the ID as a string. Otherwise Spring Data would convert an ID of 24 hexadecimal digits to an ObjectId. */

@@ -17,10 +17,16 @@ import org.bson.Document;
  * @param metadataConditions the conditions on the metadata
  */
 public record LogSelection(
-        String flow, Set<String> services, long from, long to, boolean includesReceipts, List<MetadataCondition> metadataConditions) {
+        String flow,
+        Set<String> services,
+        long from,
+        long to,
+        boolean includesReceipts,
+        List<MetadataCondition> metadataConditions) {
 
     /** Selects the whole log. */
-    public static final LogSelection ALL = new LogSelection("", Set.of(), Long.MIN_VALUE, Long.MAX_VALUE, true, List.of());
+    public static final LogSelection ALL =
+            new LogSelection("", Set.of(), Long.MIN_VALUE, Long.MAX_VALUE, true, List.of());
 
     /** Restricts the selection to one flow. */
     public LogSelection ofFlow(String id) {

@@ -20,7 +20,9 @@ public record MetadataCondition(String path, List<@Nullable Object> values) {
 
     private boolean matches(@Nullable Object value, List<String> pathSegments) {
         if (pathSegments.isEmpty()) {
-            return value instanceof List<?> list ? list.stream().anyMatch(this::isExpectedValue) : isExpectedValue(value);
+            return value instanceof List<?> list
+                    ? list.stream().anyMatch(this::isExpectedValue)
+                    : isExpectedValue(value);
         }
         String name = pathSegments.getFirst();
         List<String> remainingSegments = pathSegments.subList(1, pathSegments.size());
@@ -43,7 +45,8 @@ public record MetadataCondition(String path, List<@Nullable Object> values) {
 
     /** Compares two numbers exactly. As doubles, adjacent large integers would be equal. */
     private static boolean isSameNumber(Number first, Number second) {
-        return first.doubleValue() == second.doubleValue() && toBigDecimal(first).compareTo(toBigDecimal(second)) == 0;
+        return first.doubleValue() == second.doubleValue()
+                && toBigDecimal(first).compareTo(toBigDecimal(second)) == 0;
     }
 
     private static BigDecimal toBigDecimal(Number number) {

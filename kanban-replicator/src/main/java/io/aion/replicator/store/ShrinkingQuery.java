@@ -21,7 +21,8 @@ final class ShrinkingQuery {
         try {
             return query.apply(limit);
         } catch (DataAccessException e) {
-            if (!(e.getCause() instanceof MongoException cause && cause.getCode() == RESULT_TOO_LARGE_CODE) || limit <= 1) {
+            if (!(e.getCause() instanceof MongoException cause && cause.getCode() == RESULT_TOO_LARGE_CODE)
+                    || limit <= 1) {
                 throw e;
             }
             return run(Math.max(1, limit / 8), query);

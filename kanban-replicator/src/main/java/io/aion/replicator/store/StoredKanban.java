@@ -73,7 +73,9 @@ public record StoredKanban(
                 Boolean.TRUE.equals(document.get(KanbanFields.PRIOR_SUCCESS)),
                 stringField(document, KanbanFields.START_AT),
                 stringField(document, KanbanFields.FINISH_AT),
-                document.get(KanbanFields.METADATA) instanceof Map<?, ?> map ? (Map<String, @Nullable Object>) map : Map.of(),
+                document.get(KanbanFields.METADATA) instanceof Map<?, ?> map
+                        ? (Map<String, @Nullable Object>) map
+                        : Map.of(),
                 longField(document, KanbanFields.SIZE),
                 Boolean.TRUE.equals(document.get(KanbanFields.FOREIGN)),
                 stringField(document, KanbanFields.BAD));

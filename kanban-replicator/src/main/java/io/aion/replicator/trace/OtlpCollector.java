@@ -26,7 +26,8 @@ public record OtlpCollector(URI endpoint, Map<String, String> headers, String de
      * @param variables returns the value of an environment variable, or {@code null} if it is not set
      * @param endpoint the value of {@code aion.traces.endpoint}, to which {@code /v1/traces} is appended
      */
-    public static Optional<OtlpCollector> of(Function<String, @Nullable String> variables, String endpoint, String device) {
+    public static Optional<OtlpCollector> of(
+            Function<String, @Nullable String> variables, String endpoint, String device) {
         if (stripOrEmpty(variables.apply("OTEL_SDK_DISABLED")).equalsIgnoreCase("true")
                 || stripOrEmpty(variables.apply("OTEL_TRACES_EXPORTER")).equals("none")) {
             return Optional.empty();
@@ -43,7 +44,10 @@ public record OtlpCollector(URI endpoint, Map<String, String> headers, String de
         String traceHeaders = stripOrEmpty(variables.apply(VARIABLE_PREFIX + "TRACES_HEADERS"));
         return Optional.of(new OtlpCollector(
                 parseUrl(address),
-                parseHeaders(traceHeaders.isEmpty() ? stripOrEmpty(variables.apply(VARIABLE_PREFIX + "HEADERS")) : traceHeaders),
+                parseHeaders(
+                        traceHeaders.isEmpty()
+                                ? stripOrEmpty(variables.apply(VARIABLE_PREFIX + "HEADERS"))
+                                : traceHeaders),
                 device));
     }
 

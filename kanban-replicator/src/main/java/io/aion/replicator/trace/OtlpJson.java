@@ -30,7 +30,8 @@ final class OtlpJson {
     static byte[] encode(List<KanbanSpan> spans, String device) {
         Map<SourceInstance, List<KanbanSpan>> bySource = new LinkedHashMap<>();
         for (KanbanSpan span : spans) {
-            SourceInstance source = new SourceInstance(span.service(), span.trail().number());
+            SourceInstance source =
+                    new SourceInstance(span.service(), span.trail().number());
             bySource.computeIfAbsent(source, key -> new ArrayList<>()).add(span);
         }
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -44,7 +45,8 @@ final class OtlpJson {
         return out.toByteArray();
     }
 
-    private static void writeResource(JsonGenerator json, SourceInstance source, List<KanbanSpan> spans, String device) {
+    private static void writeResource(
+            JsonGenerator json, SourceInstance source, List<KanbanSpan> spans, String device) {
         json.writeStartObject();
         json.writeObjectPropertyStart("resource");
         json.writeArrayPropertyStart("attributes");

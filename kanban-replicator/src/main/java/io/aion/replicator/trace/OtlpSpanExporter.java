@@ -142,8 +142,8 @@ public final class OtlpSpanExporter implements SpanSink {
                 reason = e.toString();
             }
             // The backoff doubles with each attempt, and ends early at shutdown.
-            boolean isClosing =
-                    closeSignal.await(INITIAL_BACKOFF.multipliedBy(1L << (attempt - 1)).toMillis(), TimeUnit.MILLISECONDS);
+            boolean isClosing = closeSignal.await(
+                    INITIAL_BACKOFF.multipliedBy(1L << (attempt - 1)).toMillis(), TimeUnit.MILLISECONDS);
             if (isClosing) {
                 break;
             }

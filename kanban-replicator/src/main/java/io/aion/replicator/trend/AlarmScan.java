@@ -90,7 +90,12 @@ final class AlarmScan implements LogScan {
             long changedAt = KanbanId.timestampMillis(kanban.flow()).orElse(sent);
             // With an empty flow and a default of 0, eventTime returns only a measurement time from the metadata.
             events.add(new LoggedAlarm(
-                    kanban.id(), kanban.service(), sent, changedAt, TagValues.eventTime(kanban.metadata(), "", 0), values));
+                    kanban.id(),
+                    kanban.service(),
+                    sent,
+                    changedAt,
+                    TagValues.eventTime(kanban.metadata(), "", 0),
+                    values));
         }
     }
 

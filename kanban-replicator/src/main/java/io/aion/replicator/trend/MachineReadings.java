@@ -45,7 +45,9 @@ final class MachineReadings {
      * is partitioned by machine name. Without a name, the list is empty, which means all partitions.
      */
     List<String> sectionKeys() {
-        return groupField.equals(LimitTable.MACHINE_FIELD) && !groupValue.isEmpty() ? List.of(LogSection.keyOf(groupValue)) : List.of();
+        return groupField.equals(LimitTable.MACHINE_FIELD) && !groupValue.isEmpty()
+                ? List.of(LogSection.keyOf(groupValue))
+                : List.of();
     }
 
     /** Returns whether the kanban is a reading of the selected machine. The first match selects the machine. */

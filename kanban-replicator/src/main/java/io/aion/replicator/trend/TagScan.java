@@ -66,7 +66,8 @@ final class TagScan implements LogScan {
      */
     @Override
     public boolean shouldContinue(long timeMillis) {
-        return hasTimeLeft.getAsBoolean() && timeMillis >= newestFullMillis - (newestPartialMillis > 0 ? 0 : LogSection.LATE_THRESHOLD_MILLIS);
+        return hasTimeLeft.getAsBoolean()
+                && timeMillis >= newestFullMillis - (newestPartialMillis > 0 ? 0 : LogSection.LATE_THRESHOLD_MILLIS);
     }
 
     @Override
@@ -103,11 +104,14 @@ final class TagScan implements LogScan {
             return;
         }
         switch (value) {
-            case Map<?, ?> members -> members.forEach((name, memberValue) -> putTag(field + "." + name, memberValue, readingTime, quality));
-            case null -> tags.put(field, new TagValue(field, null, readingTime, quality.equals("offline") ? quality : "bad"));
+            case Map<?, ?> members ->
+                members.forEach((name, memberValue) -> putTag(field + "." + name, memberValue, readingTime, quality));
+            case null ->
+                tags.put(field, new TagValue(field, null, readingTime, quality.equals("offline") ? quality : "bad"));
             default -> {
                 String text = value.toString();
-                Object displayValue = text.length() > MAX_VALUE_LENGTH ? text.substring(0, MAX_VALUE_LENGTH) + "…" : value;
+                Object displayValue =
+                        text.length() > MAX_VALUE_LENGTH ? text.substring(0, MAX_VALUE_LENGTH) + "…" : value;
                 tags.put(field, new TagValue(field, displayValue, readingTime, quality));
             }
         }

@@ -27,6 +27,7 @@ public final class TrendController {
 
     /** How long a query waits for the running query to finish. */
     private static final Duration PERMIT_TIMEOUT = Duration.ofSeconds(6);
+
     private static final Duration DEFAULT_SPAN = Duration.ofMinutes(30);
 
     private final KanbanStore store;

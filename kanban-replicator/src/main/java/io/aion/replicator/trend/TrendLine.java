@@ -50,14 +50,16 @@ final class TrendLine {
      * @param maxSilence how long a source that sends only changes may be silent; 0 for other sources
      * @param isContinuation whether the line continues an earlier one, so that its first point may follow a gap
      */
-    static List<Trend.Point> toPoints(List<Sample> samples, long from, long to, long maxSilence, boolean isContinuation) {
+    static List<Trend.Point> toPoints(
+            List<Sample> samples, long from, long to, long maxSilence, boolean isContinuation) {
         long maxPause = Math.max(MIN_GAP_MILLIS, maxSilence > 0 ? maxSilence : 3 * medianPause(samples));
         List<Trend.Point> points = new ArrayList<>();
         Sample previous = new Sample(from, Double.NaN, false, null);
         // An extra sample without a value at the end of the range closes the line.
         for (Sample sample : Stream.concat(samples.stream(), Stream.of(new Sample(to, Double.NaN, false, null)))
                 .toList()) {
-            Sample current = sample.unchanged() ? new Sample(sample.at(), previous.value(), false, previous.state()) : sample;
+            Sample current =
+                    sample.unchanged() ? new Sample(sample.at(), previous.value(), false, previous.state()) : sample;
             boolean isConnected = Double.isFinite(previous.value()) && sample.at() - previous.at() <= maxPause;
             // A value from before the range still holds at its start.
             if (maxSilence > 0 && isConnected && previous.at() < from && sample.at() > from) {

@@ -125,7 +125,10 @@ final class TrendScan implements LogScan {
         int limit = query.exact() ? MAX_EXACT_SAMPLES : MAX_SAMPLES;
         // End a page when its time slice is over. The next page reads the last minute again, so a page must cover more
         // than a minute to make progress.
-        if (!isPageEnded && query.step() > 0 && budget.isSliceOver() && timeMillis < query.to() - LogSection.LATE_THRESHOLD_MILLIS) {
+        if (!isPageEnded
+                && query.step() > 0
+                && budget.isSliceOver()
+                && timeMillis < query.to() - LogSection.LATE_THRESHOLD_MILLIS) {
             isPageEnded = true;
             trimBefore(timeMillis + 1, limit);
         } else if (samples.size() > limit && addedSinceTrim > MAX_EXACT_SAMPLES / 10) {
@@ -154,11 +157,15 @@ final class TrendScan implements LogScan {
                 Math.max(coveredFrom, timeMillis),
                 samples.size() > limit ? samples.get(limit - 1).at() : timeMillis);
         List<TrendLine.Sample> earlierSamples = samples.subList(
-                (int) samples.stream().filter(sample -> sample.at() >= coveredFrom).count(), samples.size());
-        int unchangedCount =
-                (int) earlierSamples.stream().takeWhile(TrendLine.Sample::unchanged).count();
+                (int) samples.stream()
+                        .filter(sample -> sample.at() >= coveredFrom)
+                        .count(),
+                samples.size());
+        int unchangedCount = (int)
+                earlierSamples.stream().takeWhile(TrendLine.Sample::unchanged).count();
         hasFirstValue = unchangedCount < earlierSamples.size();
-        earlierSamples.subList(Math.min(earlierSamples.size(), unchangedCount + LOOKBACK_SAMPLES), earlierSamples.size())
+        earlierSamples
+                .subList(Math.min(earlierSamples.size(), unchangedCount + LOOKBACK_SAMPLES), earlierSamples.size())
                 .clear();
         lookbackCount = earlierSamples.size();
         addedSinceTrim = 0;
@@ -176,13 +183,15 @@ final class TrendScan implements LogScan {
         // "machine.minor" holds the values that changed by less than their deadband.
         boolean hasMinorChanges = machine.containsKey("minor");
         Optional<String> path = valuePaths.stream()
-                .filter(candidate -> (hasMinorChanges || !candidate.startsWith("machine.minor.")) && TagValues.has(metadata, candidate))
+                .filter(candidate -> (hasMinorChanges || !candidate.startsWith("machine.minor."))
+                        && TagValues.has(metadata, candidate))
                 .findFirst();
         boolean isChangeOnlySource = machine.get("partial") != null;
         boolean affectsTag = path.isPresent() || isChangeOnlySource || machine.get("offline") != null;
         if (affectsTag && readings.accept(kanban) && readingTime < query.to()) {
             boolean isUnchanged = path.isEmpty() && PartialReadings.isUnchanged(metadata, baseTag);
-            Object rawValue = path.map(valuePath -> TagValues.valueAt(metadata, valuePath)).orElse(null);
+            Object rawValue = path.map(valuePath -> TagValues.valueAt(metadata, valuePath))
+                    .orElse(null);
             String state = query.step() > 0 && (rawValue instanceof String || rawValue instanceof Boolean)
                     ? StringUtils.truncate(rawValue.toString(), MAX_STATE_LENGTH)
                     : null;
@@ -210,8 +219,8 @@ final class TrendScan implements LogScan {
         boolean isAcknowledgement = query.rules().contains(kanban.toService())
                 && "seen".equals(TagValues.valueAt(metadata, "aion-operator.action"));
         // A reason means that the alarm was removed, not that the value recovered.
-        boolean isStateChange =
-                List.of("raised", "cleared").contains(kanban.key()) && TagValues.valueAt(metadata, "alarm.reason") == null;
+        boolean isStateChange = List.of("raised", "cleared").contains(kanban.key())
+                && TagValues.valueAt(metadata, "alarm.reason") == null;
         String tag = Objects.toString(metadata.get("tag"), query.field());
         long eventTime = MachineReadings.eventTimeMillis(kanban);
         if ((isAcknowledgement || isStateChange)
@@ -229,7 +238,8 @@ final class TrendScan implements LogScan {
         Collections.reverse(samples);
         samples.sort(Comparator.comparingLong(TrendLine.Sample::at));
         events.sort(Comparator.comparingLong(Trend.Event::at));
-        List<Trend.Point> rawPoints = TrendLine.toPoints(samples, coveredFrom, query.to(), query.maxSilence(), query.step() > 0);
+        List<Trend.Point> rawPoints =
+                TrendLine.toPoints(samples, coveredFrom, query.to(), query.maxSilence(), query.step() > 0);
         // With too many points, choose a step that yields about half the maximum.
         long autoStep = rawPoints.size() <= MAX_POINTS ? 0 : Math.ceilDiv(query.to() - coveredFrom, MAX_POINTS / 2);
         // An exact query is not downsampled. Otherwise a requested step takes precedence over the automatic one.

@@ -9,11 +9,11 @@ import io.aion.replicator.store.Documents;
 import io.aion.replicator.store.KanbanStore;
 import io.aion.replicator.store.LogSelection;
 import io.aion.replicator.store.StoredKanban;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.spring.erase.LogCalls;
 import io.aion.spring.erase.LogCalls.Ref;
 import io.aion.spring.erase.Person;
 import io.aion.spring.erase.ServiceTimeRange;
-import io.aion.spring.erase.ErasureCriteria;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
 import io.aion.testing.OnMongoDb;
@@ -119,9 +119,11 @@ class LogErasureTest {
             assertThat(ids(odd)).as("not the frame before").containsExactly("b", "c", "h");
             assertThat(ids(found(erasure, person("4711")))).containsExactly("g");
             assertThat(found(erasure, person("x\"}"))).isEmpty();
-            assertThat(erasure.markErased(new LogCalls.MarkRequest("e1", odd, true))).isEqualTo(3);
+            assertThat(erasure.markErased(new LogCalls.MarkRequest("e1", odd, true)))
+                    .isEqualTo(3);
             assertThat(left(store)).containsExactly("a", "d", "e", "g");
-            assertThat(erasure.markErased(new LogCalls.MarkRequest("e1", odd, true))).isZero();
+            assertThat(erasure.markErased(new LogCalls.MarkRequest("e1", odd, true)))
+                    .isZero();
         });
     }
 
@@ -234,7 +236,8 @@ class LogErasureTest {
             }
             LogErasure erasure = new LogErasure(store, AT_END);
             erasure.markErased(new LogCalls.MarkRequest("e1", List.of(new Ref("frame", "f")), true));
-            LogCalls.SearchRequest question = new LogCalls.SearchRequest("e1", new ErasureCriteria(null, null, END, List.of(), false), "");
+            LogCalls.SearchRequest question =
+                    new LogCalls.SearchRequest("e1", new ErasureCriteria(null, null, END, List.of(), false), "");
             int answers = 0;
             for (LogCalls.SearchResponse answer = erasure.find(question); ; answer = erasure.find(question)) {
                 answers++;

@@ -56,8 +56,8 @@ class FileLinksTest {
     private static List<String> links(String dataPath, List<String> files) {
         try (EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.inMemory());
                 KanbanStore store = Stores.open(Stores.newDatabase(TestMongo.insteadOf(embedded.url())))) {
-            AMQP.BasicProperties properties =
-                    TrailHeaders.toProperties(Entries.trail("k", "k", "camera.front", 1), KanbanCodec.JSON_CONTENT_TYPE);
+            AMQP.BasicProperties properties = TrailHeaders.toProperties(
+                    Entries.trail("k", "k", "camera.front", 1), KanbanCodec.JSON_CONTENT_TYPE);
             byte[] body = KanbanCodec.toJson(Kanban.empty().withFiles(dataPath, files));
             Documents.write(
                     store,
@@ -66,8 +66,8 @@ class FileLinksTest {
                             .document()));
             StoredKanban kanban =
                     store.findByIds(List.of("k"), LogSelection.ALL).kanban().getFirst();
-            DataLinks links =
-                    new DataLinks(ApiToken.readOrCreate(new AionHome(home)), Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
+            DataLinks links = new DataLinks(
+                    ApiToken.readOrCreate(new AionHome(home)), Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
             return new FileLinks(links)
                     .filesOf(kanban).stream().map(FileLinks.KanbanFile::link).toList();
         }

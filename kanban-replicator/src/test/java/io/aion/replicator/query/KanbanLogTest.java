@@ -12,8 +12,8 @@ import io.aion.messaging.message.TrailHeaders;
 import io.aion.replicator.Entries;
 import io.aion.replicator.Stores;
 import io.aion.replicator.store.Documents;
-import io.aion.replicator.store.KanbanFields;
 import io.aion.replicator.store.KanbanDocument;
+import io.aion.replicator.store.KanbanFields;
 import io.aion.replicator.store.KanbanStore;
 import io.aion.spring.AionHome;
 import io.aion.spring.ApiToken;
@@ -101,8 +101,10 @@ class KanbanLogTest {
                         at(later + 9_000),
                         ""));
         Trail again = new Trail("n", "a", List.of("a"), ManualAction.SERVICE, 0, at(later), 0, 0, "");
-        byte[] body = KanbanCodec.toJson(new ManualAction(ManualAction.SENT_AGAIN, new Names.Instance("watch", 1)).toKanban());
-        LogEntry entry = new LogEntry(0, 0, TrailHeaders.toProperties(again, KanbanCodec.JSON_CONTENT_TYPE), "", Names.LOG_STREAM, body);
+        byte[] body = KanbanCodec.toJson(
+                new ManualAction(ManualAction.SENT_AGAIN, new Names.Instance("watch", 1)).toKanban());
+        LogEntry entry = new LogEntry(
+                0, 0, TrailHeaders.toProperties(again, KanbanCodec.JSON_CONTENT_TYPE), "", Names.LOG_STREAM, body);
         Documents.write(
                 store, List.of(KanbanDocument.of(entry, at(later)).getFirst().document()));
 
@@ -124,7 +126,9 @@ class KanbanLogTest {
 
     private KanbanLogController controller(LogLag lag) {
         return new KanbanLogController(
-                log, new FileLinks(new DataLinks(ApiToken.readOrCreate(new AionHome(home)), Clock.systemUTC())), () -> lag);
+                log,
+                new FileLinks(new DataLinks(ApiToken.readOrCreate(new AionHome(home)), Clock.systemUTC())),
+                () -> lag);
     }
 
     @Test

@@ -3,8 +3,8 @@ package io.aion.replicator.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aion.replicator.store.MetadataCondition;
 import io.aion.replicator.store.LogSelection;
+import io.aion.replicator.store.MetadataCondition;
 import io.aion.spring.ProblemException;
 import java.time.Instant;
 import java.util.List;

@@ -52,7 +52,9 @@ class ReleasedLogsTest {
                         .containsAll(kanban.properties());
             }
             assertThat(traces(log, all)).allMatch(Trace::complete);
-            assertThat(store.position(Names.LOG_STREAM)).extracting(LogPosition::id).isNotNull();
+            assertThat(store.position(Names.LOG_STREAM))
+                    .extracting(LogPosition::id)
+                    .isNotNull();
         }
     }
 

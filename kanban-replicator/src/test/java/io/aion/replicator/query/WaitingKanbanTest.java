@@ -16,8 +16,8 @@ import io.aion.replicator.Entries;
 import io.aion.replicator.Stores;
 import io.aion.replicator.query.WaitingSearch.WaitingKanban;
 import io.aion.replicator.store.Documents;
-import io.aion.replicator.store.KanbanFields;
 import io.aion.replicator.store.KanbanDocument;
+import io.aion.replicator.store.KanbanFields;
 import io.aion.replicator.store.KanbanStore;
 import io.aion.spring.ProblemException;
 import io.aion.store.EmbeddedStore;
@@ -167,7 +167,8 @@ class WaitingKanbanTest {
 
     private void direct(String id, String sender, String to, long at) {
         AMQP.BasicProperties copy = DirectCopy.withTarget(
-                TrailHeaders.toProperties(Trail.first(id, sender, 0, micros(at)), KanbanCodec.JSON_CONTENT_TYPE), Names.beforeExchange(to));
+                TrailHeaders.toProperties(Trail.first(id, sender, 0, micros(at)), KanbanCodec.JSON_CONTENT_TYPE),
+                Names.beforeExchange(to));
         LogEntry entry = new LogEntry(0, 0, copy, "", Names.LOG_STREAM, KanbanCodec.toJson(Kanban.of(Map.of())));
         entries.add(KanbanDocument.of(entry, micros(at)).getFirst().document());
     }

@@ -20,9 +20,7 @@ class BucketContentsTest {
     @Test
     void readsAndSearchesBothStoredForms() {
         for (RawBsonDocument bucket : List.of(bucket("kanban", kanban), bucket("zlib", compressed))) {
-            assertThat(BucketContents.read(bucket, null))
-                    .map(RawKanban::decode)
-                    .isEqualTo(kanban);
+            assertThat(BucketContents.read(bucket, null)).map(RawKanban::decode).isEqualTo(kanban);
             assertThat(BucketContents.read(bucket, new ByteSearch(List.of("plc-07"))))
                     .map(RawKanban::id)
                     .containsExactly("b");

@@ -208,7 +208,8 @@ class BucketsTest {
 
         assertThat(pages(packed, LogSelection.ALL, 30)).hasSize(100);
         packed.remove(List.of(ref(all.getFirst())));
-        assertThat(packed.findByIds(List.of(ref(all.getFirst()).id()), LogSelection.ALL).kanban())
+        assertThat(packed.findByIds(List.of(ref(all.getFirst()).id()), LogSelection.ALL)
+                        .kanban())
                 .isEmpty();
 
         assertThat(packed.size().kanbanCount()).isEqualTo(99);

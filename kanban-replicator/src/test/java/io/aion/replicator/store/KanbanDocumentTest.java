@@ -31,7 +31,8 @@ class KanbanDocumentTest {
         LogEntry entry = new LogEntry(
                 9,
                 1,
-                TrailHeaders.toProperties(Entries.trail("k2", "k1", "watch", 900, "k1", "k0"), KanbanCodec.JSON_CONTENT_TYPE),
+                TrailHeaders.toProperties(
+                        Entries.trail("k2", "k1", "watch", 900, "k1", "k0"), KanbanCodec.JSON_CONTENT_TYPE),
                 "after.watch",
                 "found.1",
                 KanbanCodec.toJson(kanban));
@@ -98,8 +99,8 @@ class KanbanDocumentTest {
                 StoredKanban.of(KanbanDocument.of(left, NOW).getFirst().raw());
         assertThat(read.toDevice()).isEqualTo("edge.2");
         assertThat(read.instanceNumber()).isEqualTo(1);
-        StoredKanban unread =
-                StoredKanban.of(KanbanDocument.withoutBody(left, NOW, "no matter why").raw());
+        StoredKanban unread = StoredKanban.of(
+                KanbanDocument.withoutBody(left, NOW, "no matter why").raw());
         assertThat(unread.key()).isEqualTo("x.y");
         assertThat(unread.toDevice()).isEqualTo("edge.2");
         // Sent by status-kanban, which knows the devices: that name is none of them, and it stayed here.
@@ -171,7 +172,8 @@ class KanbanDocumentTest {
                 KanbanDocument.of(Entries.entry(nothing, bytes("hello")), NOW).getFirst();
         KanbanDocument again = KanbanDocument.of(Entries.entry(nothing, bytes("hello")), NOW + 99)
                 .getFirst();
-        assertThat(again.document().get(KanbanFields.ID)).isEqualTo(once.document().get(KanbanFields.ID));
+        assertThat(again.document().get(KanbanFields.ID))
+                .isEqualTo(once.document().get(KanbanFields.ID));
         assertThat(once.document().get(KanbanFields.FOREIGN)).isEqualTo(true);
         assertThat(KanbanDocument.of(Entries.entry(nothing, bytes("other")), NOW)
                         .getFirst()

@@ -7,8 +7,8 @@ import io.aion.replicator.Entries;
 import io.aion.replicator.Stores;
 import io.aion.replicator.retention.RetentionLimits;
 import io.aion.replicator.retention.RetentionTask;
-import io.aion.time.TrustedClock;
 import io.aion.time.SteadyClock;
+import io.aion.time.TrustedClock;
 import java.math.BigInteger;
 import java.time.Clock;
 import java.time.Duration;
@@ -93,7 +93,10 @@ abstract class StoreContract {
         metadata.put("list", Arrays.asList(1L, null, 2.5, "\uFFFD"));
         // Not every store has a number for it.
         metadata.put("large", "18446744073709551615");
-        assertThat(store.findByIds(List.of("odd"), LogSelection.ALL).kanban().getFirst().metadata())
+        assertThat(store.findByIds(List.of("odd"), LogSelection.ALL)
+                        .kanban()
+                        .getFirst()
+                        .metadata())
                 .isEqualTo(metadata);
     }
 
@@ -122,7 +125,10 @@ abstract class StoreContract {
     }
 
     private List<String> ids(String path, Object... values) {
-        return store.find(LogSelection.ALL.with(new MetadataCondition(path, Arrays.asList(values))), 10).kanban().stream()
+        return store
+                .find(LogSelection.ALL.with(new MetadataCondition(path, Arrays.asList(values))), 10)
+                .kanban()
+                .stream()
                 .map(StoredKanban::id)
                 .toList();
     }

@@ -307,8 +307,13 @@ class TrendTest {
         String id = "k" + written++;
         Trail trail = Entries.trail(id, id, service, second * 1_000_000L);
         byte[] body = json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
-        LogEntry entry =
-                new LogEntry(0, 0, TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), Names.afterExchange(service), key + ".1", body);
+        LogEntry entry = new LogEntry(
+                0,
+                0,
+                TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE),
+                Names.afterExchange(service),
+                key + ".1",
+                body);
         store.write(KanbanDocument.of(entry, trail.sent()));
     }
 }

@@ -2,9 +2,9 @@ package io.aion.send.api;
 
 import io.aion.send.outgoing.CancelResult;
 import io.aion.send.outgoing.DeviceSenders;
-import io.aion.spring.ResponseType;
-import io.aion.spring.ProblemException;
 import io.aion.spring.EventSubscribers;
+import io.aion.spring.ProblemException;
+import io.aion.spring.ResponseType;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +36,8 @@ public final class TransferController {
      *
      * @param applicationContext the context whose shutdown closes the event streams
      */
-    public TransferController(TransferList transferList, DeviceSenders senders, ConfigurableApplicationContext applicationContext) {
+    public TransferController(
+            TransferList transferList, DeviceSenders senders, ConfigurableApplicationContext applicationContext) {
         this.transferList = transferList;
         this.senders = senders;
         this.eventStreams = new EventSubscribers("transfers", applicationContext);

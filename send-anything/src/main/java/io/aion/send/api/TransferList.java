@@ -118,14 +118,17 @@ public final class TransferList {
                 .toList();
     }
 
-    private DeviceView toDeviceStatus(String name, DeviceSenderStatus status, List<String> queues, DeviceTraffic traffic) {
+    private DeviceView toDeviceStatus(
+            String name, DeviceSenderStatus status, List<String> queues, DeviceTraffic traffic) {
         List<TransferView> activeTransfers = traffic.transfers().stream()
                 .map(entry -> toTransferStatus(entry, status.waitReason()))
                 .toList();
         boolean isBusy = status.isBusy() || !activeTransfers.isEmpty() || traffic.bytesPerSecond() > 0;
         return new DeviceView(
                 name,
-                status.isPaused() ? "paused" : !status.waitReason().isEmpty() ? "waiting" : isBusy ? "crossing" : "idle",
+                status.isPaused()
+                        ? "paused"
+                        : !status.waitReason().isEmpty() ? "waiting" : isBusy ? "crossing" : "idle",
                 status.waitReason(),
                 queues.isEmpty() ? Long.valueOf(0) : queueCounter.apply(queues).orElse(null),
                 traffic.rateLimit() == 0 ? null : traffic.rateLimit(),

@@ -136,9 +136,10 @@ public final class TrustController {
         return applyChange(() -> {
             devicePort.reloadServicesFile();
             HostAndPort detected = devicePort.open();
-            HostAndPort advertised = request.address() == null || request.address().isBlank()
-                    ? detected
-                    : parseAddress(request.address(), detected.port());
+            HostAndPort advertised =
+                    request.address() == null || request.address().isBlank()
+                            ? detected
+                            : parseAddress(request.address(), detected.port());
             return new InviteResponse(
                     request.devices() instanceof Integer deviceCount
                             ? sockets.joiner()
@@ -209,7 +210,8 @@ public final class TrustController {
     private TrustedDeviceView toResponse(TrustedDevice device) {
         Optional<String> name = Optional.of(device.name());
         // Include the permissions that services.yml grants.
-        Set<String> allowed = sockets.devices().permits().allowedByDevice().getOrDefault(device.name(), device.allowedServices());
+        Set<String> allowed =
+                sockets.devices().permits().allowedByDevice().getOrDefault(device.name(), device.allowedServices());
         return new TrustedDeviceView(
                 device.name(),
                 allowed.stream().sorted().toList(),
@@ -225,9 +227,12 @@ public final class TrustController {
 
     private static Set<String> validateNames(@Nullable Set<String> requested) {
         Set<String> names = requested == null ? Set.of() : requested;
-        names.stream().filter(name -> !TrustedDevice.isValidName(name)).findFirst().ifPresent(name -> {
-            throw ProblemException.badRequest("'" + name + "' can't be the name of a microservice");
-        });
+        names.stream()
+                .filter(name -> !TrustedDevice.isValidName(name))
+                .findFirst()
+                .ifPresent(name -> {
+                    throw ProblemException.badRequest("'" + name + "' can't be the name of a microservice");
+                });
         return names;
     }
 

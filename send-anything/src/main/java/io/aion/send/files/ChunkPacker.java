@@ -106,7 +106,8 @@ public final class ChunkPacker implements AutoCloseable {
             boolean isAtHole = holeIndex < holes.size() && holes.get(holeIndex).start() == entryOffset;
             long from = isAtHole ? holes.get(holeIndex).end() : entryOffset;
             int nextHoleIndex = isAtHole ? holeIndex + 1 : holeIndex;
-            long remaining = (nextHoleIndex < holes.size() ? holes.get(nextHoleIndex).start() : entry.size()) - from;
+            long remaining =
+                    (nextHoleIndex < holes.size() ? holes.get(nextHoleIndex).start() : entry.size()) - from;
             // Skipping a hole takes a second header, for the empty segment below.
             int capacity = out.remaining() - FileSegment.headerSize(name) * (isAtHole ? 2 : 1);
             if (capacity < Math.min(remaining, MIN_SEGMENT_BYTES) || capacity < 0) {

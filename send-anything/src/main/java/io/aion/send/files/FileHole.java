@@ -29,7 +29,8 @@ record FileHole(long start, long end) {
      * @return the holes; empty if the system cannot detect them
      */
     static List<FileHole> find(Path file, long size, int maxHoles) {
-        LinuxFile nativeFile = size < MIN_FILE_BYTES ? null : LinuxFile.open(file).orElse(null);
+        LinuxFile nativeFile =
+                size < MIN_FILE_BYTES ? null : LinuxFile.open(file).orElse(null);
         if (nativeFile == null) {
             return List.of();
         }

@@ -68,7 +68,8 @@ record FileSegment(String name, boolean isFolder, long fileSize, long offset, By
             long offset = in.getLong();
             ByteBuffer data = in.slice(in.position() + Integer.BYTES, readLength(in));
             in.position(in.position() + data.remaining());
-            return new FileSegment(new String(name, StandardCharsets.UTF_8), kind == KIND_FOLDER, fileSize, offset, data);
+            return new FileSegment(
+                    new String(name, StandardCharsets.UTF_8), kind == KIND_FOLDER, fileSize, offset, data);
         } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
             throw new ProtocolViolationException("a chunk ends before its segments do");
         }

@@ -34,7 +34,8 @@ final class FileSystemSync implements AutoCloseable {
     private static boolean isKernelSupported() {
         Matcher version = VERSION_PATTERN.matcher(System.getProperty("os.version"));
         return version.matches()
-                && Integer.parseInt(version.group(1)) * 1_000 + Integer.parseInt(version.group(2)) >= MIN_KERNEL_VERSION;
+                && Integer.parseInt(version.group(1)) * 1_000 + Integer.parseInt(version.group(2))
+                        >= MIN_KERNEL_VERSION;
     }
 
     /**
@@ -44,7 +45,8 @@ final class FileSystemSync implements AutoCloseable {
      */
     static Optional<FileSystemSync> open(Path folder) throws IOException {
         return KERNEL_SUPPORTED
-                        && SUPPORTED_FILE_SYSTEMS.contains(Files.getFileStore(folder).type())
+                        && SUPPORTED_FILE_SYSTEMS.contains(
+                                Files.getFileStore(folder).type())
                 ? LinuxFile.open(folder).map(FileSystemSync::new)
                 : Optional.empty();
     }

@@ -104,7 +104,8 @@ public final class IncomingFileStore implements AutoCloseable {
         if (previous != null) {
             previous.close();
         }
-        IncomingFiles incoming = new IncomingFiles(instanceFolder(owner), key, fingerprint, bytes, fromStart, syncer, minFreeBytes);
+        IncomingFiles incoming =
+                new IncomingFiles(instanceFolder(owner), key, fingerprint, bytes, fromStart, syncer, minFreeBytes);
         try {
             checkFreeSpace(incoming.disk(), incoming.remainingBytes());
         } catch (IOException e) {
@@ -200,7 +201,8 @@ public final class IncomingFileStore implements AutoCloseable {
         for (Path transfer : transfers) {
             Path progress = transfer.resolve(PROGRESS_FILE);
             Path timestampSource = Files.exists(progress) ? progress : transfer;
-            Duration age = Duration.between(Files.getLastModifiedTime(timestampSource).toInstant(), now);
+            Duration age =
+                    Duration.between(Files.getLastModifiedTime(timestampSource).toInstant(), now);
             if (age.compareTo(ProgressFile.recordsCompletion(progress) ? COMPLETED_TTL : INCOMPLETE_TTL) > 0) {
                 expired.add(transfer);
             }

@@ -65,14 +65,21 @@ public final class IncomingFiles implements AutoCloseable {
      * @param fromStart whether the sender starts with the first chunk regardless of earlier progress
      */
     IncomingFiles(
-            Path instanceFolder, String transferKey, long fingerprint, long announcedBytes, boolean fromStart, DiskSyncer syncer, long minFreeBytes)
+            Path instanceFolder,
+            String transferKey,
+            long fingerprint,
+            long announcedBytes,
+            boolean fromStart,
+            DiskSyncer syncer,
+            long minFreeBytes)
             throws IOException {
         this.instanceFolder = instanceFolder;
         this.transferKey = transferKey;
         this.announcedBytes = announcedBytes;
         stagingFolder = FilePlacement.createStagingFolder(instanceFolder, transferKey);
         disk = new ReceivingDisk(Files.getFileStore(stagingFolder), minFreeBytes);
-        ProgressFile savedProgress = ProgressFile.open(stagingFolder.resolve(IncomingFileStore.PROGRESS_FILE), fingerprint);
+        ProgressFile savedProgress =
+                ProgressFile.open(stagingFolder.resolve(IncomingFileStore.PROGRESS_FILE), fingerprint);
         if (!savedProgress.isComplete() && (fromStart || savedProgress.writtenChunks() == 0)) {
             savedProgress.restart();
             FileSystemUtils.deleteRecursively(stagingFolder.resolve(TransferPaths.FILES_FOLDER));
@@ -221,9 +228,9 @@ public final class IncomingFiles implements AutoCloseable {
     }
 
     private ProtocolViolationException nameCollision(Path target) {
-        return new ProtocolViolationException(
-                "two files are called " + abbreviate(stagingFolder.relativize(target).toString())
-                        + " on the disk there, which does not tell capital letters or forms of Unicode apart; rename one");
+        return new ProtocolViolationException("two files are called "
+                + abbreviate(stagingFolder.relativize(target).toString())
+                + " on the disk there, which does not tell capital letters or forms of Unicode apart; rename one");
     }
 
     private void checkNoFileOpen() throws ProtocolViolationException {

@@ -70,8 +70,8 @@ final class LinuxFile implements AutoCloseable {
         if (!AVAILABLE) {
             return Optional.empty();
         }
-        long result = call(
-                (arena, callState) -> (int) NativeHandles.OPEN.invokeExact(callState, arena.allocateFrom(path.toString()), O_CLOEXEC));
+        long result = call((arena, callState) ->
+                (int) NativeHandles.OPEN.invokeExact(callState, arena.allocateFrom(path.toString()), O_CLOEXEC));
         return result < 0 ? Optional.empty() : Optional.of(new LinuxFile((int) result));
     }
 

@@ -185,7 +185,9 @@ public final class OriginalFileReceiver implements AutoCloseable {
         }
         fileListEntries.add(entry);
         usedNames.add(entry);
-        for (int slashIndex = entry.lastIndexOf('/'); slashIndex > 0; slashIndex = entry.lastIndexOf('/', slashIndex - 1)) {
+        for (int slashIndex = entry.lastIndexOf('/');
+                slashIndex > 0;
+                slashIndex = entry.lastIndexOf('/', slashIndex - 1)) {
             parentFolders.add(entry.substring(0, slashIndex));
         }
     }
@@ -226,7 +228,8 @@ public final class OriginalFileReceiver implements AutoCloseable {
 
     private void write(CurrentFile file, ByteBuffer data) throws IOException {
         int length = data.remaining();
-        getOrBeginTransfer().write(new FileSegment(toTransferPath(file.name), false, file.info.getSize(), file.offset, data));
+        getOrBeginTransfer()
+                .write(new FileSegment(toTransferPath(file.name), false, file.info.getSize(), file.offset, data));
         file.offset += length;
     }
 

@@ -102,7 +102,9 @@ public final class OriginalFileSender implements AutoCloseable {
             OutgoingEntry root = Objects.requireNonNull(entriesByName.get(name));
             // For a folder, the range holds all names that start with "name/", because '0' is the character after '/'.
             // For a file, it holds only that file.
-            var contents = root.isFolder() ? filesByName.subMap(name + '/', name + '0') : filesByName.subMap(name, true, name, true);
+            var contents = root.isFolder()
+                    ? filesByName.subMap(name + '/', name + '0')
+                    : filesByName.subMap(name, true, name, true);
             entries.add(new ListEntry(names.get(i), root, contents.values()));
         }
     }
@@ -154,9 +156,14 @@ public final class OriginalFileSender implements AutoCloseable {
                 .build();
         sink.send(UploadRequestCode.SendingDirInfo, folder);
         for (HashedFile file : entry.files()) {
-            String relativePath = file.entry().name().substring(entry.root().name().length() + 1);
+            String relativePath =
+                    file.entry().name().substring(entry.root().name().length() + 1);
             int slash = relativePath.lastIndexOf('/');
-            sendFile(sink, file, slash < 0 ? CURRENT_FOLDER : relativePath.substring(0, slash), relativePath.substring(slash + 1));
+            sendFile(
+                    sink,
+                    file,
+                    slash < 0 ? CURRENT_FOLDER : relativePath.substring(0, slash),
+                    relativePath.substring(slash + 1));
         }
         sink.send(UploadRequestCode.EndOfSendingDir, folder);
     }

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param modifiedMillis the modification time in epoch milliseconds
  * @param holes the holes of a sparse file, which are not sent
  */
-record OutgoingEntry(String name, @Nullable Root root, boolean isFolder, long size, long modifiedMillis, List<FileHole> holes) {
+record OutgoingEntry(
+        String name, @Nullable Root root, boolean isFolder, long size, long modifiedMillis, List<FileHole> holes) {
 
     /** Creates an entry without holes. */
     OutgoingEntry(String name, @Nullable Root root, boolean isFolder, long size, long modifiedMillis) {

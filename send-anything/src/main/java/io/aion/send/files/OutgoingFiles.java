@@ -65,14 +65,16 @@ public final class OutgoingFiles implements AutoCloseable {
      * @param trail identifies the sender, for resolving relative paths
      * @throws IOException on a temporary failure, including while another kanban with very many files is being sent
      */
-    public static OutgoingFiles list(Path dataFolder, Kanban kanban, Trail trail) throws IOException, UnsendableException {
+    public static OutgoingFiles list(Path dataFolder, Kanban kanban, Trail trail)
+            throws IOException, UnsendableException {
         return list(dataFolder, kanban, trail, false);
     }
 
     /**
      * Lists the files for a caller that cannot retry. Blocks while another kanban with very many files is being sent.
      */
-    static OutgoingFiles listBlocking(Path dataFolder, Kanban kanban, Trail trail) throws IOException, UnsendableException {
+    static OutgoingFiles listBlocking(Path dataFolder, Kanban kanban, Trail trail)
+            throws IOException, UnsendableException {
         return list(dataFolder, kanban, trail, true);
     }
 
@@ -108,7 +110,8 @@ public final class OutgoingFiles implements AutoCloseable {
         }
         // A path inside a listed folder was already added with that folder, unless it is missing or spelled differently
         // on disk. Try to add such paths separately.
-        Set<String> addedNames = entries.stream().map(OutgoingEntry::name).collect(Collectors.toCollection(HashSet::new));
+        Set<String> addedNames =
+                entries.stream().map(OutgoingEntry::name).collect(Collectors.toCollection(HashSet::new));
         for (int i : IntStream.range(0, paths.size())
                 .boxed()
                 .sorted(Comparator.comparing(paths::get))
@@ -124,7 +127,8 @@ public final class OutgoingFiles implements AutoCloseable {
 
     private void addListedPath(Trail trail, String listedPath, String name) throws IOException, UnsendableException {
         try {
-            OutgoingEntry.Root root = new OutgoingEntry.Root(name, SourcePaths.resolve(dataFolder, kanban, trail, listedPath));
+            OutgoingEntry.Root root =
+                    new OutgoingEntry.Root(name, SourcePaths.resolve(dataFolder, kanban, trail, listedPath));
             addTree(root, name, root.path(), 0);
         } catch (NoSuchFileException e) {
             throw OutgoingEntry.missingError(e.getFile());
@@ -203,8 +207,8 @@ public final class OutgoingFiles implements AutoCloseable {
             if (waitsForPermit) {
                 LARGE_LIST_PERMIT.acquireUninterruptibly();
             } else if (!LARGE_LIST_PERMIT.tryAcquire()) {
-                throw new IOException(
-                        "another kanban with more than " + LARGE_LIST_ENTRIES + " files is being sent; this one follows");
+                throw new IOException("another kanban with more than " + LARGE_LIST_ENTRIES
+                        + " files is being sent; this one follows");
             }
         }
         entries.add(entry);
@@ -231,8 +235,10 @@ public final class OutgoingFiles implements AutoCloseable {
                 add(new OutgoingEntry(name, null, false, reference.bytes(), 0));
                 continue;
             }
-            Path file =
-                    dataFolder.resolve(reference.of()).resolve(TransferPaths.PAYLOAD_FOLDER).resolve(reference.key());
+            Path file = dataFolder
+                    .resolve(reference.of())
+                    .resolve(TransferPaths.PAYLOAD_FOLDER)
+                    .resolve(reference.key());
             if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) || Files.size(file) != reference.bytes()) {
                 throw new UnsendableException(
                         "its payload '" + entry.getKey() + "' is gone: not in the file " + file + "; send it again");

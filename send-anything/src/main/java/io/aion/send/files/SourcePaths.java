@@ -29,12 +29,15 @@ final class SourcePaths {
      * @param dataFolder the folder {@code AION_HOME/Data}
      * @param trail identifies the instance whose folder is the base of a relative path
      */
-    static Path resolve(Path dataFolder, Kanban kanban, Trail trail, String entry) throws IOException, UnsendableException {
-        Path base =
-                dataFolder.resolve(kanban.dataPath().isEmpty() ? trail.service() + "_" + trail.number() : kanban.dataPath());
+    static Path resolve(Path dataFolder, Kanban kanban, Trail trail, String entry)
+            throws IOException, UnsendableException {
+        Path base = dataFolder.resolve(
+                kanban.dataPath().isEmpty() ? trail.service() + "_" + trail.number() : kanban.dataPath());
         Path source = findSpellingOnDisk(base.resolve(entry).normalize());
         Path realPath = source.toRealPath();
-        if (isInside(realPath, dataFolder) || (source.startsWith(dataFolder) && isOnLinkedDisk(realPath, dataFolder, dataFolder.relativize(source)))) {
+        if (isInside(realPath, dataFolder)
+                || (source.startsWith(dataFolder)
+                        && isOnLinkedDisk(realPath, dataFolder, dataFolder.relativize(source)))) {
             return realPath;
         }
         throw new UnsendableException("its file " + source + " is not in " + dataFolder
@@ -54,9 +57,13 @@ final class SourcePaths {
         // its target.
         return relativePath.getNameCount() > 2
                 && relativePath.getName(1).toString().equals(IncomingFileStore.RECEIVED_FOLDER)
-                && TRANSFER_KEY_PATTERN.matcher(relativePath.getName(2).toString()).matches()
-                && realPath.startsWith(
-                        instanceFolder.resolve(IncomingFileStore.RECEIVED_FOLDER).toRealPath().resolve(relativePath.getName(2)));
+                && TRANSFER_KEY_PATTERN
+                        .matcher(relativePath.getName(2).toString())
+                        .matches()
+                && realPath.startsWith(instanceFolder
+                        .resolve(IncomingFileStore.RECEIVED_FOLDER)
+                        .toRealPath()
+                        .resolve(relativePath.getName(2)));
     }
 
     private static boolean isInside(Path realPath, Path folder) throws IOException {

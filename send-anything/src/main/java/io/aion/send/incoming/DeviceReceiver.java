@@ -98,8 +98,14 @@ public final class DeviceReceiver implements AutoCloseable {
         this.clock = clock;
         IncomingFileStore fileStore = new IncomingFileStore(dataFolder, settings.minFreeBytes());
         QueuePublishers publishers = new QueuePublishers(
-                rabbitmq, new KanbanLocalizer(fileStore), localDevice, settings.maxQueues(), settings.maxRecentIds(), clock);
-        context = new ReceiverContext(localDevice, publishers, fileStore, new RefusedHosts(), transfers, onReceived, clock);
+                rabbitmq,
+                new KanbanLocalizer(fileStore),
+                localDevice,
+                settings.maxQueues(),
+                settings.maxRecentIds(),
+                clock);
+        context = new ReceiverContext(
+                localDevice, publishers, fileStore, new RefusedHosts(), transfers, onReceived, clock);
         memoryBudget = new FairBudget(settings.bufferBytes() / BYTES_PER_KIB);
         reverseConnections = new ReverseConnections(settings.maxConnections(), clock);
         reverseDialers = new ReverseDialers(
@@ -271,7 +277,8 @@ public final class DeviceReceiver implements AutoCloseable {
             while (deadline - System.nanoTime() > 0 && !draining.stream().allMatch(IncomingConnection::isClosed)) {
                 int unansweredBefore = countUnanswered(draining);
                 long nacksBefore = context.publishers().nackCount();
-                long roundEnd = System.nanoTime() + Math.min(deadline - System.nanoTime(), DRAIN_STALL_TIMEOUT.toNanos());
+                long roundEnd =
+                        System.nanoTime() + Math.min(deadline - System.nanoTime(), DRAIN_STALL_TIMEOUT.toNanos());
                 for (IncomingConnection connection : draining) {
                     connection.awaitClosed(Duration.ofNanos(roundEnd - System.nanoTime()));
                 }
@@ -287,6 +294,8 @@ public final class DeviceReceiver implements AutoCloseable {
     }
 
     private static int countUnanswered(List<IncomingConnection> connections) {
-        return connections.stream().mapToInt(IncomingConnection::unansweredCount).sum();
+        return connections.stream()
+                .mapToInt(IncomingConnection::unansweredCount)
+                .sum();
     }
 }

@@ -39,6 +39,7 @@ final class IncomingConnection implements AutoCloseable {
      * The answers to send. A separate thread writes them, so that RabbitMQ's thread never waits for a slow connection.
      */
     private final BlockingQueue<Frame> answers = new LinkedBlockingQueue<>();
+
     private final AtomicInteger unansweredCount = new AtomicInteger();
 
     /** Whether a kanban has arrived. Senders use separate connections for files, on which this stays false. */
@@ -54,7 +55,11 @@ final class IncomingConnection implements AutoCloseable {
      * @param processId the random ID of this process
      */
     IncomingConnection(
-            FrameSocket socket, String authenticatedName, ReceiverContext context, FairBudget memoryBudget, long processId) {
+            FrameSocket socket,
+            String authenticatedName,
+            ReceiverContext context,
+            FairBudget memoryBudget,
+            long processId) {
         this.socket = socket;
         this.authenticatedName = authenticatedName;
         this.context = context;
@@ -80,7 +85,8 @@ final class IncomingConnection implements AutoCloseable {
                 receive(greeting);
             } else {
                 logIfUnlisted(greeting.from());
-                reverseConnections.addAndAwaitClose(greeting.from(), greeting.processId(), !authenticatedName.isEmpty(), socket);
+                reverseConnections.addAndAwaitClose(
+                        greeting.from(), greeting.processId(), !authenticatedName.isEmpty(), socket);
             }
         });
     }
@@ -162,7 +168,8 @@ final class IncomingConnection implements AutoCloseable {
         context.refusedHosts().forget(socket.remoteAddress());
         return authenticatedName.isEmpty()
                 ? hello
-                : new Frame.Hello(hello.minVersion(), authenticatedName, hello.to(), hello.maxVersion(), hello.processId());
+                : new Frame.Hello(
+                        hello.minVersion(), authenticatedName, hello.to(), hello.maxVersion(), hello.processId());
     }
 
     private void receive(Frame.Hello hello) throws IOException, InterruptedException {
@@ -183,7 +190,8 @@ final class IncomingConnection implements AutoCloseable {
                 continue;
             }
             // Small control frames are processed immediately and need no budget. Other sizes are rounded up.
-            int sizeKib = socket.isKanban() || length > FrameSocket.MAX_CONTROL_FRAME_BYTES ? length / BYTES_PER_KIB + 1 : 0;
+            int sizeKib =
+                    socket.isKanban() || length > FrameSocket.MAX_CONTROL_FRAME_BYTES ? length / BYTES_PER_KIB + 1 : 0;
             awaitBudget(hello.from(), sizeKib);
             boolean isQueued = false;
             try {
@@ -227,7 +235,8 @@ final class IncomingConnection implements AutoCloseable {
      *
      * @return false during shutdown, in which case the sender resends it
      */
-    private boolean enqueue(Frame.Hello hello, Frame.KanbanMessage message, int sizeKib) throws ProtocolViolationException {
+    private boolean enqueue(Frame.Hello hello, Frame.KanbanMessage message, int sizeKib)
+            throws ProtocolViolationException {
         carriesKanban = true;
         context.transfers().traffic(hello.from()).addReceivedBytes(message.body().length);
         unansweredCount.incrementAndGet();

@@ -41,7 +41,8 @@ final class IncomingTransfers implements AutoCloseable {
      * @param key identifies the transfer across connections
      * @param progress the progress that users see
      */
-    private record ActiveTransfer(Frame.Offer offer, String owner, String key, IncomingFiles files, Transfer progress) {}
+    private record ActiveTransfer(
+            Frame.Offer offer, String owner, String key, IncomingFiles files, Transfer progress) {}
 
     private final String senderName;
     private final ReceiverContext context;
@@ -71,8 +72,8 @@ final class IncomingTransfers implements AutoCloseable {
             throw new ProtocolViolationException(
                     "more than " + Frame.Offer.MAX_CONCURRENT + " transfers were begun at once");
         }
-        IncomingRoute.Address address =
-                new IncomingRoute.Address(offer.service(), offer.instanceNumber(), offer.routedByKey(), offer.connectionKey());
+        IncomingRoute.Address address = new IncomingRoute.Address(
+                offer.service(), offer.instanceNumber(), offer.routedByKey(), offer.connectionKey());
         Optional<LocalDevice> localDevice = context.localDevice().get();
         if (localDevice.isEmpty()) {
             answerSink.accept(new Frame.RetryLater(offer.transferId(), "it has no valid services.yml"));
@@ -83,7 +84,8 @@ final class IncomingTransfers implements AutoCloseable {
             case IncomingRoute.Refused(String reason)
             when localDevice.get().refusalDelay().shouldWait(senderName, offer.service()) ->
                 answerSink.accept(new Frame.RetryLater(offer.transferId(), reason));
-            case IncomingRoute.Refused refused -> answerSink.accept(new Frame.Refused(offer.transferId(), refused.reason()));
+            case IncomingRoute.Refused refused ->
+                answerSink.accept(new Frame.Refused(offer.transferId(), refused.reason()));
             case IncomingRoute.Direct direct -> acceptOffer(offer, direct.folderName());
             case IncomingRoute.AsOutput asOutput -> acceptOffer(offer, asOutput.folderName());
         }
@@ -142,7 +144,8 @@ final class IncomingTransfers implements AutoCloseable {
         try {
             transfer.files().write(buffer);
             transfer.progress()
-                    .setTransferredBytes(transfer.offer().totalBytes() - transfer.files().remainingBytes());
+                    .setTransferredBytes(
+                            transfer.offer().totalBytes() - transfer.files().remainingBytes());
         } catch (IOException e) {
             fail(transfer, e);
         }
@@ -196,7 +199,8 @@ final class IncomingTransfers implements AutoCloseable {
         }
         if (isPermanent(failure)) {
             String reason = describe(failure);
-            newWarning(transfer.offer()).log("the files of a kanban from device {} are refused: {}", senderName, reason);
+            newWarning(transfer.offer())
+                    .log("the files of a kanban from device {} are refused: {}", senderName, reason);
             discard(transfer);
             answerSink.accept(new Frame.Refused(transfer.offer().transferId(), reason));
         } else {
@@ -251,7 +255,8 @@ final class IncomingTransfers implements AutoCloseable {
             case FileAlreadyExistsException fileError ->
                 fileError.getFile()
                         + " there is no folder, or a link to a folder that is missing; mount its disk, or remove it";
-            case FileSystemException fileError when fileError.getReason() != null -> fileError.getReason() + ": " + fileError.getFile();
+            case FileSystemException fileError
+            when fileError.getReason() != null -> fileError.getReason() + ": " + fileError.getFile();
             default -> failure.getMessage() == null ? failure.toString() : failure.getMessage();
         };
     }

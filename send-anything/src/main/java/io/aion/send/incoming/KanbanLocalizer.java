@@ -57,7 +57,8 @@ record KanbanLocalizer(IncomingFileStore fileStore) {
         String id = properties.getMessageId() == null ? "" : properties.getMessageId();
         Path folder = kanban.fileList().isEmpty()
                 ? fileStore.instanceFolder(message.fileOwner())
-                : fileStore.destination(message.fileOwner(), IncomingFileStore.transferKey(senderName, message.queue(), id));
+                : fileStore.destination(
+                        message.fileOwner(), IncomingFileStore.transferKey(senderName, message.queue(), id));
         List<Path> files = TransferPaths.relativePaths(kanban.dataPath(), kanban.fileList()).stream()
                 .map(folder::resolve)
                 .toList();

@@ -17,7 +17,12 @@ import java.util.Set;
  * @param refusalDelay postpones refusals while a change is being rolled out
  */
 public record LocalDevice(
-        String name, Set<String> formerNames, Permits permits, ServicesFile servicesFile, boolean isWorker, RefusalDelay refusalDelay) {
+        String name,
+        Set<String> formerNames,
+        Permits permits,
+        ServicesFile servicesFile,
+        boolean isWorker,
+        RefusalDelay refusalDelay) {
 
     /** Creates a configuration that accepts all senders. */
     public LocalDevice(String name, ServicesFile servicesFile) {
@@ -37,8 +42,8 @@ public record LocalDevice(
     String checkOwnName(String addressedName) {
         return addressedName.equals(name) || formerNames.contains(addressedName)
                 ? ""
-                : "the device that answers for '" + addressedName + "' is called '" + name + "'; correct addr or aionPort of '"
-                        + addressedName + "' in devices here, or deviceName there";
+                : "the device that answers for '" + addressedName + "' is called '" + name
+                        + "'; correct addr or aionPort of '" + addressedName + "' in devices here, or deviceName there";
     }
 
     /**

@@ -62,6 +62,7 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
 
     /** The reason why the kanban is refused; empty if it is not. */
     private volatile String refusalReason = "";
+
     private long discardedBytes;
 
     /**
@@ -84,7 +85,10 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
      * @param onEnd runs when the call ends, with or without a response
      */
     OriginalIncomingCall(
-            ReceiverContext context, String remoteHost, ServerCallStreamObserver<UploadStatus> responseObserver, Runnable onEnd) {
+            ReceiverContext context,
+            String remoteHost,
+            ServerCallStreamObserver<UploadStatus> responseObserver,
+            Runnable onEnd) {
         this.context = context;
         this.remoteHost = remoteHost;
         this.responseObserver = responseObserver;
@@ -224,7 +228,8 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
                 KanbanCodec.toJson(kanban, KanbanLimits.GRPC),
                 false,
                 "");
-        context.publishers().enqueueOriginal(remoteHost, call.localDeviceName(), frame, outcome -> onOutcome(call, outcome));
+        context.publishers()
+                .enqueueOriginal(remoteHost, call.localDeviceName(), frame, outcome -> onOutcome(call, outcome));
     }
 
     private void onOutcome(CallState call, Outcome outcome) {

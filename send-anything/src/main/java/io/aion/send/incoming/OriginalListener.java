@@ -120,16 +120,18 @@ public final class OriginalListener implements AutoCloseable {
 
     private ServerCall.Listener<SendContext> startCall(ServerCall<SendContext, UploadStatus> call, Metadata headers) {
         Object remoteAddress = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
-        String remoteHost = remoteAddress instanceof InetSocketAddress host ? host.getHostString() : String.valueOf(remoteAddress);
+        String remoteHost =
+                remoteAddress instanceof InetSocketAddress host ? host.getHostString() : String.valueOf(remoteAddress);
         // Waiting here holds the sender back, because gRPC reads the call's messages only after this method returns.
         if (!acquireCallSlot(remoteHost)) {
             return new ServerCall.Listener<>() {};
         }
-        return ServerCalls.<SendContext, UploadStatus>asyncClientStreamingCall(responseObserver -> new OriginalIncomingCall(
-                        context,
-                        remoteHost,
-                        (ServerCallStreamObserver<UploadStatus>) responseObserver,
-                        () -> callBudget.release(remoteHost, 1)))
+        return ServerCalls.<SendContext, UploadStatus>asyncClientStreamingCall(
+                        responseObserver -> new OriginalIncomingCall(
+                                context,
+                                remoteHost,
+                                (ServerCallStreamObserver<UploadStatus>) responseObserver,
+                                () -> callBudget.release(remoteHost, 1)))
                 .startCall(call, headers);
     }
 

@@ -67,7 +67,10 @@ final class QueuePublisher implements AutoCloseable {
      * @param onOutcome receives the outcome
      */
     private record PendingKanban(
-            String addressedName, Frame.KanbanMessage message, BooleanSupplier isDisconnected, Consumer<Outcome> onOutcome) {}
+            String addressedName,
+            Frame.KanbanMessage message,
+            BooleanSupplier isDisconnected,
+            Consumer<Outcome> onOutcome) {}
 
     /** The polling interval while a kanban waits for an expected update of services.yml. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -120,7 +123,8 @@ final class QueuePublisher implements AutoCloseable {
         this.logSender = logSender;
         this.clock = clock;
         this.maxRecentIds = maxRecentIds;
-        thread = Thread.ofVirtual().name("publisher-" + senderName + "-" + queue).start(this::run);
+        thread =
+                Thread.ofVirtual().name("publisher-" + senderName + "-" + queue).start(this::run);
     }
 
     /**
@@ -130,7 +134,11 @@ final class QueuePublisher implements AutoCloseable {
      * @param isDisconnected tells whether the kanban's connection has closed
      * @param onOutcome receives the outcome once, on a thread that it must not block
      */
-    void enqueue(String addressedName, Frame.KanbanMessage message, BooleanSupplier isDisconnected, Consumer<Outcome> onOutcome) {
+    void enqueue(
+            String addressedName,
+            Frame.KanbanMessage message,
+            BooleanSupplier isDisconnected,
+            Consumer<Outcome> onOutcome) {
         pendingCount.incrementAndGet();
         backlog.add(new PendingKanban(addressedName, message, isDisconnected, onOutcome));
     }
@@ -148,7 +156,8 @@ final class QueuePublisher implements AutoCloseable {
     }
 
     private void drop(PendingKanban kanban) {
-        answerWhenDone(kanban, CompletableFuture.failedFuture(new IllegalStateException("its connection has ended")), true);
+        answerWhenDone(
+                kanban, CompletableFuture.failedFuture(new IllegalStateException("its connection has ended")), true);
     }
 
     /** Returns whether every queued kanban has its outcome. */
@@ -212,7 +221,9 @@ final class QueuePublisher implements AutoCloseable {
         // Confirms are normally not awaited. To keep the order, wait in three cases. (1) The kanban is routed by key,
         // so its target is unknown here. (2) It is the first kanban for its target, and a new exchange briefly has no
         // binding. (3) The target demands strict order.
-        if (message.routedByKey() || !confirmedTargets.contains(message.service()) || requiresStrictOrder(message.service())) {
+        if (message.routedByKey()
+                || !confirmedTargets.contains(message.service())
+                || requiresStrictOrder(message.service())) {
             await(result);
             if (!result.isCompletedExceptionally()) {
                 confirmedTargets.add(message.service());
@@ -221,7 +232,8 @@ final class QueuePublisher implements AutoCloseable {
     }
 
     private boolean requiresStrictOrder(String service) {
-        return localDevice.get()
+        return localDevice
+                .get()
                 .map(config -> config.servicesFile().microservices().get(service))
                 .filter(target -> target.order() == Microservice.Order.STRICT)
                 .isPresent();
@@ -236,7 +248,8 @@ final class QueuePublisher implements AutoCloseable {
     }
 
     private LocalDevice requireLocalDevice(PendingKanban kanban) {
-        return localDevice.get()
+        return localDevice
+                .get()
                 .filter(config -> config.checkOwnName(kanban.addressedName()).isEmpty())
                 .orElseThrow(() -> new IllegalStateException("this device has another name now"));
     }
@@ -253,7 +266,8 @@ final class QueuePublisher implements AutoCloseable {
         LocalDevice config = requireLocalDevice(kanban);
         IncomingRoute route = config.route(senderName, address);
         // A refusal may be postponed, because a services.yml that adds the target may be about to arrive.
-        while (route instanceof IncomingRoute.Refused && config.refusalDelay().shouldWait(senderName, message.service())) {
+        while (route instanceof IncomingRoute.Refused
+                && config.refusalDelay().shouldWait(senderName, message.service())) {
             Thread.sleep(POLL_INTERVAL);
             if (kanban.isDisconnected().getAsBoolean()) {
                 throw new IllegalStateException("its connection has ended");
@@ -278,7 +292,8 @@ final class QueuePublisher implements AutoCloseable {
                 // Log the kanban first, so that it precedes the outputs that the next service derives from it.
                 CompletableFuture<Void> logged = logSender.forward(
                         PublishTarget.forQueue(Names.LOG_STREAM),
-                        DirectCopy.withTarget(outgoingProperties, direct.target().exchange()),
+                        DirectCopy.withTarget(
+                                outgoingProperties, direct.target().exchange()),
                         body);
                 CompletableFuture<Void> delivered = targetSender.forward(direct.target(), outgoingProperties, body);
                 yield logged.thenCombine(delivered, (_, done) -> done);

@@ -51,6 +51,7 @@ final class QueuePublishers implements AutoCloseable {
     private final int maxPublishers;
     /** The number of kanban IDs that each publisher remembers, to detect duplicates. */
     private final int maxRecentIds;
+
     private final Clock clock;
     /** The publishers, least recently used first. The argument {@code true} selects that order. */
     private final Map<SourceQueue, QueuePublisher> publishers = new LinkedHashMap<>(16, 0.75f, true);
@@ -102,7 +103,8 @@ final class QueuePublishers implements AutoCloseable {
     synchronized void enqueueOriginal(
             String host, String localDeviceName, Frame.KanbanMessage message, Consumer<Outcome> onOutcome)
             throws ProtocolViolationException {
-        getOrCreatePublisher(new SourceQueue(host, message.queue(), true)).enqueue(localDeviceName, message, () -> false, onOutcome);
+        getOrCreatePublisher(new SourceQueue(host, message.queue(), true))
+                .enqueue(localDeviceName, message, () -> false, onOutcome);
     }
 
     private QueuePublisher getOrCreatePublisher(SourceQueue source) throws ProtocolViolationException {
@@ -118,7 +120,14 @@ final class QueuePublishers implements AutoCloseable {
             Supplier<Optional<LocalDevice>> effectiveDevice =
                     source.isAionCore() ? () -> localDevice.get().map(LocalDevice::unrestricted) : localDevice;
             publisher = new QueuePublisher(
-                    source.device(), source.queue(), localizer, effectiveDevice, targetSender, logSender, maxRecentIds, clock);
+                    source.device(),
+                    source.queue(),
+                    localizer,
+                    effectiveDevice,
+                    targetSender,
+                    logSender,
+                    maxRecentIds,
+                    clock);
             publishers.put(source, publisher);
         }
         return publisher;

@@ -47,7 +47,9 @@ public final class RefusalDelay {
         long now = System.nanoTime();
         refusalsByRoute.values().removeIf(times -> now - times.lastNanos() > delayNanos);
         RefusalTimes times = refusalsByRoute.merge(
-                List.of(device, service), new RefusalTimes(now, now), (old, _) -> new RefusalTimes(old.firstNanos(), now));
+                List.of(device, service),
+                new RefusalTimes(now, now),
+                (old, _) -> new RefusalTimes(old.firstNanos(), now));
         return now - times.firstNanos() < delayNanos;
     }
 }

@@ -35,12 +35,14 @@ final class ReverseDialers implements AutoCloseable {
         if (closed) {
             return;
         }
-        Map<String, Device> devicesToDial = new HashMap<>(localDevice.servicesFile().devices());
+        Map<String, Device> devicesToDial =
+                new HashMap<>(localDevice.servicesFile().devices());
         devicesToDial.remove(localDevice.name());
         devicesToDial.values().removeIf(device -> device.addr().isEmpty());
         dialers.values().removeIf(running -> {
             boolean isUnchanged = running.ownName().equals(localDevice.name())
-                    && running.device().equals(devicesToDial.get(running.device().name()));
+                    && running.device()
+                            .equals(devicesToDial.get(running.device().name()));
             if (!isUnchanged) {
                 running.dialer().close();
             }

@@ -51,8 +51,8 @@ record DeviceDialer(
             reverseConnections.registerOutgoing(peer.name(), connection);
             return connection;
         } catch (IOException e) {
-            DeviceConnection reverseConnection =
-                    reverseConnections.take(greeting(), sockets.hasJoined(peer.name()), settings.connectTimeout(), onOpen);
+            DeviceConnection reverseConnection = reverseConnections.take(
+                    greeting(), sockets.hasJoined(peer.name()), settings.connectTimeout(), onOpen);
             if (reverseConnection == null) {
                 throw e;
             }
@@ -61,7 +61,8 @@ record DeviceDialer(
     }
 
     /** Opens a connection for files. It is a reverse connection if the connection for kanban is one. */
-    DeviceConnection connectForFiles(DeviceConnection kanbanConnection, Consumer<FrameSocket> onOpen, BooleanSupplier isAborted)
+    DeviceConnection connectForFiles(
+            DeviceConnection kanbanConnection, Consumer<FrameSocket> onOpen, BooleanSupplier isAborted)
             throws IOException, InterruptedException {
         return kanbanConnection.isReverse() ? awaitReverseConnection(onOpen, isAborted) : connect(onOpen, isAborted);
     }

@@ -42,8 +42,13 @@ final class DeviceQueueReaders {
                 orderLock.unlock();
             }
         };
-        readers.add(
-                KanbanReader.open(context.consumerConnection(), context.deadLetterSender(), queue, settings, orderedConsumer, context.clock()));
+        readers.add(KanbanReader.open(
+                context.consumerConnection(),
+                context.deadLetterSender(),
+                queue,
+                settings,
+                orderedConsumer,
+                context.clock()));
     }
 
     /**

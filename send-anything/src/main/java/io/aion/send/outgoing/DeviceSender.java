@@ -26,7 +26,8 @@ final class DeviceSender implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DeviceSender.class);
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(100);
     private static final String NOT_CONNECTED_REASON = "not connected yet";
-    private static final String PAUSED_REASON_FORMAT = "paused by a person; 'aionctl transfer resume %s' resumes sending";
+    private static final String PAUSED_REASON_FORMAT =
+            "paused by a person; 'aionctl transfer resume %s' resumes sending";
 
     private final Peer peer;
     private final DeviceDialer dialer;
@@ -88,13 +89,16 @@ final class DeviceSender implements AutoCloseable {
     DeviceSenderStatus status() {
         boolean paused = pauseSwitch.isPaused();
         // Report the first reason that applies: a pause, a connection error, or a problem of the open connection.
-        String reason = paused ? PAUSED_REASON_FORMAT.formatted(peer.name()) : connectionError.isEmpty() ? waitReason.get() : connectionError;
+        String reason = paused
+                ? PAUSED_REASON_FORMAT.formatted(peer.name())
+                : connectionError.isEmpty() ? waitReason.get() : connectionError;
         // A send time of 0 means unknown. Such a kanban makes the sender busy, but must not count as the oldest.
         OptionalLong oldestSentMicros = inFlight.get()
                 .mapToLong(delivery -> delivery.trail().sent())
                 .map(sent -> sent == 0 ? Long.MAX_VALUE : sent)
                 .min();
-        return new DeviceSenderStatus(paused, oldestSentMicros.isPresent(), oldestSentMicros.orElse(Long.MAX_VALUE), reason);
+        return new DeviceSenderStatus(
+                paused, oldestSentMicros.isPresent(), oldestSentMicros.orElse(Long.MAX_VALUE), reason);
     }
 
     void setPaused(boolean paused) {
@@ -192,7 +196,8 @@ final class DeviceSender implements AutoCloseable {
             connectionError = "";
             context.traffic().onConnected();
             queueLock.lock();
-            try (OutgoingConnection outgoing = new OutgoingConnection(socket, transfers, context, this::onKanbanAccepted)) {
+            try (OutgoingConnection outgoing =
+                    new OutgoingConnection(socket, transfers, context, this::onKanbanAccepted)) {
                 inFlight = outgoing::inFlight;
                 outgoing.startConsuming();
                 outgoing.readAnswers();

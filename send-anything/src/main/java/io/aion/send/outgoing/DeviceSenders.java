@@ -124,7 +124,8 @@ public final class DeviceSenders implements AutoCloseable {
                 () -> Objects.requireNonNull(servicesFile),
                 redeliveries,
                 clock);
-        DeviceSender sender = new DeviceSender(context, pausedDevices.isPaused(peer.name()), onAcceptedFactory.apply(peer.name()));
+        DeviceSender sender =
+                new DeviceSender(context, pausedDevices.isPaused(peer.name()), onAcceptedFactory.apply(peer.name()));
         sender.start();
         return sender;
     }

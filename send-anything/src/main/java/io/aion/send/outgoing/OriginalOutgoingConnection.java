@@ -137,7 +137,8 @@ final class OriginalOutgoingConnection implements AutoCloseable {
      */
     private String deliver(Peer.DeviceQueue queue, Delivery delivery) throws InterruptedException {
         Transfer transfer = OutgoingTransfers.newTransfer(queue, delivery.trail(), context.clock());
-        OriginalUpload upload = new OriginalUpload(channel, context.settings().idleTimeout(), context.traffic(), transfer);
+        OriginalUpload upload =
+                new OriginalUpload(channel, context.settings().idleTimeout(), context.traffic(), transfer);
         inFlight.add(delivery);
         try {
             checkNotEnded();
@@ -196,7 +197,8 @@ final class OriginalOutgoingConnection implements AutoCloseable {
             transfer.setSize(files.fileCount(), files.totalBytes());
             // Check again, because preparing the files includes hashing them, which can take long.
             checkNotEnded();
-            upload.send(targets.stream().map(target -> toMessage(kanban, target)).toList(), files);
+            upload.send(
+                    targets.stream().map(target -> toMessage(kanban, target)).toList(), files);
         }
     }
 

@@ -73,7 +73,8 @@ final class OriginalUpload {
     void send(List<SendKanban> messages, OriginalFileSender files)
             throws IOException, UnsendableException, InterruptedException {
         for (SendKanban message : messages) {
-            if (pack(UploadRequestCode.SendingKanban, message).getSerializedSize() > OriginalProtocol.MAX_MESSAGE_BYTES) {
+            if (pack(UploadRequestCode.SendingKanban, message).getSerializedSize()
+                    > OriginalProtocol.MAX_MESSAGE_BYTES) {
                 throw new UnsendableException(
                         "it runs the original AION, which takes 4 MiB at most for a kanban; put the data in a file and name it in fileList");
             }
@@ -86,7 +87,8 @@ final class OriginalUpload {
             // gRPC throws IllegalStateException for a write to a cancelled call.
             String cancelReason = transfer.cancelReason();
             if (isStarted) {
-                throw new UnsendableException((cancelReason.isEmpty() ? e.getMessage() : cancelReason) + DUPLICATE_WARNING);
+                throw new UnsendableException(
+                        (cancelReason.isEmpty() ? e.getMessage() : cancelReason) + DUPLICATE_WARNING);
             }
             if (!cancelReason.isEmpty()) {
                 throw new UnsendableException(cancelReason);

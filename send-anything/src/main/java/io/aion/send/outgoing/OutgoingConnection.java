@@ -46,7 +46,12 @@ final class OutgoingConnection implements AutoCloseable {
      *     kanban again
      */
     private record UnansweredKanban(
-            Delivery delivery, QueueWindow window, int windowBytes, String connectionKey, boolean hasFiles, boolean hasDataPath) {}
+            Delivery delivery,
+            QueueWindow window,
+            int windowBytes,
+            String connectionKey,
+            boolean hasFiles,
+            boolean hasDataPath) {}
 
     /** The flow control of one queue. It limits the unanswered bytes, and slows down a backlog of old kanban. */
     private static final class QueueWindow {
@@ -72,7 +77,8 @@ final class OutgoingConnection implements AutoCloseable {
      * @param context provides the connection to RabbitMQ
      * @param onAccepted runs for each kanban that the other device has accepted
      */
-    OutgoingConnection(FrameSocket socket, OutgoingTransfers transfers, DeviceSenderContext context, Runnable onAccepted) {
+    OutgoingConnection(
+            FrameSocket socket, OutgoingTransfers transfers, DeviceSenderContext context, Runnable onAccepted) {
         this.socket = socket;
         this.transfers = transfers;
         this.context = context;
@@ -94,7 +100,8 @@ final class OutgoingConnection implements AutoCloseable {
                 case Frame.Accepted answer -> {
                     UnansweredKanban kanban = removeUnanswered(answer.sequence());
                     if (kanban != null) {
-                        Kanban kanbanWithFiles = kanban.hasFiles() ? kanban.delivery().kanban() : null;
+                        Kanban kanbanWithFiles =
+                                kanban.hasFiles() ? kanban.delivery().kanban() : null;
                         kanban.delivery().acknowledge();
                         if (kanbanWithFiles != null) {
                             transfers.freePayloads(kanban.window().queue, kanbanWithFiles);
@@ -143,7 +150,9 @@ final class OutgoingConnection implements AutoCloseable {
         int windowBytes = Math.min(size, context.settings().windowBytes());
         window.freeBytes.acquireUninterruptibly(windowBytes);
         long sequenceNumber = lastSequence.incrementAndGet();
-        unanswered.put(sequenceNumber, new UnansweredKanban(delivery, window, windowBytes, connectionKey, hasFiles, hasDataPath));
+        unanswered.put(
+                sequenceNumber,
+                new UnansweredKanban(delivery, window, windowBytes, connectionKey, hasFiles, hasDataPath));
         if (closed) {
             requeue(sequenceNumber);
             return;
@@ -212,12 +221,11 @@ final class OutgoingConnection implements AutoCloseable {
         Map<String, @Nullable Object> packedProperties = MessagePropertiesCodec.pack(properties);
         // If several devices get this kanban for the same microservice, mark it as a copy. Each worker (a device that a
         // master manages) then gives its copy a new ID.
-        long receiverCount =
-                InstanceRoutes.of(context.servicesFile().get())
-                        .destinations(trail.service(), kanban.connectionKey(), Math.max(1, trail.number()))
-                        .stream()
-                        .filter(target -> target.service().equals(queue.service()))
-                        .count();
+        long receiverCount = InstanceRoutes.of(context.servicesFile().get())
+                .destinations(trail.service(), kanban.connectionKey(), Math.max(1, trail.number()))
+                .stream()
+                .filter(target -> target.service().equals(queue.service()))
+                .count();
         if (receiverCount > 1) {
             MessagePropertiesCodec.markAsCopy(packedProperties);
         }

@@ -168,8 +168,8 @@ final class OutgoingTransfer {
                 files.fileCount()));
         long firstChunk = 0;
         if (!isPipelined) {
-            Object answer =
-                    CompletableFuture.anyOf(upload.firstMissingChunk, upload.result).get();
+            Object answer = CompletableFuture.anyOf(upload.firstMissingChunk, upload.result)
+                    .get();
             if (!(answer instanceof Long chunkNumber)) {
                 return upload;
             }
@@ -200,7 +200,8 @@ final class OutgoingTransfer {
     }
 
     /** Sends the remaining chunks, followed by the end marker. Stops early if the transfer has a result already. */
-    private void sendChunks(FileConnection connection, FileConnection.Upload upload, ChunkPacker packer, ChunkFrame chunk)
+    private void sendChunks(
+            FileConnection connection, FileConnection.Upload upload, ChunkPacker packer, ChunkFrame chunk)
             throws IOException, UnsendableException {
         progress.setTransferredBytes(packer.byteCount());
         while (!upload.result.isDone()) {

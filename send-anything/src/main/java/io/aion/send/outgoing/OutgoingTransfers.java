@@ -109,7 +109,12 @@ final class OutgoingTransfers implements AutoCloseable {
     static Transfer newTransfer(Peer.DeviceQueue queue, Trail trail, Clock clock) {
         return new Transfer(new Transfer.Identity(
                 // True marks the transfer as outgoing.
-                trail.id(), trail.flow(), routingService(queue, trail), routingInstanceNumber(queue, trail), true, clock.instant()));
+                trail.id(),
+                trail.flow(),
+                routingService(queue, trail),
+                routingInstanceNumber(queue, trail),
+                true,
+                clock.instant()));
     }
 
     /**

@@ -65,7 +65,8 @@ final class RedeliveryMemory {
     }
 
     private synchronized boolean wasAccepted(String queue, String id) {
-        return acceptedIdsByQueue.containsKey(queue) && acceptedIdsByQueue.get(queue).contains(id);
+        return acceptedIdsByQueue.containsKey(queue)
+                && acceptedIdsByQueue.get(queue).contains(id);
     }
 
     private synchronized void rememberAccepted(String queue, String id) {
@@ -110,7 +111,9 @@ final class RedeliveryMemory {
             return "";
         }
         String hash = contentHash(queue, delivery);
-        for (Iterator<Map.Entry<String, String>> iterator = contentHashById.entrySet().iterator(); iterator.hasNext(); ) {
+        for (Iterator<Map.Entry<String, String>> iterator =
+                        contentHashById.entrySet().iterator();
+                iterator.hasNext(); ) {
             Map.Entry<String, String> entry = iterator.next();
             if (entry.getValue().equals(hash)) {
                 iterator.remove();
@@ -128,8 +131,11 @@ final class RedeliveryMemory {
     }
 
     private static String contentHash(String queue, Delivery delivery) {
-        String hashInput =
-                queue + '\0' + MessagePropertiesCodec.pack(delivery.properties()) + '\0' + ContentHash.of(delivery.body());
+        String hashInput = queue
+                + '\0'
+                + MessagePropertiesCodec.pack(delivery.properties())
+                + '\0'
+                + ContentHash.of(delivery.body());
         return ContentHash.of(hashInput.getBytes(StandardCharsets.UTF_8));
     }
 

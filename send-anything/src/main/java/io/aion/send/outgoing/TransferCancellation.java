@@ -59,7 +59,8 @@ record TransferCancellation(DeviceSenderContext context, ReentrantLock queueLock
         for (Peer.DeviceQueue queue : context.peer().queues()) {
             readers.startConsuming(queue.queue(), context.settings().window(), delivery -> {
                 if (delivery.trail().id().equals(kanbanId)) {
-                    delivery.deadLetter("not sent on to device '" + context.peer().name() + "': " + CANCEL_REASON);
+                    delivery.deadLetter(
+                            "not sent on to device '" + context.peer().name() + "': " + CANCEL_REASON);
                     found.countDown();
                 } else {
                     otherDeliveries.add(delivery);

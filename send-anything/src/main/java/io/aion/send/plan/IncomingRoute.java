@@ -5,8 +5,8 @@ import io.aion.routes.Destination;
 import io.aion.routes.InstanceRoutes;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
-import io.aion.topology.Names;
 import io.aion.topology.InstanceNumbers;
+import io.aion.topology.Names;
 import java.util.List;
 
 /**
@@ -68,7 +68,8 @@ public sealed interface IncomingRoute {
      *
      * @param sendingDevice the name under which this device knows the sending device
      */
-    static IncomingRoute of(ServicesFile file, String ownDevice, Address address, String sendingDevice, Permits permits) {
+    static IncomingRoute of(
+            ServicesFile file, String ownDevice, Address address, String sendingDevice, Permits permits) {
         IncomingRoute route = of(file, ownDevice, address);
         // An erasure needs no permission: only the devices that handled a kanban know its ID.
         if (route instanceof Refused || isErasure(address)) {
@@ -78,7 +79,8 @@ public sealed interface IncomingRoute {
         return deniedServices.isEmpty()
                 ? route
                 : new Refused("device '" + ownDevice + "' does not let '" + sendingDevice + "' send to '"
-                        + String.join("', '", deniedServices) + "'; to allow it, run there: aionctl device allow " + sendingDevice + " "
+                        + String.join("', '", deniedServices) + "'; to allow it, run there: aionctl device allow "
+                        + sendingDevice + " "
                         + String.join(" ", deniedServices));
     }
 
@@ -96,13 +98,12 @@ public sealed interface IncomingRoute {
         if (service == null || !address.routedByKey()) {
             return List.of(address.service());
         }
-        List<String> nextServices =
-                InstanceRoutes.of(file)
-                        .destinations(service.name(), address.connectionKey(), localInstanceNumber(address, service))
-                        .stream()
-                        .map(Destination::service)
-                        .distinct()
-                        .toList();
+        List<String> nextServices = InstanceRoutes.of(file)
+                .destinations(service.name(), address.connectionKey(), localInstanceNumber(address, service))
+                .stream()
+                .map(Destination::service)
+                .distinct()
+                .toList();
         return nextServices.isEmpty() ? List.of(service.name()) : nextServices;
     }
 
@@ -127,7 +128,9 @@ public sealed interface IncomingRoute {
                     + "' go on; add '" + address.service() + "' with its nextService to services.yml there");
         }
         int number = localInstanceNumber(address, producer);
-        return new AsOutput(PublishTarget.onAfterExchange(producer.name(), address.connectionKey(), number), folderName(producer, number));
+        return new AsOutput(
+                PublishTarget.onAfterExchange(producer.name(), address.connectionKey(), number),
+                folderName(producer, number));
     }
 
     private static String folderName(Microservice service, int number) {

@@ -53,7 +53,8 @@ public record Peer(String name, String host, int port, Set<DeviceQueue> queues) 
      * @param connectionKey the connection key
      * @return the target microservices; empty if the file defines none
      */
-    public static List<Destination> nextServices(ServicesFile file, DeviceQueue deviceQueue, Trail trail, String connectionKey) {
+    public static List<Destination> nextServices(
+            ServicesFile file, DeviceQueue deviceQueue, Trail trail, String connectionKey) {
         return deviceQueue.service().isEmpty()
                 ? InstanceRoutes.of(file).destinations(trail.service(), connectionKey, trail.number())
                 : List.of(new Destination("", deviceQueue.service(), deviceQueue.instanceNumber()));

@@ -32,6 +32,7 @@ public final class TransferPaths {
 
     /** The maximum length of a file name. Linux allows 255 bytes. */
     private static final int MAX_NAME_LENGTH = 255;
+
     private static final Path ROOT = Path.of("/");
     private static final Pattern PAYLOAD_ID = Pattern.compile("[0-9a-f-]{36}");
 
@@ -117,7 +118,8 @@ public final class TransferPaths {
         Map<String, String> pathByName = new HashMap<>();
         List<String> names = new ArrayList<>();
         for (String path : paths) {
-            String name = countByName.getOrDefault(lastSegment(path), 0L) > 1 ? path.replace('/', '_') : lastSegment(path);
+            String name =
+                    countByName.getOrDefault(lastSegment(path), 0L) > 1 ? path.replace('/', '_') : lastSegment(path);
             if (!pathByName.computeIfAbsent(name, _ -> path).equals(path)
                     || name.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_LENGTH) {
                 throw new IllegalArgumentException("'" + path + "' can't get a name of its own there");

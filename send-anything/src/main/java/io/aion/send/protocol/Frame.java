@@ -80,7 +80,16 @@ public sealed interface Frame {
 
         KanbanMessage withPaths(boolean newHasPaths, String newFileOwner) {
             return new KanbanMessage(
-                    sequence, queue, service, instanceNumber, routedByKey, connectionKey, properties, body, newHasPaths, newFileOwner);
+                    sequence,
+                    queue,
+                    service,
+                    instanceNumber,
+                    routedByKey,
+                    connectionKey,
+                    properties,
+                    body,
+                    newHasPaths,
+                    newFileOwner);
         }
     }
 

@@ -21,12 +21,13 @@ public final class OriginalProtocol {
      * A gRPC method that this AION implements and aion-core does not. If a peer on aion-core's port answers the call,
      * the peer also supports this AION's own protocol.
      */
-    public static final MethodDescriptor<Empty, Empty> NATIVE_PROTOCOL_PROBE = MethodDescriptor.<Empty, Empty>newBuilder()
-            .setType(MethodDescriptor.MethodType.UNARY)
-            .setFullMethodName("aion.Device/NotOriginal")
-            .setRequestMarshaller(ProtoUtils.marshaller(Empty.getDefaultInstance()))
-            .setResponseMarshaller(ProtoUtils.marshaller(Empty.getDefaultInstance()))
-            .build();
+    public static final MethodDescriptor<Empty, Empty> NATIVE_PROTOCOL_PROBE =
+            MethodDescriptor.<Empty, Empty>newBuilder()
+                    .setType(MethodDescriptor.MethodType.UNARY)
+                    .setFullMethodName("aion.Device/NotOriginal")
+                    .setRequestMarshaller(ProtoUtils.marshaller(Empty.getDefaultInstance()))
+                    .setResponseMarshaller(ProtoUtils.marshaller(Empty.getDefaultInstance()))
+                    .build();
 
     private OriginalProtocol() {}
 }

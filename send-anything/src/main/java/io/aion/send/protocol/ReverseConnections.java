@@ -145,8 +145,9 @@ public final class ReverseConnections {
                     .mapToInt(other -> other.idleConnections.size())
                     .sum();
             if (idleCount >= maxIdleConnections) {
-                throw new ProtocolViolationException(maxIdleConnections + " devices keep connections open for kanban already;"
-                        + " aion.send-anything.device.max-connections there allows more");
+                throw new ProtocolViolationException(
+                        maxIdleConnections + " devices keep connections open for kanban already;"
+                                + " aion.send-anything.device.max-connections there allows more");
             }
             if (peer == null) {
                 peer = new ConnectedDevice(processId, connection.socket().remoteAddress());
@@ -263,7 +264,9 @@ public final class ReverseConnections {
             Frame.Hello hello, boolean requireAuthentication, Duration timeout, Consumer<FrameSocket> onOpen)
             throws IOException, InterruptedException {
         IOException failure = null;
-        for (ReverseConnection connection = pollIdle(hello.to()); connection != null; connection = pollIdle(hello.to())) {
+        for (ReverseConnection connection = pollIdle(hello.to());
+                connection != null;
+                connection = pollIdle(hello.to())) {
             if (requireAuthentication && !connection.authenticated()) {
                 connection.socket().close();
                 continue;

@@ -45,7 +45,9 @@ public final class Throttle {
 
         private void refill(long nowNanos, long rate) {
             // Keep at most one slice of unused credit, which compensates for threads that wake late.
-            debtBytes = Math.max(-(double) rate / SLICES_PER_SECOND, debtBytes - (nowNanos - refilledAtNanos) / NANOS_PER_SECOND * rate);
+            debtBytes = Math.max(
+                    -(double) rate / SLICES_PER_SECOND,
+                    debtBytes - (nowNanos - refilledAtNanos) / NANOS_PER_SECOND * rate);
             refilledAtNanos = nowNanos;
         }
     }
@@ -156,7 +158,8 @@ public final class Throttle {
                 return true;
             }
             try {
-                stateChanged.awaitNanos(Math.min(remainingNanos, (long) (bucket.debtBytes * NANOS_PER_SECOND / bytesPerSecond) + 1));
+                stateChanged.awaitNanos(
+                        Math.min(remainingNanos, (long) (bucket.debtBytes * NANOS_PER_SECOND / bytesPerSecond) + 1));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return false;

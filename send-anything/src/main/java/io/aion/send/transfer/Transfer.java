@@ -21,7 +21,13 @@ public final class Transfer {
      *     connection key
      * @param isOutgoing whether this device is the sender
      */
-    public record Identity(String kanbanId, String flowId, String service, int instanceNumber, boolean isOutgoing, Instant startedAt) {}
+    public record Identity(
+            String kanbanId,
+            String flowId,
+            String service,
+            int instanceNumber,
+            boolean isOutgoing,
+            Instant startedAt) {}
 
     private final Identity identity;
     private final TransferRate transferRate = new TransferRate();

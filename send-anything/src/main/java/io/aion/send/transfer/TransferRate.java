@@ -25,7 +25,11 @@ final class TransferRate {
         sampleNanos[sampleCount % WINDOW_SIZE] = nowNanos;
         sampleBytes[sampleCount % WINDOW_SIZE] = totalBytes;
         if (sampleCount > 0 && nowNanos > sampleNanos[oldestIndex]) {
-            bytesPerSecond = Math.max(0, Math.round((totalBytes - sampleBytes[oldestIndex]) * NANOS_PER_SECOND / (nowNanos - sampleNanos[oldestIndex])));
+            bytesPerSecond = Math.max(
+                    0,
+                    Math.round((totalBytes - sampleBytes[oldestIndex])
+                            * NANOS_PER_SECOND
+                            / (nowNanos - sampleNanos[oldestIndex])));
         }
         sampleCount++;
     }

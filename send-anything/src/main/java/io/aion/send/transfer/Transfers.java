@@ -23,7 +23,8 @@ public final class Transfers {
         if (existing != null) {
             return existing;
         }
-        return trafficByDevice.computeIfAbsent(trafficByDevice.size() < MAX_DEVICES ? device : OVERFLOW_KEY, _ -> new DeviceTraffic());
+        return trafficByDevice.computeIfAbsent(
+                trafficByDevice.size() < MAX_DEVICES ? device : OVERFLOW_KEY, _ -> new DeviceTraffic());
     }
 
     /** Returns the traffic of all devices, by name. */

@@ -70,8 +70,8 @@ public final class Admissions {
     /** Replaces the invitation, and returns its secret. */
     synchronized String invite(int maxDevices, int validityDays) throws IOException {
         if (maxDevices < 0 || maxDevices > MAX_DEVICES || validityDays < 1 || validityDays > MAX_VALIDITY_DAYS) {
-            throw new IllegalArgumentException(
-                    "an invitation is for 0 to " + MAX_DEVICES + " devices, and for 1 to " + MAX_VALIDITY_DAYS + " days");
+            throw new IllegalArgumentException("an invitation is for 0 to " + MAX_DEVICES + " devices, and for 1 to "
+                    + MAX_VALIDITY_DAYS + " days");
         }
         Invitation invitation =
                 new Invitation(JoinCode.newSecret(), clock.instant().plus(Duration.ofDays(validityDays)), maxDevices);
@@ -82,7 +82,8 @@ public final class Admissions {
 
     /** Returns whether there is an invitation that is neither expired nor used up. */
     public synchronized boolean hasValidInvitation() {
-        return readInvitation().filter(stored -> stored.left() > 0 && clock.instant().isBefore(stored.until()))
+        return readInvitation()
+                .filter(stored -> stored.left() > 0 && clock.instant().isBefore(stored.until()))
                 .isPresent();
     }
 
@@ -126,8 +127,9 @@ public final class Admissions {
         if (devices.findByKey(publicKey).isPresent()) {
             return devices.findByKey(publicKey); // The device missed the previous answer.
         }
-        Invitation invitation = readInvitation().filter(
-                        stored -> hasValidInvitation() && knowsSecret.test(stored.letters()) && TrustedDevice.isValidName(host))
+        Invitation invitation = readInvitation()
+                .filter(stored ->
+                        hasValidInvitation() && knowsSecret.test(stored.letters()) && TrustedDevice.isValidName(host))
                 .orElseThrow(() -> new DeviceRefusedException("the invitation is wrong, replaced, used up or too old"));
         // An applicant has a name once an operator has admitted it. The applicant joins if that name is still free.
         if (applicantsByKey.remove(publicKey) instanceof Applicant applicant
@@ -136,7 +138,10 @@ public final class Admissions {
             writeInvitation(new Invitation(invitation.letters(), invitation.until(), invitation.left() - 1));
             return Optional.of(devices.trust(applicant.name(), publicKey, ownName.get(), Set.of()));
         }
-        applicantsByKey.put(publicKey, new Applicant(fingerprint(publicKey), host, address, clock.instant().truncatedTo(ChronoUnit.SECONDS), ""));
+        applicantsByKey.put(
+                publicKey,
+                new Applicant(
+                        fingerprint(publicKey), host, address, clock.instant().truncatedTo(ChronoUnit.SECONDS), ""));
         if (applicantsByKey.size() > MAX_APPLICANTS) {
             applicantsByKey.pollFirstEntry();
         }

@@ -57,7 +57,8 @@ final class Certificates {
         signature.initSign(privateKey);
         signature.update(toBeSigned);
         // A bit string starts with its number of unused bits, here 0.
-        byte[] encoded = der(SEQUENCE_TAG, toBeSigned, SIGNATURE_ALGORITHM, der(BIT_STRING_TAG, new byte[1], signature.sign()));
+        byte[] encoded =
+                der(SEQUENCE_TAG, toBeSigned, SIGNATURE_ALGORITHM, der(BIT_STRING_TAG, new byte[1], signature.sign()));
         return (X509Certificate)
                 CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded));
     }

@@ -91,8 +91,8 @@ public final class DeviceJoiner {
         // The code of a shared invitation has the form CODE+FINGERPRINT.
         String[] parts = codeText.strip().split("\\+", 2);
         JoinCode code = JoinCode.parse(parts[0]);
-        try (TlsSocket socket =
-                        handshaker.handshakeAsClient(connect(code.host(), code.port(), JOIN_TIMEOUT), JOIN_TIMEOUT, DeviceTls.ALPN_JOIN);
+        try (TlsSocket socket = handshaker.handshakeAsClient(
+                        connect(code.host(), code.port(), JOIN_TIMEOUT), JOIN_TIMEOUT, DeviceTls.ALPN_JOIN);
                 SocketDeadline _ = new SocketDeadline(socket, JOIN_TIMEOUT)) {
             JoinHandshake handshake = new JoinHandshake(tls.key().encodedPublicKey(), ownName.get(), devices);
             TrustedDevice joinedDevice = parts.length == 2

@@ -43,8 +43,9 @@ public final class DeviceKey {
         Path file = folder.resolve("key");
         try {
             Files.createDirectories(folder);
-            byte[] content =
-                    Files.exists(file) ? Files.readAllBytes(file) : CreateOnceFile.readOrCreate(file, generateKeyFileContent());
+            byte[] content = Files.exists(file)
+                    ? Files.readAllBytes(file)
+                    : CreateOnceFile.readOrCreate(file, generateKeyFileContent());
             return parse(new String(content, StandardCharsets.US_ASCII).lines().toList());
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IOException(
@@ -70,7 +71,12 @@ public final class DeviceKey {
      */
     private static byte[] generateKeyFileContent() throws GeneralSecurityException {
         KeyPair pair = generatePair();
-        return String.join("\n", FORMAT_LINE, base64(pair.getPrivate().getEncoded()), encodedPublicKey(pair.getPublic()), "")
+        return String.join(
+                        "\n",
+                        FORMAT_LINE,
+                        base64(pair.getPrivate().getEncoded()),
+                        encodedPublicKey(pair.getPublic()),
+                        "")
                 .getBytes(StandardCharsets.US_ASCII);
     }
 

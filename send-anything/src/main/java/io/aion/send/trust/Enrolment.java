@@ -32,7 +32,11 @@ public final class Enrolment implements AutoCloseable {
      * @param onJoined opens the port for other devices
      */
     public Enrolment(
-            String invitationCode, TrustedSockets sockets, ServiceBrokerClient broker, MasterLink masterLink, Runnable onJoined) {
+            String invitationCode,
+            TrustedSockets sockets,
+            ServiceBrokerClient broker,
+            MasterLink masterLink,
+            Runnable onJoined) {
         this.invitationCode = invitationCode;
         this.sockets = sockets;
         this.broker = broker;

@@ -60,7 +60,8 @@ public final class HttpProxy implements HeartbeatProxy {
         try {
             Socket socket = TlsHandshaker.connectTcp(host, port, timeout);
             try (SocketDeadline _ = new SocketDeadline(socket, timeout)) {
-                String request = "CONNECT " + target + " HTTP/1.1\r\nHost: " + target + "\r\n" + authorizationHeader + "\r\n";
+                String request =
+                        "CONNECT " + target + " HTTP/1.1\r\nHost: " + target + "\r\n" + authorizationHeader + "\r\n";
                 socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
                 String statusLine = readStatusLine(socket.getInputStream());
                 if (!statusLine.matches("HTTP/\\S+ 2\\d\\d.*")) {
@@ -91,9 +92,12 @@ public final class HttpProxy implements HeartbeatProxy {
         String targetHost = url.getHost().replaceAll("[\\[\\]]", "");
         int tlsPort = url.getPort() < 0 ? 443 : url.getPort();
         String authority = url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort());
-        String pathAndHeaders = (url.getRawPath().isEmpty() ? "/" : "") + url.toURL().getFile() + " HTTP/1.1\r\nHost: "
-                + authority + "\r\nUser-Agent: AION\r\nConnection: close\r\n";
-        try (Socket socket = isHttps ? openTunnel(targetHost, tlsPort, timeout) : TlsHandshaker.connectTcp(host, port, timeout);
+        String pathAndHeaders =
+                (url.getRawPath().isEmpty() ? "/" : "") + url.toURL().getFile() + " HTTP/1.1\r\nHost: " + authority
+                        + "\r\nUser-Agent: AION\r\nConnection: close\r\n";
+        try (Socket socket = isHttps
+                        ? openTunnel(targetHost, tlsPort, timeout)
+                        : TlsHandshaker.connectTcp(host, port, timeout);
                 SocketDeadline _ = new SocketDeadline(socket, timeout)) {
             if (!isHttps) {
                 // Let the proxy forward a plain HTTP request, because most proxies open no tunnel to port 80.

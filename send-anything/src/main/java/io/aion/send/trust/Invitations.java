@@ -44,7 +44,8 @@ final class Invitations {
         if (openInvitations.size() >= MAX_OPEN_INVITATIONS) {
             openInvitations.removeFirst();
         }
-        Invitation invitation = new Invitation(JoinCode.newSecret(), allowedServices, nanoClock.getAsLong() + VALIDITY.toNanos());
+        Invitation invitation =
+                new Invitation(JoinCode.newSecret(), allowedServices, nanoClock.getAsLong() + VALIDITY.toNanos());
         openInvitations.addLast(invitation);
         failedAttempts = 0;
         return invitation;

@@ -69,7 +69,8 @@ record JoinHandshake(String ownKey, String ownName, TrustedDevices devices) {
                 out.writeUTF(admitted.map(TrustedDevice::name).orElse(""));
                 return admitted;
             }
-            Optional<Invitation> invitation = invitations.find(secret -> transcript.isValidProof(proof, secret, "joins"));
+            Optional<Invitation> invitation =
+                    invitations.find(secret -> transcript.isValidProof(proof, secret, "joins"));
             if (invitation.isEmpty()) {
                 throw new DeviceRefusedException(
                         "the code is wrong, was used, or is older than an hour; 'aionctl device invite' on '" + ownName

@@ -33,8 +33,12 @@ record TlsHandshaker(DeviceTls tls, Consumer<TlsSocket> onClose) {
     TlsSocket handshakeAsClient(Socket tcpSocket, Duration timeout, String protocol) throws IOException {
         // Get the streams before creating the engine. If getting them failed afterwards, nothing would free the
         // engine's native memory.
-        TlsSocket socket =
-                new TlsSocket(tcpSocket, tcpSocket.getInputStream(), tcpSocket.getOutputStream(), tls.newClientEngine(protocol), onClose);
+        TlsSocket socket = new TlsSocket(
+                tcpSocket,
+                tcpSocket.getInputStream(),
+                tcpSocket.getOutputStream(),
+                tls.newClientEngine(protocol),
+                onClose);
         try (SocketDeadline deadline = new SocketDeadline(tcpSocket, timeout)) {
             try {
                 return handshakeOrClose(socket);

@@ -156,7 +156,8 @@ final class TlsSocket extends SocketWrapper {
                 }
                 HandshakeStatus handshakeStatus = engine.getHandshakeStatus();
                 // Handle a TLS key update. If another thread is writing, leave the response to that thread.
-                if (handshakeStatus == HandshakeStatus.NEED_TASK || handshakeStatus == HandshakeStatus.NEED_WRAP && writeLock.tryLock()) {
+                if (handshakeStatus == HandshakeStatus.NEED_TASK
+                        || handshakeStatus == HandshakeStatus.NEED_WRAP && writeLock.tryLock()) {
                     try {
                         advanceHandshake(handshakeStatus);
                     } finally {

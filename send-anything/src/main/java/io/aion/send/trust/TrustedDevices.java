@@ -198,7 +198,11 @@ public final class TrustedDevices implements JoinedDevices {
             throw new IOException("a device can join " + MAX_DEVICES + " others at most");
         }
         TrustedDevice device = new TrustedDevice(
-                name, key, knownAs, mergedServices, existing.map(TrustedDevice::lastSeen).orElse(null));
+                name,
+                key,
+                knownAs,
+                mergedServices,
+                existing.map(TrustedDevice::lastSeen).orElse(null));
         updated.put(name, device);
         saveAndApply(updated);
         return device;
@@ -282,8 +286,11 @@ public final class TrustedDevices implements JoinedDevices {
         List<String> lines = new ArrayList<>(List.of(FORMAT_LINE));
         for (TrustedDevice device : devicesToWrite.values()) {
             Instant lastSeen = device.lastSeen();
-            List<String> fields = new ArrayList<>(
-                    List.of(device.name(), device.key(), device.knownAs(), lastSeen == null ? NEVER_SEEN : lastSeen.toString()));
+            List<String> fields = new ArrayList<>(List.of(
+                    device.name(),
+                    device.key(),
+                    device.knownAs(),
+                    lastSeen == null ? NEVER_SEEN : lastSeen.toString()));
             fields.addAll(device.allowedServices());
             lines.add(String.join("\t", fields));
         }

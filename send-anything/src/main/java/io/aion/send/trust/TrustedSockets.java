@@ -54,7 +54,8 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
     private final Map<TlsSocket, String> deviceBySocket = new ConcurrentHashMap<>();
 
     private final PlainSockets plainSockets = new PlainSockets();
-    private volatile Consumer<AcceptedSocket> workerHandler = accepted -> ConnectionFaults.closeQuietly(accepted.socket());
+    private volatile Consumer<AcceptedSocket> workerHandler =
+            accepted -> ConnectionFaults.closeQuietly(accepted.socket());
 
     /**
      * Loads the trusted devices. This device's key is created on first use.
@@ -64,7 +65,8 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
      * @param plainTextAllowed whether to allow unencrypted connections with devices that have not joined
      * @param renewalPeriod the interval at which this device's certificate is renewed
      */
-    public TrustedSockets(Path folder, Supplier<String> ownName, boolean plainTextAllowed, Duration renewalPeriod, Clock clock) {
+    public TrustedSockets(
+            Path folder, Supplier<String> ownName, boolean plainTextAllowed, Duration renewalPeriod, Clock clock) {
         this.ownName = ownName;
         this.plainTextAllowed = plainTextAllowed;
         tls = new DeviceTls(folder, renewalPeriod, clock);

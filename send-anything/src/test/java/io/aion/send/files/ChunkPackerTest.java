@@ -87,7 +87,8 @@ class ChunkPackerTest {
 
     private Frame.Offer offer() throws Exception {
         try (OutgoingFiles files = outgoing()) {
-            return new Frame.Offer(1, "q", "c", 1, false, "", "k", files.fingerprint(), files.totalBytes(), false, "f", 1);
+            return new Frame.Offer(
+                    1, "q", "c", 1, false, "", "k", files.fingerprint(), files.totalBytes(), false, "f", 1);
         }
     }
 

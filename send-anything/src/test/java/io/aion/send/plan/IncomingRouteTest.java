@@ -45,7 +45,8 @@ class IncomingRouteTest {
     @Test
     void anErasureOfTheOtherDeviceGoesToTheDataSweeper() {
         assertThat(of(Names.ERASURES_QUEUE, 1, true))
-                .isEqualTo(new IncomingRoute.Direct(PublishTarget.forQueue(Names.ERASURES_QUEUE), Names.ERASURES_QUEUE));
+                .isEqualTo(
+                        new IncomingRoute.Direct(PublishTarget.forQueue(Names.ERASURES_QUEUE), Names.ERASURES_QUEUE));
     }
 
     @Test

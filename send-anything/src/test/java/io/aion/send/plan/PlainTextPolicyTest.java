@@ -19,7 +19,8 @@ class PlainTextPolicyTest {
         for (String other : List.of("0.0.0.0", "192.0.2.1", "2001:db8::1", "::")) {
             InetAddress address = InetAddress.ofLiteral(other);
             assertThat(PlainTextPolicy.refusalToSend(address, false)).contains(PlainTextPolicy.PROPERTY_NAME + "=true");
-            assertThat(PlainTextPolicy.refusalToListen(address, false)).contains(PlainTextPolicy.PROPERTY_NAME + "=true");
+            assertThat(PlainTextPolicy.refusalToListen(address, false))
+                    .contains(PlainTextPolicy.PROPERTY_NAME + "=true");
             assertThat(PlainTextPolicy.refusalToSend(address, true)).isEmpty();
             assertThat(PlainTextPolicy.refusalToListen(address, true)).isEmpty();
         }

@@ -28,8 +28,8 @@ class AdmissionsTest {
 
             admissions.admit(admissions.applicants().getFirst().id(), "press-1");
             for (String name : List.of("press-1", "office", "a b", "")) {
-                assertThatThrownBy(() ->
-                                admissions.admit(admissions.applicants().getLast().id(), name))
+                assertThatThrownBy(() -> admissions.admit(
+                                admissions.applicants().getLast().id(), name))
                         .hasMessageContaining("Choose another");
             }
             assertRefused(two, code, "waits until");

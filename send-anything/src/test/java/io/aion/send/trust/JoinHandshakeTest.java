@@ -59,8 +59,8 @@ class JoinHandshakeTest {
             DeviceTls his = new DeviceTls(Files.createTempDirectory("his-"), Duration.ofDays(1), Clock.systemUTC());
             Thread.ofVirtual().start(() -> {
                 try (Socket in = between.accept();
-                        TlsSocket tls =
-                                new TlsSocket(in, in.getInputStream(), in.getOutputStream(), his.newServerEngine(), _ -> {})) {
+                        TlsSocket tls = new TlsSocket(
+                                in, in.getInputStream(), in.getOutputStream(), his.newServerEngine(), _ -> {})) {
                     tls.handshake();
                     DataOutputStream out = new DataOutputStream(tls.getOutputStream());
                     out.writeUTF("edge-1");
@@ -136,7 +136,8 @@ class JoinHandshakeTest {
                 assertThat(one.sockets.devices().joinedDevices())
                         .singleElement()
                         .satisfies(device -> assertThat(device.name()).isEqualTo("kitchen"))
-                        .satisfies(device -> assertThat(device.allowedServices()).containsExactly("recorder"));
+                        .satisfies(
+                                device -> assertThat(device.allowedServices()).containsExactly("recorder"));
             }
         }
     }

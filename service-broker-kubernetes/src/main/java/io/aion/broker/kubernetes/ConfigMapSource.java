@@ -65,7 +65,8 @@ public final class ConfigMapSource implements ServicesSource {
     static Map<String, byte[]> files(ConfigMap configMap) {
         Map<String, byte[]> files = new HashMap<>();
         if (configMap.getBinaryData() != null) {
-            configMap.getBinaryData()
+            configMap
+                    .getBinaryData()
                     .forEach((name, base64) ->
                             files.put(name, Base64.getDecoder().decode(base64)));
         }
@@ -115,8 +116,8 @@ public final class ConfigMapSource implements ServicesSource {
 
     @Override
     public void replace(byte[] content) throws ApplyException {
-        throw new ApplyException("services.yml comes from ConfigMap " + configMapName + ", change it there: " + updateCommand()
-                + " (if it comes from Git, change it in Git)");
+        throw new ApplyException("services.yml comes from ConfigMap " + configMapName + ", change it there: "
+                + updateCommand() + " (if it comes from Git, change it in Git)");
     }
 
     @Override

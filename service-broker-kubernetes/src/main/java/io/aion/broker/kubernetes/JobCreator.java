@@ -43,7 +43,8 @@ final class JobCreator {
                 request.epoch(),
                 epoch -> Jobs.nextRunNumber(cluster.jobs(), request.id().withoutCopy()));
         while (true) {
-            Job desired = new JobBuilder(Workloads.job(launch, request.id(), runNumber, request.waitingAtStart(), namespace))
+            Job desired = new JobBuilder(
+                            Workloads.job(launch, request.id(), runNumber, request.waitingAtStart(), namespace))
                     .editMetadata()
                     .addToAnnotations(Labels.REQUEST_ID, requestId)
                     .endMetadata()

@@ -46,7 +46,9 @@ public final class KubernetesModule implements KubernetesSupport {
     private final Clock clock;
 
     private KubernetesModule(
-            ServiceBrokerProperties.Kubernetes properties, ServiceBrokerProperties.LeaderElection electionSettings, Clock clock)
+            ServiceBrokerProperties.Kubernetes properties,
+            ServiceBrokerProperties.LeaderElection electionSettings,
+            Clock clock)
             throws IOException {
         this.access =
                 KubernetesAccess.open(properties.namespace(), properties.requestTimeout(), properties.firstPause());
@@ -74,7 +76,12 @@ public final class KubernetesModule implements KubernetesSupport {
                 ? settings.requestTimeout()
                 : DIAGNOSIS_TIMEOUT;
         return new PodExplainer(
-                access.client(timeout), access.namespace(), settings.page(), kubernetesRuntime::desiredService, kubernetesRuntime::maskSecrets, clock);
+                access.client(timeout),
+                access.namespace(),
+                settings.page(),
+                kubernetesRuntime::desiredService,
+                kubernetesRuntime::maskSecrets,
+                clock);
     }
 
     @Override

@@ -8,13 +8,13 @@ import io.aion.broker.instances.Run;
 import io.aion.broker.kubernetes.objects.EndedRun;
 import io.aion.broker.kubernetes.objects.HostAliasCheck;
 import io.aion.broker.kubernetes.objects.Labels;
-import io.aion.broker.kubernetes.objects.RunObservation;
 import io.aion.broker.kubernetes.objects.ObservedRun;
-import io.aion.broker.kubernetes.objects.PendingRequestOverlay;
 import io.aion.broker.kubernetes.objects.PendingRequest;
+import io.aion.broker.kubernetes.objects.PendingRequestOverlay;
 import io.aion.broker.kubernetes.objects.PodLaunch;
 import io.aion.broker.kubernetes.objects.PodSettings;
 import io.aion.broker.kubernetes.objects.RunMasker;
+import io.aion.broker.kubernetes.objects.RunObservation;
 import io.aion.broker.leadership.ClockReading;
 import io.aion.broker.runtime.InstanceLog;
 import io.aion.broker.runtime.InstanceRuntime;
@@ -72,14 +72,26 @@ public final class KubernetesRuntime implements InstanceRuntime {
      * @param isLeader whether this service broker is active; checked before each modification
      */
     public KubernetesRuntime(
-            KubernetesAccess access, Kubernetes settings, PodSettings podSettings, BooleanSupplier isLeader, Clock clock) {
+            KubernetesAccess access,
+            Kubernetes settings,
+            PodSettings podSettings,
+            BooleanSupplier isLeader,
+            Clock clock) {
         this.settings = settings;
         this.podSettings = podSettings;
         this.clock = () -> new ClockReading(System.nanoTime(), clock.instant());
-        this.cluster = new ManagedCluster(access.client(), podSettings.namespace(), settings.page(), isLeader, this::signalChange);
+        this.cluster = new ManagedCluster(
+                access.client(), podSettings.namespace(), settings.page(), isLeader, this::signalChange);
         this.supportingObjects = new SupportingObjects(cluster, podSettings.namespace(), this::instancesInUse);
         this.requestSender = new RequestSender(
-                cluster, supportingObjects, settings, podSettings, pendingRequests, this::secrets, this.clock, this::signalChange);
+                cluster,
+                supportingObjects,
+                settings,
+                podSettings,
+                pendingRequests,
+                this::secrets,
+                this.clock,
+                this::signalChange);
     }
 
     /** Returns why no instance can be started yet, or empty if the runtime is ready. */
@@ -92,7 +104,8 @@ public final class KubernetesRuntime implements InstanceRuntime {
         if (!cluster.hasSynced()) {
             return List.of();
         }
-        PendingRequestOverlay overlay = PendingRequestOverlay.of(observedRuns(), pendingRequests.values(), clock.get(), settings.seenWithin());
+        PendingRequestOverlay overlay =
+                PendingRequestOverlay.of(observedRuns(), pendingRequests.values(), clock.get(), settings.seenWithin());
         overlay.completedRequests().forEach(request -> pendingRequests.remove(request.id(), request));
         return overlay.runs().stream()
                 .map(run -> RunMasker.mask(run, secrets(run.id())))
@@ -106,7 +119,9 @@ public final class KubernetesRuntime implements InstanceRuntime {
     }
 
     private Optional<ObservedRun> findObserved(InstanceId id) {
-        return observedRuns().stream().filter(observedRun -> observedRun.run().id().equals(id)).findFirst();
+        return observedRuns().stream()
+                .filter(observedRun -> observedRun.run().id().equals(id))
+                .findFirst();
     }
 
     /**
@@ -119,8 +134,9 @@ public final class KubernetesRuntime implements InstanceRuntime {
                 .filter(observedRun -> observedRun.run().isAlive())
                 .forEach(observedRun -> instances.add(observedRun.run().id().withoutCopy()));
         cluster.deployments()
-                .forEach(deployment ->
-                        Labels.instanceNumberOf(deployment.getMetadata().getLabels()).ifPresent(instances::add));
+                .forEach(deployment -> Labels.instanceNumberOf(
+                                deployment.getMetadata().getLabels())
+                        .ifPresent(instances::add));
         pendingRequests.keySet().forEach(id -> instances.add(id.withoutCopy()));
         return instances;
     }
@@ -138,7 +154,8 @@ public final class KubernetesRuntime implements InstanceRuntime {
             }
             // Keep the previous launch if the new one can't be resolved, for example because a secret is missing.
             Optional<PodLaunch> launch = resolved.launch().map(KubernetesRuntime::asPodLaunch);
-            launch.or(() -> Optional.ofNullable(desiredLaunches.get(instance))).ifPresent(podLaunch -> launches.put(instance, podLaunch));
+            launch.or(() -> Optional.ofNullable(desiredLaunches.get(instance)))
+                    .ifPresent(podLaunch -> launches.put(instance, podLaunch));
         });
         desiredLaunches = Map.copyOf(launches);
         supportingObjects.setDesired(launches.values());
@@ -160,9 +177,16 @@ public final class KubernetesRuntime implements InstanceRuntime {
                 || existing.filter(observedRun -> observedRun.run().isAlive()).isPresent()) {
             throw new IllegalStateException(id + " runs already");
         }
-        String endedRunId = existing.map(observedRun -> observedRun.run().runId()).orElse("");
+        String endedRunId =
+                existing.map(observedRun -> observedRun.run().runId()).orElse("");
         submit(PendingRequest.of(
-                PendingRequest.RequestKind.START, id, epochCounter.incrementAndGet(), endedRunId, podLaunch, waitingCount, clock.get()));
+                PendingRequest.RequestKind.START,
+                id,
+                epochCounter.incrementAndGet(),
+                endedRunId,
+                podLaunch,
+                waitingCount,
+                clock.get()));
     }
 
     @Override
@@ -285,7 +309,10 @@ public final class KubernetesRuntime implements InstanceRuntime {
         pendingRequests.clear();
         requestSender.deleteAll();
         synchronized (changeMonitor) {
-            Monitors.await(changeMonitor, settings.seenWithin().plusSeconds(podSettings.stopTimeoutSeconds()), requestSender::areAllDeleted);
+            Monitors.await(
+                    changeMonitor,
+                    settings.seenWithin().plusSeconds(podSettings.stopTimeoutSeconds()),
+                    requestSender::areAllDeleted);
         }
     }
 

@@ -196,7 +196,8 @@ public final class LeaseLeadership implements Leadership {
                 labelledTerm = term;
                 return;
             } catch (RuntimeException e) {
-                if (e instanceof KubernetesClientException apiError && apiError.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
+                if (e instanceof KubernetesClientException apiError
+                        && apiError.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
                     LOG.info("no pod is called {}: no Service leads here", name());
                     labelledTerm = term;
                     return;

@@ -45,7 +45,8 @@ final class ManagedCluster implements AutoCloseable {
      * @param isLeader whether this service broker is active; checked before each modification
      * @param onChange called from any thread when a watched object changes
      */
-    ManagedCluster(KubernetesClient client, String namespace, int pageSize, BooleanSupplier isLeader, Runnable onChange) {
+    ManagedCluster(
+            KubernetesClient client, String namespace, int pageSize, BooleanSupplier isLeader, Runnable onChange) {
         this.client = client;
         this.isLeader = isLeader;
         this.namespace = namespace;
@@ -58,7 +59,8 @@ final class ManagedCluster implements AutoCloseable {
                 client.batch().v1().jobs().inNamespace(namespace).withLabel(Labels.MANAGED_BY, manager),
                 pageSize,
                 onChange);
-        pods = startInformer(client.pods().inNamespace(namespace).withLabel(Labels.MANAGED_BY, manager), pageSize, onChange);
+        pods = startInformer(
+                client.pods().inNamespace(namespace).withLabel(Labels.MANAGED_BY, manager), pageSize, onChange);
         services = startInformer(
                 client.services().inNamespace(namespace).withLabel(Labels.MANAGED_BY, manager), pageSize, onChange);
     }
@@ -204,7 +206,8 @@ final class ManagedCluster implements AutoCloseable {
     /** Thrown when a name is taken by an object that AION did not create. */
     static final class ForeignObjectException extends RuntimeException {
         ForeignObjectException(HasMetadata existing) {
-            super("there is a " + existing.getKind() + " " + existing.getMetadata().getName()
+            super("there is a " + existing.getKind() + " "
+                    + existing.getMetadata().getName()
                     + " that AION has not made, and does not touch; rename or delete it");
         }
     }

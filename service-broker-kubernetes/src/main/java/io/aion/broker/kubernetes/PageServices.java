@@ -73,7 +73,8 @@ final class PageServices implements PublishedPorts {
                 .map(page -> failures.get(page.name()) instanceof String reason
                         ? "warning: page " + page.name() + " can't be reached. " + reason
                         : endpoints.describe(page));
-        return Stream.concat(pageLines, current.microservices().values().stream().flatMap(endpoints::describe))
+        return Stream.concat(
+                        pageLines, current.microservices().values().stream().flatMap(endpoints::describe))
                 .toList();
     }
 

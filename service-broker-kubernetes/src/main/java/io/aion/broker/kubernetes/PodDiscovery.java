@@ -63,7 +63,8 @@ final class PodDiscovery implements PodFinder {
                 // A filter that accepts every Service.
                 _ -> true);
         if (!discovery.getServices().contains(SERVICE_NAME)) {
-            throw new IOException("the namespace has no Service " + SERVICE_NAME + "; apply the manifests of this version");
+            throw new IOException(
+                    "the namespace has no Service " + SERVICE_NAME + "; apply the manifests of this version");
         }
         List<EndpointAddress> addresses = endpoints.list().stream()
                 .flatMap(endpoint -> endpoint.getSubsets().stream())

@@ -10,9 +10,9 @@ import io.aion.broker.runtime.LaunchSettings;
 import io.aion.broker.runtime.ResolvedLaunch;
 import io.aion.broker.runtime.Variables;
 import io.aion.services.Fault;
+import io.aion.services.HostVariables;
 import io.aion.services.Microservice;
 import io.aion.services.NamedFiles;
-import io.aion.services.HostVariables;
 import io.aion.services.ServicesFile;
 import io.aion.services.split.SplitFile;
 import io.aion.spring.CreateOnceFile;
@@ -44,7 +44,8 @@ public final class PodLaunchResolver implements LaunchResolver {
      *
      * @param notReadyReason supplies why no instance can be started yet, or empty if the runtime is ready
      */
-    public PodLaunchResolver(LaunchSettings settings, PodSettings podSettings, Supplier<Optional<String>> notReadyReason)
+    public PodLaunchResolver(
+            LaunchSettings settings, PodSettings podSettings, Supplier<Optional<String>> notReadyReason)
             throws IOException {
         this.settings = settings;
         this.podSettings = podSettings;
@@ -69,7 +70,9 @@ public final class PodLaunchResolver implements LaunchResolver {
         }
         try {
             return ResolvedLaunch.ready(compiler.compile(
-                    service, instanceNumber, settings.withOverrides(service, instanceNumber, variables(file, service, instanceNumber))));
+                    service,
+                    instanceNumber,
+                    settings.withOverrides(service, instanceNumber, variables(file, service, instanceNumber))));
         } catch (IOException e) {
             return ResolvedLaunch.notReady(new Launchable.Invalid(String.valueOf(e.getMessage())), queue);
         }
@@ -84,7 +87,8 @@ public final class PodLaunchResolver implements LaunchResolver {
         Map<String, String> environment = new LinkedHashMap<>(settings.baseVariables());
         environment.put("AION_HOME", PodSettings.HOME);
         HostVariables.referencedBy(file, service)
-                .forEach(other -> environment.put(HostVariables.nameFor(other.name()), ObjectNames.service(other.name(), 1)));
+                .forEach(other ->
+                        environment.put(HostVariables.nameFor(other.name()), ObjectNames.service(other.name(), 1)));
         // Leave AION_SERVICES_DIR unset while a legacy database exists. The database's path then stays unexpanded, and
         // keeps pointing to the legacy file.
         if (NamedFiles.isMountNeeded(service)
@@ -112,10 +116,15 @@ public final class PodLaunchResolver implements LaunchResolver {
             legacyDatabase(settings.home(), service, 1)
                     .ifPresent(path -> warnings.add(PodWarnings.warning(
                             service,
-                            "goes on with " + podSettings.nodeHome() + "/" + path + ", which no other microservice sees",
-                            "to share it, stop AION and move the files of that folder to " + podSettings.nodeHome() + "/config")));
+                            "goes on with " + podSettings.nodeHome() + "/" + path
+                                    + ", which no other microservice sees",
+                            "to share it, stop AION and move the files of that folder to " + podSettings.nodeHome()
+                                    + "/config")));
         }
-        splitFile.workerParts().values().forEach(part -> warnings.addAll(PodWarnings.ofWorker(part.file(), podSettings)));
+        splitFile
+                .workerParts()
+                .values()
+                .forEach(part -> warnings.addAll(PodWarnings.ofWorker(part.file(), podSettings)));
         // Worker devices of one group run the same microservices, and would repeat the same warnings.
         return warnings.stream().distinct().toList();
     }

@@ -43,8 +43,9 @@ final class PodOutputReader implements OutputReader {
         this.podName = podName;
         this.secrets = secrets;
         this.buffer = new LogBuffer(timeout);
-        this.lastLineTime =
-                position.startsWith(podName + " ") ? parseTime(position.substring(podName.length() + 1)) : Instant.EPOCH;
+        this.lastLineTime = position.startsWith(podName + " ")
+                ? parseTime(position.substring(podName.length() + 1))
+                : Instant.EPOCH;
         // Kubernetes rounds sinceTime down to whole seconds, so some lines are repeated. They are skipped when read.
         this.watch = lastLineTime.equals(Instant.EPOCH)
                 ? pod.usingTimestamps().watchLog(buffer)

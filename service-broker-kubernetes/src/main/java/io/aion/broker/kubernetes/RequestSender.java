@@ -3,12 +3,12 @@ package io.aion.broker.kubernetes;
 import io.aion.broker.ServiceBrokerProperties.Kubernetes;
 import io.aion.broker.instances.DoublingBackoff;
 import io.aion.broker.instances.InstanceId;
+import io.aion.broker.kubernetes.objects.DeploymentRollback;
 import io.aion.broker.kubernetes.objects.Jobs;
-import io.aion.broker.kubernetes.objects.RunObservation;
 import io.aion.broker.kubernetes.objects.PendingRequest;
 import io.aion.broker.kubernetes.objects.PodLaunch;
 import io.aion.broker.kubernetes.objects.PodSettings;
-import io.aion.broker.kubernetes.objects.DeploymentRollback;
+import io.aion.broker.kubernetes.objects.RunObservation;
 import io.aion.broker.kubernetes.objects.Workloads;
 import io.aion.broker.leadership.ClockReading;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -121,7 +121,8 @@ final class RequestSender implements AutoCloseable {
                 LOG.warn("{}: {}; it is asked for again", request.id(), reason);
             }
             pendingRequests.computeIfPresent(
-                    request.id(), (id, latest) -> latest.epoch() == request.epoch() ? latest.withError(reason) : latest);
+                    request.id(),
+                    (id, latest) -> latest.epoch() == request.epoch() ? latest.withError(reason) : latest);
             schedule(request, failureCount + 1);
         } finally {
             inFlightEpochs.remove(request.epoch());
@@ -131,8 +132,8 @@ final class RequestSender implements AutoCloseable {
 
     /** Marks the request as being sent and returns its current state, or returns empty if it is no longer pending. */
     private synchronized Optional<PendingRequest> markInFlight(PendingRequest request) {
-        Optional<PendingRequest> current =
-                Optional.ofNullable(pendingRequests.get(request.id())).filter(latest -> latest.epoch() == request.epoch());
+        Optional<PendingRequest> current = Optional.ofNullable(pendingRequests.get(request.id()))
+                .filter(latest -> latest.epoch() == request.epoch());
         current.ifPresent(latest -> inFlightEpochs.add(request.epoch()));
         return current;
     }
@@ -200,7 +201,8 @@ final class RequestSender implements AutoCloseable {
         Job created = jobCreator.create(request, launch);
         LOG.info("{} was started as {}", request.id(), created.getMetadata().getName());
         // The new Job counts as one of the runs to keep.
-        for (Job oldJob : Jobs.finishedExceptNewest(cluster.jobs(), request.id().withoutCopy(), settings.runsKept() - 1)) {
+        for (Job oldJob :
+                Jobs.finishedExceptNewest(cluster.jobs(), request.id().withoutCopy(), settings.runsKept() - 1)) {
             cluster.delete(oldJob);
         }
         return created.getMetadata().getUid();
@@ -241,7 +243,8 @@ final class RequestSender implements AutoCloseable {
             return;
         }
         String reason = RunObservation.describeFailure(deployment, cluster.pods(), secrets);
-        Optional<Deployment> previous = DeploymentRollback.toPrevious(deployment, cluster.replicaSets(deployment), reason);
+        Optional<Deployment> previous =
+                DeploymentRollback.toPrevious(deployment, cluster.replicaSets(deployment), reason);
         if (previous.isPresent()) {
             // 'true': the Deployment is known to be managed by AION.
             cluster.apply(previous.get(), true);

@@ -62,7 +62,9 @@ final class SupportingObjects {
     /** Compares the desired Services with the existing ones. */
     private KubernetesServicePlan planServices() {
         return KubernetesServicePlan.plan(
-                desiredLaunches.stream().flatMap(launch -> launch.kubernetesService().stream()).toList(),
+                desiredLaunches.stream()
+                        .flatMap(launch -> launch.kubernetesService().stream())
+                        .toList(),
                 cluster.services(),
                 runningInstances.get());
     }
@@ -84,7 +86,8 @@ final class SupportingObjects {
         @Nullable RuntimeException failure = null;
         for (Service planned : plan.toApply()) {
             try {
-                cluster.apply(planned, managedNames.contains(planned.getMetadata().getName()));
+                cluster.apply(
+                        planned, managedNames.contains(planned.getMetadata().getName()));
             } catch (RuntimeException e) {
                 // Apply the remaining Services before throwing.
                 failure = e;

@@ -76,7 +76,9 @@ public final class BrokerFactsController {
                 rollout.state().equals("stopped") && rollout.endedAt() instanceof Instant endedAt
                         ? new HealthFacts.StoppedRollout(rollout.summary(), endedAt)
                         : null,
-                workers.workers().stream().map(BrokerFactsController::workerFacts).toList(),
+                workers.workers().stream()
+                        .map(BrokerFactsController::workerFacts)
+                        .toList(),
                 storageFacts(topology.spills().report()),
                 ports.refusedPages());
     }
@@ -108,7 +110,8 @@ public final class BrokerFactsController {
                 blockedAlarmsByReceiver,
                 report.diskSpace().warning(),
                 namedQueueUsage.overflows().stream()
-                        .filter(overflow -> overflow.ended() == null || overflow.ended().isAfter(hourAgo))
+                        .filter(overflow ->
+                                overflow.ended() == null || overflow.ended().isAfter(hourAgo))
                         .toList());
     }
 

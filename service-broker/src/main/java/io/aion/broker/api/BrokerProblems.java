@@ -32,6 +32,7 @@ public final class BrokerProblems {
 
     @ExceptionHandler
     public ErrorResponse unavailable(IOException exception) {
-        return ProblemException.unavailable(exception.getMessage() == null ? exception.toString() : exception.getMessage());
+        return ProblemException.unavailable(
+                exception.getMessage() == null ? exception.toString() : exception.getMessage());
     }
 }

@@ -1,8 +1,8 @@
 package io.aion.broker.api;
 
 import io.aion.broker.runtime.pods.PublishedPorts;
-import io.aion.fleet.desired.ApplyResult;
 import io.aion.fleet.desired.ApplyException;
+import io.aion.fleet.desired.ApplyResult;
 import io.aion.fleet.desired.Author;
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.MaskedYaml;
@@ -137,8 +137,8 @@ public final class FileController {
                 text,
                 requireValidUploadId(upload),
                 rollback,
-                current ->
-                        ifMatch.equals(ANY_ETAG) || ifMatch.contains('"' + ContentHash.of(ProgramPins.strip(current)) + '"'),
+                current -> ifMatch.equals(ANY_ETAG)
+                        || ifMatch.contains('"' + ContentHash.of(ProgramPins.strip(current)) + '"'),
                 Author.of(CallerHeaders.user(request), CallerHeaders.client(request)));
         if (applied.wasRejected()) {
             publisher.publishEvent(new FileRefusedEvent(ApplyResult.firstError(applied.faults())));

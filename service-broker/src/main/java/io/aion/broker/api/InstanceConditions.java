@@ -69,7 +69,9 @@ final class InstanceConditions {
      */
     synchronized List<HealthFacts.Instance> evaluate(List<InstanceFacts> instances, Instant now, long nowMillis) {
         attempts.keySet().retainAll(instances.stream().map(InstanceFacts::id).collect(Collectors.toSet()));
-        return instances.stream().map(facts -> evaluateInstance(facts, now, nowMillis)).toList();
+        return instances.stream()
+                .map(facts -> evaluateInstance(facts, now, nowMillis))
+                .toList();
     }
 
     private HealthFacts.Instance evaluateInstance(InstanceFacts facts, Instant now, long nowMillis) {
@@ -94,9 +96,11 @@ final class InstanceConditions {
                 : cause.map(first -> first.problem().replace(facts.id() + ": ", ""))
                         .orElse(status.state().reason(now));
         // Count the wait from the last exit if that is later, because a job may have run and exited between two calls.
-        long waitedMillis =
-                Math.min(nowMillis - attempt.startedAtMillis, ageMillis(status.lastExit().map(Exit::endedAt), now));
-        Condition condition = isTryingToStart(facts) ? conditionWhileStarting(cause.orElseThrow().code()) : conditionOf(status);
+        long waitedMillis = Math.min(
+                nowMillis - attempt.startedAtMillis, ageMillis(status.lastExit().map(Exit::endedAt), now));
+        Condition condition = isTryingToStart(facts)
+                ? conditionWhileStarting(cause.orElseThrow().code())
+                : conditionOf(status);
         // Report a job that runs on schedule as RESTING, just as between its runs. Otherwise each run would look like a
         // retry.
         boolean onSchedule = status.mode() == StartMode.INTERVAL

@@ -3,8 +3,8 @@ package io.aion.broker.api;
 import io.aion.broker.instances.InstanceId;
 import io.aion.broker.reconciler.InstanceReconciler;
 import io.aion.broker.runtime.OutputReader.OutputChunk;
-import io.aion.spring.ResponseType;
 import io.aion.spring.ProblemException;
+import io.aion.spring.ResponseType;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -63,7 +63,13 @@ public final class OutputController {
      */
     public record Output(String instance, String service, int number, String reached, long at, String text) {
         static Output of(InstanceId id, OutputChunk chunk) {
-            return new Output(id.toString(), id.service(), id.number(), chunk.endPosition(), chunk.printedAtMillis(), chunk.text());
+            return new Output(
+                    id.toString(),
+                    id.service(),
+                    id.number(),
+                    chunk.endPosition(),
+                    chunk.printedAtMillis(),
+                    chunk.text());
         }
     }
 
@@ -73,7 +79,8 @@ public final class OutputController {
      */
     @PostMapping("/api/output/lines")
     @ResponseType(mediaType = "application/x-ndjson")
-    public void lines(@RequestBody ResumePositions begin, HttpServletResponse response) throws IOException, InterruptedException {
+    public void lines(@RequestBody ResumePositions begin, HttpServletResponse response)
+            throws IOException, InterruptedException {
         if (!readerPermits.tryAcquire()) {
             throw ProblemException.unavailable(MAX_READERS + " readers take the output already; end one");
         }

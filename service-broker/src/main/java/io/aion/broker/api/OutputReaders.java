@@ -28,6 +28,7 @@ final class OutputReaders implements AutoCloseable {
 
     /** The maximum number of chunks read from one instance before moving to the next. */
     private static final int CHUNKS_PER_TURN = 16;
+
     private static final long REFRESH_INTERVAL_NANOS = 1_000_000_000L;
     /** The maximum backoff before a log that has ended is reopened. It is counted in refreshes of the instance list. */
     private static final long MAX_BACKOFF_REFRESHES = 64;
@@ -84,7 +85,9 @@ final class OutputReaders implements AutoCloseable {
         for (InstanceView view : instances.instances()) {
             InstanceId id = new InstanceId(view.name(), view.number(), view.copy());
             currentIds.add(id);
-            openIfDue(id, cursors.computeIfAbsent(id, key -> new LogCursor(startPositions.getOrDefault(key.toString(), ""))));
+            openIfDue(
+                    id,
+                    cursors.computeIfAbsent(id, key -> new LogCursor(startPositions.getOrDefault(key.toString(), ""))));
         }
         cursors.forEach((id, cursor) -> {
             if (!currentIds.contains(id)) {

@@ -34,7 +34,9 @@ public final class PodController {
     @GetMapping("/api/pods")
     public List<PodHealth> pods() throws InterruptedException {
         try {
-            return finder == null ? List.of() : PodSurvey.query(AionService.all(), finder.find(), leadership.leaderName());
+            return finder == null
+                    ? List.of()
+                    : PodSurvey.query(AionService.all(), finder.find(), leadership.leaderName());
         } catch (IOException e) {
             throw ProblemException.unavailable("AION's pods are not known: " + e.getMessage());
         }

@@ -79,7 +79,8 @@ public final class ShownInstances {
     static InstanceFacts withNamedQueue(InstanceFacts facts, ReaderState readerState, Instant now) {
         InstanceStatus status = facts.status();
         // If several instances read the queue, only the first shows its backlog, so that it is counted once.
-        int waitingCount = status.waitingCount().orElse(0) + (readerState.reader().first() ? (int) readerState.messageCount() : 0);
+        int waitingCount =
+                status.waitingCount().orElse(0) + (readerState.reader().first() ? (int) readerState.messageCount() : 0);
         // The queue should have a consumer if the instance runs and has had time to connect. It should also have one if
         // messages wait for an idle instance that is ready to launch and is not started by a schedule.
         boolean expectsConsumer = switch (status.state()) {
@@ -90,11 +91,16 @@ public final class ShownInstances {
                         && facts.launch().orElse(null) instanceof Launchable.Ready;
             case InstanceState _ -> false;
         };
-        InstanceState state = expectsConsumer && readerState.timeWithoutConsumer().compareTo(CONNECT_TIMEOUT) >= 0
-                ? new InstanceState.NotConnected(readerState.reader().queue(), status.isUp())
-                : status.state();
+        InstanceState state =
+                expectsConsumer && readerState.timeWithoutConsumer().compareTo(CONNECT_TIMEOUT) >= 0
+                        ? new InstanceState.NotConnected(readerState.reader().queue(), status.isUp())
+                        : status.state();
         return new InstanceFacts(
-                status.withState(state, waitingCount), facts.launch(), facts.queue(), facts.backlog(), facts.isEvaluating());
+                status.withState(state, waitingCount),
+                facts.launch(),
+                facts.queue(),
+                facts.backlog(),
+                facts.isEvaluating());
     }
 
     List<InstanceView> views() {
@@ -136,7 +142,8 @@ public final class ShownInstances {
 
     private static InstanceFacts placeholder(InstanceId id, long kanbanCount) {
         // Nothing runs, so the status has no process ID, times or counters.
-        InstanceState state = new InstanceState.Draining("nothing handles the " + kanbanCount + " kanban left in its queue");
+        InstanceState state =
+                new InstanceState.Draining("nothing handles the " + kanbanCount + " kanban left in its queue");
         InstanceStatus status = new InstanceStatus(
                 id,
                 StartMode.ON_DEMAND,

@@ -1,8 +1,8 @@
 package io.aion.broker.api;
 
 import io.aion.fleet.master.TrialRunner;
-import io.aion.spring.ResponseType;
 import io.aion.spring.ProblemException;
+import io.aion.spring.ResponseType;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -43,7 +43,11 @@ public final class WorkerController {
     private final String aionVersion = AionVersion.current();
 
     public WorkerController(
-            Workers workers, OriginalWorkers originalWorkers, DesiredFile file, ServicesDir servicesDir, AionHome home) {
+            Workers workers,
+            OriginalWorkers originalWorkers,
+            DesiredFile file,
+            ServicesDir servicesDir,
+            AionHome home) {
         this.workers = workers;
         this.originalWorkers = originalWorkers;
         this.file = file;

@@ -26,6 +26,7 @@ record DeadLetterDestination(String queue, String service, String reason, Clock 
 
     @Override
     public Map<String, Object> adaptHeaders(Map<String, Object> headers) {
-        return DeadHeaders.addTo(headers, new FailureInfo(reason, queue, service, Ownership.instanceNumberOf(queue), clock.instant()));
+        return DeadHeaders.addTo(
+                headers, new FailureInfo(reason, queue, service, Ownership.instanceNumberOf(queue), clock.instant()));
     }
 }

@@ -1,8 +1,8 @@
 package io.aion.broker.dead;
 
 import io.aion.messaging.BrokerAddress;
-import io.aion.messaging.message.ManualAction;
 import io.aion.messaging.message.KanbanLogLine;
+import io.aion.messaging.message.ManualAction;
 import io.aion.topology.Names;
 import java.io.IOException;
 import java.time.Clock;
@@ -74,7 +74,9 @@ public final class DeadLetters implements AutoCloseable {
         List<ParkedKanban> parked = new ArrayList<>();
         for (ParkedQueue source : refreshQueues()) {
             if (source.name().equals(queue)) {
-                fetch(source).forEach(heldMessage -> parked.add(ParkedReader.read(source.virtualHost(), queue, heldMessage, clock)));
+                fetch(source)
+                        .forEach(heldMessage ->
+                                parked.add(ParkedReader.read(source.virtualHost(), queue, heldMessage, clock)));
             }
         }
         return parked;
@@ -138,9 +140,11 @@ public final class DeadLetters implements AutoCloseable {
         }
         heldQueue(located.get().queue()).acknowledge(located.get().heldMessage());
         if (shouldRecord) {
-            actionLog.write(ManualAction.DROPPED, located.get().heldMessage().message().getProps(), clock.instant());
+            actionLog.write(
+                    ManualAction.DROPPED, located.get().heldMessage().message().getProps(), clock.instant());
         }
-        KanbanLogLine.withIds(log.atInfo(), located.get().heldMessage().message().getProps())
+        KanbanLogLine.withIds(
+                        log.atInfo(), located.get().heldMessage().message().getProps())
                 .log("dropped kanban {} of {}", id, describe(located.get().queue()));
         return true;
     }
@@ -194,7 +198,10 @@ public final class DeadLetters implements AutoCloseable {
                 connections.close(source.virtualHost());
             }
         }
-        virtualHosts.stream().sorted().map(host -> new ParkedQueue(host, Names.DEAD)).forEach(this::add);
+        virtualHosts.stream()
+                .sorted()
+                .map(host -> new ParkedQueue(host, Names.DEAD))
+                .forEach(this::add);
         return List.copyOf(queues.keySet());
     }
 

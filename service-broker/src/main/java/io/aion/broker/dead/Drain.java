@@ -7,8 +7,8 @@ import io.aion.broker.rabbit.QueueState;
 import io.aion.broker.rabbit.TopologyReconciler;
 import io.aion.broker.topology.Ownership;
 import io.aion.services.Microservice;
-import io.aion.topology.Names;
 import io.aion.topology.InstanceNumbers;
+import io.aion.topology.Names;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -77,10 +77,12 @@ public final class Drain {
      * Moves the remaining kanban to another service. Each kanban keeps its instance number, which wraps around if the
      * target has fewer instances.
      */
-    public List<QueueResult> drainToService(String service, Microservice target) throws IOException, InterruptedException {
+    public List<QueueResult> drainToService(String service, Microservice target)
+            throws IOException, InterruptedException {
         List<QueueResult> results = new ArrayList<>();
         for (QueueState queue : drainingQueues(service)) {
-            int instanceNumber = InstanceNumbers.sameOrWrapped(Math.max(1, Ownership.instanceNumberOf(queue.name())), target.scale());
+            int instanceNumber = InstanceNumbers.sameOrWrapped(
+                    Math.max(1, Ownership.instanceNumberOf(queue.name())), target.scale());
             results.add(drain(queue.name(), new ServiceDestination(target.name(), instanceNumber)));
         }
         return results;

@@ -6,9 +6,9 @@ import com.rabbitmq.client.ShutdownSignalException;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
-import io.aion.messaging.message.ManualAction;
 import io.aion.messaging.message.DeadHeaders;
 import io.aion.messaging.message.KanbanLogLine;
+import io.aion.messaging.message.ManualAction;
 import io.aion.messaging.message.Micros;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.topology.Names;
@@ -54,7 +54,11 @@ final class ManualActionLog {
             publish(openChannel, action, properties, time, clock);
         } catch (IOException | ShutdownSignalException e) {
             KanbanLogLine.withIds(log.atWarn(), properties)
-                    .log("the trace of kanban {} lacks the step '{}': {}", properties.getMessageId(), action, e.toString());
+                    .log(
+                            "the trace of kanban {} lacks the step '{}': {}",
+                            properties.getMessageId(),
+                            action,
+                            e.toString());
         }
     }
 
@@ -65,7 +69,8 @@ final class ManualActionLog {
             return;
         }
         Trail parkedTrail = TrailHeaders.read(properties, clock);
-        DeadHeaders.FailureInfo failure = DeadHeaders.read(properties.getHeaders() == null ? Map.of() : properties.getHeaders());
+        DeadHeaders.FailureInfo failure =
+                DeadHeaders.read(properties.getHeaders() == null ? Map.of() : properties.getHeaders());
         Names.Instance instance = failure.service().isEmpty()
                 ? Names.instanceOf(failure.queue())
                 : new Names.Instance(failure.service(), failure.number());

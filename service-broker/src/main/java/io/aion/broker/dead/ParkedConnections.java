@@ -26,7 +26,8 @@ final class ParkedConnections implements AutoCloseable {
     }
 
     Channel openChannel(String virtualHost) throws IOException {
-        return RabbitConnections.openUncachedChannel(factories.computeIfAbsent(virtualHost, this::createConnectionFactory));
+        return RabbitConnections.openUncachedChannel(
+                factories.computeIfAbsent(virtualHost, this::createConnectionFactory));
     }
 
     private CachingConnectionFactory createConnectionFactory(String virtualHost) {

@@ -8,8 +8,8 @@ import io.aion.broker.rabbit.QueueState;
 import io.aion.broker.rabbit.QueueTakeover;
 import io.aion.broker.rabbit.TopologyReconciler;
 import io.aion.broker.topology.Ownership;
-import io.aion.messaging.message.ManualAction;
 import io.aion.messaging.message.DeadHeaders;
+import io.aion.messaging.message.ManualAction;
 import io.aion.topology.Names;
 import java.io.IOException;
 import java.time.Clock;
@@ -102,13 +102,17 @@ public final class QueueEmptier {
     }
 
     private boolean start(
-            String service, boolean setAside, CountDownLatch oldInstancesExited, @Nullable CountDownLatch routesSwitched) {
+            String service,
+            boolean setAside,
+            CountDownLatch oldInstancesExited,
+            @Nullable CountDownLatch routesSwitched) {
         if (EmptyingProgress.RUNNING.equals(progressByService.put(service, EmptyingProgress.RUNNING))) {
             return false;
         }
         Thread.ofVirtual()
                 .name("empty " + service)
-                .start(() -> progressByService.put(service, empty(service, setAside, oldInstancesExited, routesSwitched)));
+                .start(() ->
+                        progressByService.put(service, empty(service, setAside, oldInstancesExited, routesSwitched)));
         return true;
     }
 
@@ -127,7 +131,10 @@ public final class QueueEmptier {
      * @param routesSwitched as in {@link #bypass}; null for an operator's request
      */
     private EmptyingProgress empty(
-            String service, boolean setAside, CountDownLatch oldInstancesExited, @Nullable CountDownLatch routesSwitched) {
+            String service,
+            boolean setAside,
+            CountDownLatch oldInstancesExited,
+            @Nullable CountDownLatch routesSwitched) {
         Map<String, QueueTakeover> takeovers = new LinkedHashMap<>();
         List<String> errors = new ArrayList<>();
         int count = 0;

@@ -61,7 +61,9 @@ public final class Explainer {
      * Returns the platform's causes if there are any. Otherwise derives the causes from the service broker's own state.
      */
     public List<Cause> causes(InstanceFacts facts, List<Cause> platformCauses, Instant now) {
-        return platformCauses.isEmpty() ? InstanceCauses.diagnose(facts, rabbitFacts.apply(facts.queue()), now) : platformCauses;
+        return platformCauses.isEmpty()
+                ? InstanceCauses.diagnose(facts, rabbitFacts.apply(facts.queue()), now)
+                : platformCauses;
     }
 
     private Explanation.Instance explain(InstanceFacts facts, Instant now) {

@@ -38,7 +38,8 @@ public final class InstanceCauses {
                         facts.status().mode() == StartMode.ALWAYS));
             case InstanceState.NotHandling(InstanceStall stall)
             when facts.isRule() ->
-                List.of(resourceAlarmCause(facts, rabbit).orElseGet(() -> stalledRuleCause(facts.id(), stall, problem, rabbit)));
+                List.of(resourceAlarmCause(facts, rabbit)
+                        .orElseGet(() -> stalledRuleCause(facts.id(), stall, problem, rabbit)));
             case InstanceState.Starting starting
             when facts.isRule() ->
                 List.of(
@@ -47,7 +48,8 @@ public final class InstanceCauses {
                                 problem,
                                 "Wait a moment. If nothing changes, check that status-kanban runs. Its log says what it waits for."));
             case InstanceState.NotHandling(InstanceStall stall) ->
-                List.of(resourceAlarmCause(facts, rabbit).orElseGet(() -> stalledProgramCause(facts.id(), stall, problem, rabbit)));
+                List.of(resourceAlarmCause(facts, rabbit)
+                        .orElseGet(() -> stalledProgramCause(facts.id(), stall, problem, rabbit)));
             case InstanceState.Starting starting ->
                 List.of(new Cause(CauseCode.STARTING, problem, "Wait a moment, then ask again."));
             case InstanceState.NotConnected(String _, boolean isRunning) ->
@@ -107,7 +109,8 @@ public final class InstanceCauses {
     private static Cause stalledRuleCause(InstanceId id, InstanceStall stall, String problem, RabbitFacts rabbit) {
         if (!rabbit.fullDownstream().isEmpty()
                 && (stall.outage().isEmpty() || stall.outage().contains(StuckQueue.NEXT_QUEUE_FULL))) {
-            return downstreamFullCause(stall.outage().isEmpty() ? CauseCode.STUCK : CauseCode.RULE_CANT_JUDGE, id, rabbit);
+            return downstreamFullCause(
+                    stall.outage().isEmpty() ? CauseCode.STUCK : CauseCode.RULE_CANT_JUDGE, id, rabbit);
         }
         return stall.outage().isEmpty()
                 ? new Cause(
@@ -125,7 +128,8 @@ public final class InstanceCauses {
         String firstReceiver = rabbit.fullDownstream().getFirst();
         return new Cause(
                 code,
-                id + ": it waits, because the queue of " + String.join(" and of ", rabbit.fullDownstream()) + " is full",
+                id + ": it waits, because the queue of " + String.join(" and of ", rabbit.fullDownstream())
+                        + " is full",
                 "It continues by itself when that queue has space. See: aionctl "
                         + (firstReceiver.contains(" ") ? "get devices" : "explain " + firstReceiver));
     }
@@ -210,7 +214,8 @@ public final class InstanceCauses {
     }
 
     private static Cause unreachableCause(InstanceFacts facts, RabbitFacts rabbit, String message) {
-        String detail = rabbit.reachable() || rabbit.unreachableReason().isEmpty() ? "" : ": " + rabbit.unreachableReason();
+        String detail =
+                rabbit.reachable() || rabbit.unreachableReason().isEmpty() ? "" : ": " + rabbit.unreachableReason();
         return new Cause(
                 CauseCode.BROKER_UNREACHABLE,
                 facts.id() + ": " + message + detail,
@@ -240,7 +245,9 @@ public final class InstanceCauses {
         return new Cause(
                 CauseCode.WAITING_FOR_KANBAN,
                 problem,
-                advice.isEmpty() ? sendAdvice : advice + ". Kanban that it could not handle: aionctl dead list. " + sendAdvice);
+                advice.isEmpty()
+                        ? sendAdvice
+                        : advice + ". Kanban that it could not handle: aionctl dead list. " + sendAdvice);
     }
 
     /** Returns advice for a waiting instance whose last run failed, or an empty string if it did not fail. */

@@ -37,6 +37,11 @@ public sealed interface Action {
      * @param reason the reason to record if the kanban is moved
      */
     record InspectHead(
-            InstanceNumber instance, String queue, String runId, Optional<String> suspectId, long deliveryThreshold, String reason)
+            InstanceNumber instance,
+            String queue,
+            String runId,
+            Optional<String> suspectId,
+            long deliveryThreshold,
+            String reason)
             implements Action {}
 }

@@ -25,7 +25,9 @@ record CrashStreak(int count, Instant firstFailureAt, Duration longestRun) {
             return new CrashStreak(1, endedAt, Duration.ZERO);
         }
         return new CrashStreak(
-                count + 1, count == 0 ? endedAt : firstFailureAt, runDuration.compareTo(longestRun) > 0 ? runDuration : longestRun);
+                count + 1,
+                count == 0 ? endedAt : firstFailureAt,
+                runDuration.compareTo(longestRun) > 0 ? runDuration : longestRun);
     }
 
     /**

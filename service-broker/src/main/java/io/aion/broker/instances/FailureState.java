@@ -47,7 +47,8 @@ record FailureState(
     FailureState withIdleFailure(Instant endedAt, Duration runDuration, InstanceLimits limits) {
         FailureState failed = withFailure(endedAt, runDuration, limits);
         Optional<Instant> earlyRetry = Optional.of(endedAt.plus(limits.initialBackoff()));
-        return new FailureState(failed.failures, failed.firstFailureAt, failed.retryAt, earlyRetry, Optional.empty(), 0);
+        return new FailureState(
+                failed.failures, failed.firstFailureAt, failed.retryAt, earlyRetry, Optional.empty(), 0);
     }
 
     /** Resets the backoff but keeps the suspected kanban. */
@@ -67,7 +68,12 @@ record FailureState(
     FailureState withHead(Head newHead, boolean blamed) {
         boolean isSameHead = head.isPresent() && head.get().id().equals(newHead.id());
         return new FailureState(
-                failures, firstFailureAt, retryAt, kanbanRetryAt, Optional.of(newHead), (isSameHead ? headFailures : 0) + (blamed ? 1 : 0));
+                failures,
+                firstFailureAt,
+                retryAt,
+                kanbanRetryAt,
+                Optional.of(newHead),
+                (isSameHead ? headFailures : 0) + (blamed ? 1 : 0));
     }
 
     /**

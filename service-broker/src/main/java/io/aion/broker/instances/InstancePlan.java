@@ -41,7 +41,8 @@ public final class InstancePlan {
         Map<InstanceNumber, List<Run>> runsByInstance = new LinkedHashMap<>();
         observed.runs().stream()
                 .sorted(Comparator.comparing(Run::id))
-                .forEach(run -> runsByInstance.computeIfAbsent(run.id().withoutCopy(), key -> new ArrayList<>())
+                .forEach(run -> runsByInstance
+                        .computeIfAbsent(run.id().withoutCopy(), key -> new ArrayList<>())
                         .add(run));
         OutcomeCollector collector = new OutcomeCollector();
         for (DesiredInstance instance : desired) {

@@ -18,7 +18,13 @@ import java.util.Optional;
  * @param outage the instance's own description of why it can't work, or empty
  */
 public record InstanceStall(
-        Instant since, Duration timeLimit, long waitingCount, long unackedCount, String kanbanId, String flowId, String outage) {
+        Instant since,
+        Duration timeLimit,
+        long waitingCount,
+        long unackedCount,
+        String kanbanId,
+        String flowId,
+        String outage) {
 
     /** Converts a current report from status-kanban. */
     public static InstanceStall of(StuckQueue queue, Instant now) {
@@ -38,7 +44,9 @@ public record InstanceStall(
      */
     Optional<InstanceStall> forRun(Run run, Instant now) {
         Instant stalledSince = run.startedAt().isAfter(since) ? run.startedAt() : since;
-        return run.isUp() && !stalledSince.plus(timeLimit).isAfter(now) ? Optional.of(withSince(stalledSince)) : Optional.empty();
+        return run.isUp() && !stalledSince.plus(timeLimit).isAfter(now)
+                ? Optional.of(withSince(stalledSince))
+                : Optional.empty();
     }
 
     InstanceStall withSince(Instant newSince) {

@@ -152,13 +152,15 @@ public sealed interface InstanceState {
      * @param until the time of the next attempt
      * @param lastLinesClause a clause with the last lines of output
      */
-    record BackingOff(String detail, int failures, Instant firstFailureAt, Instant until, String lastLinesClause) implements InstanceState {
+    record BackingOff(String detail, int failures, Instant firstFailureAt, Instant until, String lastLinesClause)
+            implements InstanceState {
         @Override
         public String reason(Instant now) {
             String repetitionClause = failures > 1
                     ? ", " + failures + " times in " + Exit.formatDuration(Duration.between(firstFailureAt, now))
                     : "";
-            return detail + repetitionClause + ", next try in " + Exit.formatDuration(Duration.between(now, until)) + lastLinesClause;
+            return detail + repetitionClause + ", next try in " + Exit.formatDuration(Duration.between(now, until))
+                    + lastLinesClause;
         }
 
         @Override
@@ -168,7 +170,8 @@ public sealed interface InstanceState {
 
         @Override
         public InstanceState toWallClock(UnaryOperator<Instant> convert) {
-            return new BackingOff(detail, failures, convert.apply(firstFailureAt), convert.apply(until), lastLinesClause);
+            return new BackingOff(
+                    detail, failures, convert.apply(firstFailureAt), convert.apply(until), lastLinesClause);
         }
     }
 

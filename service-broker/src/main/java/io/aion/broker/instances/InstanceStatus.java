@@ -61,6 +61,16 @@ public record InstanceStatus(
     /** Returns the same status with another state and number of waiting kanban. */
     public InstanceStatus withState(InstanceState newState, int newWaitingCount) {
         return new InstanceStatus(
-                id, mode, newState, pid, isUp, since, restarts, failures, skippedStarts, lastExit, OptionalInt.of(newWaitingCount));
+                id,
+                mode,
+                newState,
+                pid,
+                isUp,
+                since,
+                restarts,
+                failures,
+                skippedStarts,
+                lastExit,
+                OptionalInt.of(newWaitingCount));
     }
 }

@@ -150,7 +150,8 @@ final class InstanceStatusBuilder {
             return new InstanceState.NotHandling(stall.get());
         }
         if (plannerState.crashes.isLoop() && plannerState.lastExit.isPresent()) {
-            return new InstanceState.Crashing(plannerState.crashes.count(), plannerState.crashes.firstFailureAt(), plannerState.lastExit.get());
+            return new InstanceState.Crashing(
+                    plannerState.crashes.count(), plannerState.crashes.firstFailureAt(), plannerState.lastExit.get());
         }
         return new InstanceState.Running(
                 switch (desired.launch()) {
@@ -187,7 +188,8 @@ final class InstanceStatusBuilder {
         }
         FailureState backoff = plannerState.backoff;
         boolean hasWaitingKanban = backlog.readyCount() > 0;
-        Optional<Instant> retryAt = (hasWaitingKanban ? backoff.kanbanRetryAt() : backoff.retryAt()).filter(now::isBefore);
+        Optional<Instant> retryAt =
+                (hasWaitingKanban ? backoff.kanbanRetryAt() : backoff.retryAt()).filter(now::isBefore);
         if (retryAt.isPresent() && (hasWaitingKanban || desired.mode() == StartMode.ALWAYS)) {
             return backoffState(backoff, retryAt.get());
         }
@@ -198,7 +200,9 @@ final class InstanceStatusBuilder {
                         : awaitingKanbanState(
                                 "no kanban has arrived yet; the first one starts it, and then it keeps running");
             case ON_DEMAND -> awaitingKanbanState("no kanban is waiting" + lastFailureClause());
-            case INTERVAL -> new InstanceState.Waiting("next start" + lastFailureClause() + skippedClause(), plannerState.nextStartAt);
+            case INTERVAL ->
+                new InstanceState.Waiting(
+                        "next start" + lastFailureClause() + skippedClause(), plannerState.nextStartAt);
             case STARTUP -> startupModeState();
         };
     }
@@ -213,7 +217,9 @@ final class InstanceStatusBuilder {
         return new InstanceState.BackingOff(
                 reason,
                 useStreak ? plannerState.crashes.count() : backoff.failures(),
-                useStreak ? plannerState.crashes.firstFailureAt() : backoff.firstFailureAt().orElse(now),
+                useStreak
+                        ? plannerState.crashes.firstFailureAt()
+                        : backoff.firstFailureAt().orElse(now),
                 until,
                 exit.map(Exit::lastLinesClause).orElse(""));
     }
@@ -245,14 +251,17 @@ final class InstanceStatusBuilder {
     }
 
     private String lastFailureClause() {
-        return plannerState.lastExit
+        return plannerState
+                .lastExit
                 .filter(exit -> !exit.isSuccess() && !exit.stopRequested())
                 .map(exit -> "; its last run " + exit.describe() + exit.lastLinesClause())
                 .orElse("");
     }
 
     private String skippedNote() {
-        return plannerState.skippedStarts == 0 ? "" : "still ran at " + plannerState.skippedStarts + " due times, which AION skipped";
+        return plannerState.skippedStarts == 0
+                ? ""
+                : "still ran at " + plannerState.skippedStarts + " due times, which AION skipped";
     }
 
     private String skippedClause() {

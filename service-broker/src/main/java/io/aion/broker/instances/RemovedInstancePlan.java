@@ -51,7 +51,8 @@ final class RemovedInstancePlan {
                         run.id(),
                         run.runId(),
                         reason
-                                + activeStall.map(stall -> ", and " + stall.describe(now))
+                                + activeStall
+                                        .map(stall -> ", and " + stall.describe(now))
                                         .orElse("")));
             }
             OptionalInt waitingCount =
@@ -80,7 +81,11 @@ final class RemovedInstancePlan {
      * has been empty, and schedules a wake-up for the end of that period.
      */
     private static boolean checkDrained(
-            Backlog backlog, InstancePlannerState plannerState, WakeUpTracker wakeUp, InstanceLimits limits, Instant now) {
+            Backlog backlog,
+            InstancePlannerState plannerState,
+            WakeUpTracker wakeUp,
+            InstanceLimits limits,
+            Instant now) {
         return switch (backlog) {
             case Backlog.None none -> true;
             case Backlog.Missing missing -> true;
@@ -114,7 +119,8 @@ final class RemovedInstancePlan {
                         ? known.total() + " kanban are still waiting for it"
                         : known.unacked() > 0
                                 ? "it is still handling " + known.unacked() + " kanban"
-                                : "it stops when no kanban has arrived for " + Exit.formatDuration(limits.drainQuietPeriod());
+                                : "it stops when no kanban has arrived for "
+                                        + Exit.formatDuration(limits.drainQuietPeriod());
         };
     }
 }

@@ -95,18 +95,41 @@ public record Run(
     /** Returns a copy with a different lifecycle state. */
     public Run withState(Optional<String> newStartingReason, boolean newStopping, Optional<Exit> newExit) {
         return new Run(
-                id, runId, fingerprint, queue, waitingAtStart, startedAt, kind, pid, newStartingReason, note, newStopping, newExit);
+                id,
+                runId,
+                fingerprint,
+                queue,
+                waitingAtStart,
+                startedAt,
+                kind,
+                pid,
+                newStartingReason,
+                note,
+                newStopping,
+                newExit);
     }
 
     /** Returns a copy with a different start time and exit. */
     public Run withTimes(Instant newStartedAt, Optional<Exit> newExit) {
         return new Run(
-                id, runId, fingerprint, queue, waitingAtStart, newStartedAt, kind, pid, startingReason, note, isStopping, newExit);
+                id,
+                runId,
+                fingerprint,
+                queue,
+                waitingAtStart,
+                newStartedAt,
+                kind,
+                pid,
+                startingReason,
+                note,
+                isStopping,
+                newExit);
     }
 
     /** Returns a copy whose fingerprint matches no definition, so that the planner replaces the run. */
     public Run asOutdated() {
-        return new Run(id, runId, "", queue, waitingAtStart, startedAt, kind, pid, startingReason, note, isStopping, exit);
+        return new Run(
+                id, runId, "", queue, waitingAtStart, startedAt, kind, pid, startingReason, note, isStopping, exit);
     }
 
     /** Returns whether the microservice's program is known to be running. */

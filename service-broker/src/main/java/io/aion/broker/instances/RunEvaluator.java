@@ -75,7 +75,9 @@ final class RunEvaluator {
         Instant disconnectDeadline = exit.endedAt().plus(limits.disconnectTimeout());
         if (counts.consumers() > 0 && now.isBefore(disconnectDeadline)) {
             Instant nextPoll = now.plus(limits.pollInterval());
-            return new RunVerdict.Undecided(Optional.of(nextPoll.isBefore(disconnectDeadline) ? nextPoll : disconnectDeadline), Optional.empty());
+            return new RunVerdict.Undecided(
+                    Optional.of(nextPoll.isBefore(disconnectDeadline) ? nextPoll : disconnectDeadline),
+                    Optional.empty());
         }
         if (hasQueueShrunk(counts, run)) {
             return new RunVerdict.Progressed(Optional.empty());

@@ -124,7 +124,8 @@ final class SingleInstancePlan {
     private void processExits() {
         runs.stream()
                 .filter(run -> !run.isAlive()
-                        && !run.runId().equals(state.processedRunIds.get(run.id().copy())))
+                        && !run.runId()
+                                .equals(state.processedRunIds.get(run.id().copy())))
                 .sorted(Comparator.comparing(run -> run.exit().orElseThrow().endedAt()))
                 .forEach(run -> processExit(run, run.exit().orElseThrow()));
     }
@@ -141,7 +142,8 @@ final class SingleInstancePlan {
             state.backoff = state.backoff.withoutHead();
         } else if (desired.mode() == StartMode.ALWAYS || wasStartedForKanban(run)) {
             boolean otherCopiesRunning = !liveRuns.isEmpty();
-            RunVerdict verdict = new RunEvaluator(desired, backlog, observed.inspection(), otherCopiesRunning, limits, now)
+            RunVerdict verdict = new RunEvaluator(
+                            desired, backlog, observed.inspection(), otherCopiesRunning, limits, now)
                     .evaluate(run, exit, state);
             if (verdict instanceof RunVerdict.Undecided(Optional<Instant> retryAt, Optional<Action> inspection)) {
                 retryAt.ifPresent(wakeUp::isDue);
@@ -180,7 +182,8 @@ final class SingleInstancePlan {
                 state.backoff =
                         head.map(kanban -> failed.withHead(kanban, blamed)).orElse(failed);
             }
-            case RunVerdict.Idle idle -> state.backoff = state.backoff.withIdleFailure(exit.endedAt(), duration, limits);
+            case RunVerdict.Idle idle ->
+                state.backoff = state.backoff.withIdleFailure(exit.endedAt(), duration, limits);
             case RunVerdict.DeadLettered deadLettered ->
                 state.backoff = state.backoff
                         .withFailure(exit.endedAt(), duration, limits)
@@ -206,7 +209,8 @@ final class SingleInstancePlan {
             state.forgetFailures();
         }
         if (desired.launch() instanceof Launchable.Ready) {
-            state.restartPending |= restartRequested || (programChanged && desired.mode() == StartMode.STARTUP && liveRuns.isEmpty());
+            state.restartPending |=
+                    restartRequested || (programChanged && desired.mode() == StartMode.STARTUP && liveRuns.isEmpty());
         }
     }
 
@@ -295,7 +299,9 @@ final class SingleInstancePlan {
      * copies. Then each waiting kanban needs a copy, and copies that are still starting count toward that number.
      */
     private int countStartsForKanban() {
-        if (!(backlog instanceof Backlog.Known known) || known.ready() == 0 || isInBackoff(state.backoff.kanbanRetryAt())) {
+        if (!(backlog instanceof Backlog.Known known)
+                || known.ready() == 0
+                || isInBackoff(state.backoff.kanbanRetryAt())) {
             return 0;
         }
         if (desired.maxCopies() == 1) {
@@ -348,7 +354,9 @@ final class SingleInstancePlan {
                 ? OptionalInt.of(known.ready())
                 : OptionalInt.empty();
         actions.add(new Action.Start(
-                new InstanceId(desired.key().service(), desired.key().number(), copy), ready.fingerprint(), waitingCount));
+                new InstanceId(desired.key().service(), desired.key().number(), copy),
+                ready.fingerprint(),
+                waitingCount));
         state.everStarted = true;
         state.restartPending = false;
         state.lastFingerprint = Optional.of(ready.fingerprint());

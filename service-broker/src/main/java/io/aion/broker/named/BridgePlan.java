@@ -50,7 +50,12 @@ final class BridgePlan {
      * @param host the observed state of the virtual host
      * @param namedQueues the queues from services.yml that exist or are created before the bridges
      */
-    BridgePlan(NamedTopology desired, ObservedHost host, String hostName, TopologyLimits limits, SortedSet<String> namedQueues) {
+    BridgePlan(
+            NamedTopology desired,
+            ObservedHost host,
+            String hostName,
+            TopologyLimits limits,
+            SortedSet<String> namedQueues) {
         this.host = host;
         this.hostName = hostName;
         this.isOwnHost = desired.isOwnHost(hostName);
@@ -110,7 +115,8 @@ final class BridgePlan {
         QueueInfo existingCopyQueue = isOwnHost ? null : host.queues().get(copyQueue);
         if (existingCopyQueue != null
                 && (!existingCopyQueue.isPlain()
-                        || !(existingCopyQueue.policy().isEmpty() || existingCopyQueue.policy().equals(NamedPolicies.logCopiesPolicyName(copyQueue))))) {
+                        || !(existingCopyQueue.policy().isEmpty()
+                                || existingCopyQueue.policy().equals(NamedPolicies.logCopiesPolicyName(copyQueue))))) {
             return "the queue '" + copyQueue + "' exists with other properties or another policy; nothing was changed. "
                     + "Delete it, or remove 'traced'";
         }
@@ -137,7 +143,8 @@ final class BridgePlan {
             QueueInfo existing = host.queues().get(bridge);
             if (existing != null
                     && existing.policy().equals(NamedPolicies.BRIDGE_POLICY)
-                    && host.tracedBindings().contains(new QueueBinding(route.target(), TracedRoute.bindingKeyFor(route.target())))
+                    && host.tracedBindings()
+                            .contains(new QueueBinding(route.target(), TracedRoute.bindingKeyFor(route.target())))
                     && host.tracedBindings().contains(copyBinding())) {
                 ready.add(new QueueId(hostName, bridge));
             }
@@ -151,7 +158,8 @@ final class BridgePlan {
             return;
         }
         if (!bridgesInPolicy.isEmpty()) {
-            putPolicyIfChanged(NamedPolicies.forBridges(QueueNamePattern.of(bridgesInPolicy), limits, sizeLimit), actions);
+            putPolicyIfChanged(
+                    NamedPolicies.forBridges(QueueNamePattern.of(bridgesInPolicy), limits, sizeLimit), actions);
         }
         if ((plannedBridges.isEmpty() && !receivesLogCopies)
                 || !host.tracedExchangeType().orElse(TOPIC).equals(TOPIC)) {
@@ -194,7 +202,8 @@ final class BridgePlan {
 
     private void bindIfMissing(QueueBinding binding, List<NamedQueueAction> actions) {
         if (!host.tracedBindings().contains(binding)) {
-            actions.add(new NamedQueueAction.Bind(TracedRoute.EXCHANGE, new QueueId(hostName, binding.queue()), binding.routingKey()));
+            actions.add(new NamedQueueAction.Bind(
+                    TracedRoute.EXCHANGE, new QueueId(hostName, binding.queue()), binding.routingKey()));
         }
     }
 

@@ -23,7 +23,9 @@ import java.util.function.UnaryOperator;
  * @param untracedOutputs the outputs that can't be traced and are written directly, with the reason
  */
 public record Bridges(
-        Map<String, String> envOverrides, SortedMap<QueueId, TracedRoute> routes, SortedMap<QueueId, String> untracedOutputs) {
+        Map<String, String> envOverrides,
+        SortedMap<QueueId, TracedRoute> routes,
+        SortedMap<QueueId, String> untracedOutputs) {
 
     /** RabbitMQ's limit on the length of a queue name or routing key, in bytes. */
     static final int MAX_NAME_BYTES = 255;
@@ -41,7 +43,8 @@ public record Bridges(
      *
      * @param environment the instance's environment, with all references expanded
      */
-    public static Bridges of(OwnRabbit ownRabbit, Microservice service, int instanceNumber, Map<String, String> environment) {
+    public static Bridges of(
+            OwnRabbit ownRabbit, Microservice service, int instanceNumber, Map<String, String> environment) {
         Optional<NamedQueues> namedQueues =
                 service.traced() ? NamedQueues.of(expandedEnv(service, environment)) : Optional.empty();
         Optional<String> host = namedQueues.flatMap(queues -> virtualHost(ownRabbit, queues));

@@ -29,7 +29,8 @@ public final class DuplicateCounter {
 
     /** Counts a message and returns how many earlier messages had the same fingerprint. */
     public int nextOrdinal(String fingerprint) {
-        int earlierCount = committedCounts.getOrDefault(fingerprint, 0) + uncommittedCounts.getOrDefault(fingerprint, 0);
+        int earlierCount =
+                committedCounts.getOrDefault(fingerprint, 0) + uncommittedCounts.getOrDefault(fingerprint, 0);
         uncommittedCounts.merge(fingerprint, 1, Integer::sum);
         return earlierCount;
     }

@@ -24,7 +24,8 @@ import java.util.TreeSet;
  * @param conflicts the queues that can't be created or used as configured, with the reason
  * @param readyBridges the bridges of traced microservices that are ready to forward messages
  */
-public record NamedQueuePlan(List<NamedQueueAction> actions, SortedMap<QueueId, String> conflicts, SortedSet<QueueId> readyBridges) {
+public record NamedQueuePlan(
+        List<NamedQueueAction> actions, SortedMap<QueueId, String> conflicts, SortedSet<QueueId> readyBridges) {
 
     public NamedQueuePlan {
         actions = List.copyOf(actions);
@@ -38,7 +39,10 @@ public record NamedQueuePlan(List<NamedQueueAction> actions, SortedMap<QueueId, 
      * @param sizeLimit the size limit for each named queue and bridge; empty keeps the current limit
      */
     public static NamedQueuePlan plan(
-            NamedTopology desired, ObservedNamedTopology observed, TopologyLimits limits, Optional<QueueSize> sizeLimit) {
+            NamedTopology desired,
+            ObservedNamedTopology observed,
+            TopologyLimits limits,
+            Optional<QueueSize> sizeLimit) {
         List<NamedQueueAction> actions = new ArrayList<>();
         SortedMap<QueueId, String> conflicts = new TreeMap<>();
         SortedSet<QueueId> readyBridges = new TreeSet<>();
@@ -61,12 +65,13 @@ public record NamedQueuePlan(List<NamedQueueAction> actions, SortedMap<QueueId, 
             }
         }
         desired.queues()
-                .forEach((id, queueUsers) ->
-                        findAccessError(desired, observed, id, queueUsers).ifPresent(reason -> conflicts.putIfAbsent(id, reason)));
+                .forEach((id, queueUsers) -> findAccessError(desired, observed, id, queueUsers)
+                        .ifPresent(reason -> conflicts.putIfAbsent(id, reason)));
         return new NamedQueuePlan(actions, conflicts, readyBridges);
     }
 
-    private static void planUsers(NamedTopology desired, ObservedNamedTopology observed, List<NamedQueueAction> actions) {
+    private static void planUsers(
+            NamedTopology desired, ObservedNamedTopology observed, List<NamedQueueAction> actions) {
         Set<String> availableUsers = new TreeSet<>(observed.users().keySet());
         desired.passwords().forEach((user, password) -> {
             if (!availableUsers.contains(user) && !desired.userErrors().containsKey(user)) {
@@ -85,7 +90,8 @@ public record NamedQueuePlan(List<NamedQueueAction> actions, SortedMap<QueueId, 
         }
         // Let the user that all microservices share read the named queues in AION's virtual host, unless someone has
         // customized its permissions.
-        UserAccess sharedAccess = new UserAccess(desired.ownRabbit().user(), desired.ownRabbit().virtualHost());
+        UserAccess sharedAccess =
+                new UserAccess(desired.ownRabbit().user(), desired.ownRabbit().virtualHost());
         UserPermissions current = observed.permissions().get(sharedAccess);
         UserPermissions desiredPermissions = UserPermissions.ofMicroservices(desired.defaultUserInputs());
         if (current != null && current.isForMicroservices() && !current.equals(desiredPermissions)) {

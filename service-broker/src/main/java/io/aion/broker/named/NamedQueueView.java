@@ -62,7 +62,16 @@ public record NamedQueueView(
     /** Returns the same queue in the state {@code full}, in which it refuses messages. */
     public NamedQueueView asFull(String fullReason) {
         return new NamedQueueView(
-                virtualHost, queue, readers, writers, messages, consumers, publishRate, deliverRate, "full", fullReason);
+                virtualHost,
+                queue,
+                readers,
+                writers,
+                messages,
+                consumers,
+                publishRate,
+                deliverRate,
+                "full",
+                fullReason);
     }
 
     /**

@@ -72,7 +72,8 @@ final class NamedTopologyBuilder {
                 }
                 case InstanceEnv.Unknown(String reason) -> {
                     // Without the environment, the virtual host is unknown.
-                    NamedQueues.of(service).ifPresent(namedQueues -> skip(service.name(), namedQueues, "", false, reason));
+                    NamedQueues.of(service)
+                            .ifPresent(namedQueues -> skip(service.name(), namedQueues, "", false, reason));
                     return;
                 }
             }
@@ -89,9 +90,10 @@ final class NamedTopologyBuilder {
     /** Adds the bridges, the queues that log and forward the output of a microservice with {@code traced: yes}. */
     private void addBridges(Microservice service, Bridges instanceBridges) {
         bridges.putAll(instanceBridges.routes());
-        instanceBridges.untracedOutputs()
-                .forEach((id, reason) ->
-                        skippedQueues.put(id, new SkippedQueue(id, QueueUsers.ofWriter(service.name(), ""), false, reason)));
+        instanceBridges
+                .untracedOutputs()
+                .forEach((id, reason) -> skippedQueues.put(
+                        id, new SkippedQueue(id, QueueUsers.ofWriter(service.name(), ""), false, reason)));
     }
 
     /**
@@ -120,7 +122,8 @@ final class NamedTopologyBuilder {
 
     private void addUser(String service, RabbitUrl url) {
         String user = url.user();
-        if (user.isEmpty() || (user.equals(ownRabbit.user()) && url.virtualHost().equals(ownRabbit.virtualHost()))) {
+        if (user.isEmpty()
+                || (user.equals(ownRabbit.user()) && url.virtualHost().equals(ownRabbit.virtualHost()))) {
             return;
         }
         access.add(new UserAccess(user, url.virtualHost()));
@@ -140,19 +143,22 @@ final class NamedTopologyBuilder {
                 defaultUserInputs.add(queue);
             }
         }
-        namedQueues.outputQueues()
+        namedQueues
+                .outputQueues()
                 .forEach(queue -> queues.merge(
                         new QueueId(virtualHost, queue), QueueUsers.ofWriter(service, user), QueueUsers::merge));
     }
 
     /** Records that AION will not create a microservice's queues. */
-    private void skip(String service, NamedQueues namedQueues, String virtualHost, boolean isOnOtherRabbit, String reason) {
+    private void skip(
+            String service, NamedQueues namedQueues, String virtualHost, boolean isOnOtherRabbit, String reason) {
         for (String queue : namedQueues.inputQueues()) {
             skip(new QueueId(virtualHost, queue), QueueUsers.ofReader(service, ""), isOnOtherRabbit, reason);
         }
-        namedQueues.outputQueues()
-                .forEach(queue ->
-                        skip(new QueueId(virtualHost, queue), QueueUsers.ofWriter(service, ""), isOnOtherRabbit, reason));
+        namedQueues
+                .outputQueues()
+                .forEach(queue -> skip(
+                        new QueueId(virtualHost, queue), QueueUsers.ofWriter(service, ""), isOnOtherRabbit, reason));
     }
 
     private void skip(QueueId id, QueueUsers users, boolean isOnOtherRabbit, String reason) {

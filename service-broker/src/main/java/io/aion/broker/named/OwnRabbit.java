@@ -16,7 +16,8 @@ public record OwnRabbit(String host, String virtualHost, String user) {
     /** The host name of RabbitMQ on Kubernetes and in most users' files. */
     public static final String DEFAULT_HOST = "rabbitmq";
 
-    private static final Set<String> LOOPBACK_HOSTS = Set.of("localhost", "::1", "[::1]", "0:0:0:0:0:0:0:1", "ip6-localhost");
+    private static final Set<String> LOOPBACK_HOSTS =
+            Set.of("localhost", "::1", "[::1]", "0:0:0:0:0:0:0:1", "ip6-localhost");
     private static final Pattern LOOPBACK_ADDRESS = Pattern.compile("127\\.\\d+\\.\\d+\\.\\d+");
 
     /** Returns whether a host name refers to this RabbitMQ. */

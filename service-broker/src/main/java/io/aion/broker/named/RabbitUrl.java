@@ -26,8 +26,9 @@ record RabbitUrl(String host, String user, String password, String virtualHost) 
             // getHost() returns null for names with underscores, which containers often have.
             String authority = new URI(url).getRawAuthority();
             int atSign = authority.lastIndexOf('@');
-            String[] userAndPassword =
-                    atSign < 0 ? new String[] {""} : authority.substring(0, atSign).split(":", 2);
+            String[] userAndPassword = atSign < 0
+                    ? new String[] {""}
+                    : authority.substring(0, atSign).split(":", 2);
             // Strip the port.
             String host = authority.substring(atSign + 1).replaceFirst(":\\d*$", "");
             return host.isEmpty()

@@ -34,7 +34,8 @@ public record StoredPassword(String hash, String algorithm) {
             MessageDigest sha = ContentHash.newDigest(digestAlgorithm);
             sha.update(saltAndDigest, 0, SALT_BYTES);
             sha.update(password.getBytes(StandardCharsets.UTF_8));
-            return !MessageDigest.isEqual(sha.digest(), Arrays.copyOfRange(saltAndDigest, SALT_BYTES, saltAndDigest.length));
+            return !MessageDigest.isEqual(
+                    sha.digest(), Arrays.copyOfRange(saltAndDigest, SALT_BYTES, saltAndDigest.length));
         } catch (IllegalArgumentException e) {
             return false;
         }

@@ -26,7 +26,8 @@ public record UserPermissions(String configure, String write, String read) {
     /** The permissions of AION's management user in virtual hosts where it declares and binds queues. */
     public static final UserPermissions MANAGEMENT_USER = new UserPermissions(".*", ".*", AION_OBJECTS_PATTERN);
     /** The value of {@link #MANAGEMENT_USER} in earlier versions. AION replaces it with the current value. */
-    static final UserPermissions LEGACY_MANAGEMENT_USER = new UserPermissions(".*", "^" + Names.DEAD + "$", "^" + Names.DEAD + "$");
+    static final UserPermissions LEGACY_MANAGEMENT_USER =
+            new UserPermissions(".*", "^" + Names.DEAD + "$", "^" + Names.DEAD + "$");
 
     private static final String DEFAULT_EXCHANGE = "amq.default";
     /**
@@ -56,7 +57,9 @@ public record UserPermissions(String configure, String write, String read) {
                 "^$",
                 "^(" + escapeDots(Names.AFTER_PREFIX) + "[^.]+|" + escapeDots(Names.ROUTE_PREFIX) + "[^.]+|"
                         + escapeDots(Names.BEFORE_PREFIX) + "[^.]+|" + Names.DEAD + "|amq\\.default)$",
-                namedQueues.isEmpty() ? INSTANCE_QUEUES_PATTERN : INSTANCE_QUEUES_PATTERN + "|" + QueueNamePattern.of(namedQueues));
+                namedQueues.isEmpty()
+                        ? INSTANCE_QUEUES_PATTERN
+                        : INSTANCE_QUEUES_PATTERN + "|" + QueueNamePattern.of(namedQueues));
     }
 
     /** Returns whether these are the permissions of microservices, for any set of named queues. */

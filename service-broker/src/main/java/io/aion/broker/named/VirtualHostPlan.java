@@ -69,7 +69,8 @@ final class VirtualHostPlan {
     void addActions(List<NamedQueueAction> actions, Optional<QueueSize> budgetLimit) {
         // Use the budgeted limit only if services.yml names this virtual host. Otherwise keep the current limit: the
         // host may belong to another AION, which has a budget of its own.
-        QueueSize limit = budgetLimit.filter(_ -> desired.virtualHosts().contains(hostName))
+        QueueSize limit = budgetLimit
+                .filter(_ -> desired.virtualHosts().contains(hostName))
                 .or(() -> Optional.ofNullable(host.policies().get(Policy.NAMED)).flatMap(NamedPolicies::limitOf))
                 .orElse(NamedQueueBudget.INITIAL_LIMIT);
         SortedSet<String> desiredNames = desiredQueues();
@@ -84,8 +85,13 @@ final class VirtualHostPlan {
                 .filter(queue -> !host.queues().containsKey(queue))
                 .toList();
         // AION's own virtual host already has a dead-letter queue.
-        boolean needsDeadQueue = !desired.isOwnHost(hostName) && (!queuesInPolicy.isEmpty() || desiredNames.contains(Names.DEAD));
-        if (needsDeadQueue || shouldUpdatePolicy || !queuesInPolicy.isEmpty() || !desiredNames.isEmpty() || bridgePlan.isNeeded()) {
+        boolean needsDeadQueue =
+                !desired.isOwnHost(hostName) && (!queuesInPolicy.isEmpty() || desiredNames.contains(Names.DEAD));
+        if (needsDeadQueue
+                || shouldUpdatePolicy
+                || !queuesInPolicy.isEmpty()
+                || !desiredNames.isEmpty()
+                || bridgePlan.isNeeded()) {
             planPermissions(actions);
         }
         if (needsDeadQueue) {
@@ -114,7 +120,8 @@ final class VirtualHostPlan {
     private void planPermissions(List<NamedQueueAction> actions) {
         UserAccess managerAccess = new UserAccess(observed.managementUser(), hostName);
         UserPermissions current = observed.permissions().get(managerAccess);
-        if (observed.virtualHosts().contains(hostName) && (current == null || current.equals(UserPermissions.LEGACY_MANAGEMENT_USER))) {
+        if (observed.virtualHosts().contains(hostName)
+                && (current == null || current.equals(UserPermissions.LEGACY_MANAGEMENT_USER))) {
             actions.add(new NamedQueueAction.SetPermissions(managerAccess, UserPermissions.MANAGEMENT_USER));
         }
         UserAccess amqpAccess = new UserAccess(observed.amqpUser(), hostName);
@@ -187,7 +194,8 @@ final class VirtualHostPlan {
     private void planDeadLetters(List<NamedQueueAction> actions) {
         QueueInfo queue = host.queues().get(Names.DEAD);
         boolean isManageable = queue == null
-                || (queue.isPlain() && (queue.policy().isEmpty() || queue.policy().equals(NamedPolicies.DEAD_LETTER_POLICY)));
+                || (queue.isPlain()
+                        && (queue.policy().isEmpty() || queue.policy().equals(NamedPolicies.DEAD_LETTER_POLICY)));
         Policy deadQueuePolicy = NamedPolicies.forDeadLetters(limits);
         if (isManageable && needsUpdate(deadQueuePolicy)) {
             actions.add(new NamedQueueAction.PutPolicy(hostName, deadQueuePolicy));

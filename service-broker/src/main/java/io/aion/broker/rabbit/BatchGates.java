@@ -84,7 +84,8 @@ public final class BatchGates {
         List<TopologyAction> closeActions = plan.planRemovals();
         lastClosedAt = closeActions.isEmpty() && queuesWithBatches.isPresent() ? lastClosedAt : now;
         queuesWithBatches = Optional.of(BatchPlan.markedQueues(observed));
-        List<TopologyAction> actions = closeActions.isEmpty() ? plan.planMaintenance(now.minus(STATISTICS_DELAY), lastClosedAt) : closeActions;
+        List<TopologyAction> actions =
+                closeActions.isEmpty() ? plan.planMaintenance(now.minus(STATISTICS_DELAY), lastClosedAt) : closeActions;
         if (actions.isEmpty() && plan.hasMissingShortcuts()) {
             actions = plan.planAdditions(observer.batchCapableQueues()::contains);
         }
@@ -109,7 +110,9 @@ public final class BatchGates {
      */
     private boolean allowsBatches(String name, Instant now) {
         return observer.loads().get(name) instanceof QueueLoad load
-                ? load.consumers() > 0 && load.bytes() < MAX_READY_BYTES && !load.isStalledSince(now.minus(STALL_THRESHOLD))
+                ? load.consumers() > 0
+                        && load.bytes() < MAX_READY_BYTES
+                        && !load.isStalledSince(now.minus(STALL_THRESHOLD))
                 : !observer.hasBindingWithArguments(name) && upgradeFiles.canAllFallbacksRead("batches");
     }
 }

@@ -10,8 +10,8 @@ import com.rabbitmq.client.ShutdownSignalException;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.connection.QueueDepths;
 import io.aion.messaging.connection.QueueDepths.Depth;
-import io.aion.messaging.message.ReadingBatch;
 import io.aion.messaging.message.PublishTarget;
+import io.aion.messaging.message.ReadingBatch;
 import io.aion.topology.Names;
 import java.io.IOException;
 import java.time.Duration;
@@ -190,7 +190,8 @@ public final class KanbanMover {
         int emptyPolls = 0;
         boolean isBypassOpen = false;
         // Always move the whole first prefetch, so that the next call does not have to fetch it again.
-        while (messageCount < prefetchedCount || System.nanoTime() < deadline + (isBypassOpen ? timeLimit.toNanos() : 0)) {
+        while (messageCount < prefetchedCount
+                || System.nanoTime() < deadline + (isBypassOpen ? timeLimit.toNanos() : 0)) {
             List<Delivery> batch = buffer.nextBatch(POLL_INTERVAL, BATCH_SIZE);
             if (batch.isEmpty()) {
                 OptionalInt remaining = QueueDepths.readWhileConsuming(channel, from);
@@ -311,13 +312,18 @@ public final class KanbanMover {
     }
 
     /** Publishes a batch and waits for the confirms. Returns the reason for a failure, or an empty string. */
-    String publish(Channel channel, List<Delivery> batch, MoveDestination to, AtomicReference<@Nullable Return> returnedMessage)
+    String publish(
+            Channel channel,
+            List<Delivery> batch,
+            MoveDestination to,
+            AtomicReference<@Nullable Return> returnedMessage)
             throws IOException, InterruptedException {
         for (Delivery delivery : batch) {
             if (to.target(delivery.getEnvelope()).orElse(null) instanceof PublishTarget(String exchange, String key)) {
                 for (Delivery kanban : ReadingBatch.unpack(delivery)) {
                     // Publish as mandatory, so that RabbitMQ returns a message that reaches no queue.
-                    channel.basicPublish(exchange, key, true, copyProperties(kanban.getProperties(), to), kanban.getBody());
+                    channel.basicPublish(
+                            exchange, key, true, copyProperties(kanban.getProperties(), to), kanban.getBody());
                 }
             }
         }

@@ -56,7 +56,9 @@ final class ManagementApi implements AutoCloseable {
         this.baseUri = address.apiUrl();
         this.timeout = timeout;
         try {
-            sslSocketFactory = "https".equals(url.getScheme()) ? BrokerTls.createSslContext(url).getSocketFactory() : null;
+            sslSocketFactory = "https".equals(url.getScheme())
+                    ? BrokerTls.createSslContext(url).getSocketFactory()
+                    : null;
         } catch (IOException e) {
             throw new IllegalArgumentException("aion.rabbitmq.management-url: " + e.getMessage(), e);
         }

@@ -47,8 +47,8 @@ record MetadataRoute(QueueId source, String targetHost, String targetQueue, Bool
             // Decode with exact numbers, so that decimals pass unchanged.
             var kanban = KanbanCodec.decode(original.getContentType(), delivery.getBody(), KanbanLimits.GRPC, true)
                     .kanban();
-            return Optional.of(
-                    new OutgoingMessage("", targetQueue, properties, JsonMapper.shared().writeValueAsBytes(kanban.metadata())));
+            return Optional.of(new OutgoingMessage(
+                    "", targetQueue, properties, JsonMapper.shared().writeValueAsBytes(kanban.metadata())));
         } catch (BadKanban | JacksonException e) {
             KanbanLogLine.withIds(log.atWarn(), original)
                     .log(

@@ -1,7 +1,7 @@
 package io.aion.broker.rabbit;
 
-import io.aion.broker.named.UserPermissions;
 import io.aion.broker.named.UserAccess;
+import io.aion.broker.named.UserPermissions;
 import io.aion.spring.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +46,9 @@ final class MicroserviceUser {
         String permissionsPath = PermissionsResource.path(new UserAccess(name, address.virtualHost()));
         // Keep the permissions if they are AION's. NamedQueuesReconciler may have added read access to queues that
         // services.yml names, and a reset would remove that access.
-        if (!PermissionsResource.read(api, permissionsPath).filter(UserPermissions::isForMicroservices).isPresent()) {
+        if (!PermissionsResource.read(api, permissionsPath)
+                .filter(UserPermissions::isForMicroservices)
+                .isPresent()) {
             api.put(permissionsPath, PermissionsResource.toBody(UserPermissions.ofMicroservices(List.of())));
         }
         return address.urlForUser(name, password, amqpHostAndPort);

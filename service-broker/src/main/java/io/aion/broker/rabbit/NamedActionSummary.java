@@ -3,8 +3,8 @@ package io.aion.broker.rabbit;
 import io.aion.broker.named.NamedQueueAction;
 import io.aion.broker.named.NamedTopology;
 import io.aion.broker.named.QueueId;
-import io.aion.broker.named.UserPermissions;
 import io.aion.broker.named.UserAccess;
+import io.aion.broker.named.UserPermissions;
 import io.aion.broker.topology.Policy;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -20,9 +20,13 @@ final class NamedActionSummary {
     private NamedActionSummary() {}
 
     static String describe(List<NamedQueueAction> actions) {
-        String listed =
-                actions.stream().limit(MAX_LISTED_ACTIONS).map(NamedActionSummary::describe).collect(Collectors.joining(", "));
-        return actions.size() > MAX_LISTED_ACTIONS ? listed + " and " + (actions.size() - MAX_LISTED_ACTIONS) + " more" : listed;
+        String listed = actions.stream()
+                .limit(MAX_LISTED_ACTIONS)
+                .map(NamedActionSummary::describe)
+                .collect(Collectors.joining(", "));
+        return actions.size() > MAX_LISTED_ACTIONS
+                ? listed + " and " + (actions.size() - MAX_LISTED_ACTIONS) + " more"
+                : listed;
     }
 
     static String describe(NamedQueueAction action) {
@@ -32,7 +36,8 @@ final class NamedActionSummary {
             case NamedQueueAction.SetPermissions(UserAccess access, UserPermissions _) ->
                 "rights of " + access.user() + " in " + access.virtualHost();
             case NamedQueueAction.PutPolicy(String host, Policy policy) -> "policy " + policy.name() + " in " + host;
-            case NamedQueueAction.MakeExchange(String host, String name, String _) -> "exchange " + name + " in " + host;
+            case NamedQueueAction.MakeExchange(String host, String name, String _) ->
+                "exchange " + name + " in " + host;
             case NamedQueueAction.MakeQueue(QueueId id) -> "queue " + id.name() + " in " + id.virtualHost();
             case NamedQueueAction.Bind(String exchange, QueueId id, String _) ->
                 "binding of " + id.name() + " to " + exchange + " in " + id.virtualHost();
@@ -49,7 +54,8 @@ final class NamedActionSummary {
             case NamedQueueAction.MakeUser(String user, String _) -> desired.isUserOf(user, id);
             case NamedQueueAction.SetPermissions(UserAccess access, var _) ->
                 access.virtualHost().equals(id.virtualHost())
-                        && (desired.isUserOf(access.user(), id) || !desired.access().contains(access));
+                        && (desired.isUserOf(access.user(), id)
+                                || !desired.access().contains(access));
             case NamedQueueAction.MakeVirtualHost _,
                     NamedQueueAction.PutPolicy _,
                     NamedQueueAction.MakeExchange _,

@@ -2,8 +2,8 @@ package io.aion.broker.rabbit;
 
 import io.aion.broker.named.NamedQueueAction;
 import io.aion.broker.named.QueueId;
-import io.aion.broker.named.UserPermissions;
 import io.aion.broker.named.UserAccess;
+import io.aion.broker.named.UserPermissions;
 import io.aion.broker.topology.Policy;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -42,7 +42,8 @@ final class NamedQueueExecutor {
      * @param mayAct checked before each action; the rest are skipped once it returns false
      * @throws IOException if RabbitMQ is unreachable
      */
-    ExecutionResult execute(List<NamedQueueAction> actions, BooleanSupplier mayAct) throws IOException, InterruptedException {
+    ExecutionResult execute(List<NamedQueueAction> actions, BooleanSupplier mayAct)
+            throws IOException, InterruptedException {
         int successCount = 0;
         List<FailedAction> failures = new ArrayList<>();
         for (NamedQueueAction action : actions) {
@@ -78,7 +79,8 @@ final class NamedQueueExecutor {
                 api.put(PermissionsResource.path(access), PermissionsResource.toBody(permissions));
             case NamedQueueAction.PutPolicy(String host, Policy policy) ->
                 api.put(
-                        "/policies/" + ManagementApi.encodeSegment(host) + "/" + ManagementApi.encodeSegment(policy.name()),
+                        "/policies/" + ManagementApi.encodeSegment(host) + "/"
+                                + ManagementApi.encodeSegment(policy.name()),
                         TopologyExecutor.toRequestBody(policy));
             case NamedQueueAction.MakeExchange(String host, String name, String type) ->
                 api.put(
@@ -87,7 +89,8 @@ final class NamedQueueExecutor {
             // If the queue exists with other arguments, RabbitMQ rejects this and leaves it unchanged.
             case NamedQueueAction.MakeQueue(QueueId id) ->
                 api.put(
-                        "/queues/" + ManagementApi.encodeSegment(id.virtualHost()) + "/" + ManagementApi.encodeSegment(id.name()),
+                        "/queues/" + ManagementApi.encodeSegment(id.virtualHost()) + "/"
+                                + ManagementApi.encodeSegment(id.name()),
                         Map.of("durable", true, "arguments", Map.of("x-queue-type", "quorum")));
             case NamedQueueAction.Bind(String exchange, QueueId queue, String routingKey) ->
                 api.post(

@@ -149,8 +149,8 @@ public final class NamedQueueMonitor implements AutoCloseable {
         if (budgetBytes.isEmpty()) {
             return;
         }
-        NamedQueueBudget budget =
-                new NamedQueueBudget(used, budgetBytes.getAsLong(), settings.limits().queueBytes());
+        NamedQueueBudget budget = new NamedQueueBudget(
+                used, budgetBytes.getAsLong(), settings.limits().queueBytes());
         // After a restart, RabbitMQ is slow to report the size of a long queue. Keep the current limit meanwhile,
         // because the budget would look unused.
         if (!usage.hasUncountedBacklog(uncountedQueues)) {

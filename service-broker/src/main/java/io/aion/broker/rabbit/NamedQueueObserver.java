@@ -1,14 +1,14 @@
 package io.aion.broker.rabbit;
 
-import io.aion.broker.named.StoredPassword;
 import io.aion.broker.named.NamedQueueLoad;
 import io.aion.broker.named.ObservedNamedTopology;
 import io.aion.broker.named.ObservedNamedTopology.ObservedHost;
 import io.aion.broker.named.ObservedNamedTopology.QueueBinding;
 import io.aion.broker.named.ObservedNamedTopology.QueueInfo;
 import io.aion.broker.named.QueueId;
-import io.aion.broker.named.UserPermissions;
+import io.aion.broker.named.StoredPassword;
 import io.aion.broker.named.UserAccess;
+import io.aion.broker.named.UserPermissions;
 import io.aion.broker.topology.NamedPolicies;
 import io.aion.broker.topology.Policy;
 import io.aion.broker.topology.QueueSize;
@@ -31,8 +31,9 @@ import tools.jackson.databind.JsonNode;
  */
 final class NamedQueueObserver {
 
-    private static final String QUEUE_COLUMNS = "name,type,durable,auto_delete,exclusive,arguments,policy,messages,consumers,"
-            + "message_stats.publish_details.rate,message_stats.deliver_get_details.rate";
+    private static final String QUEUE_COLUMNS =
+            "name,type,durable,auto_delete,exclusive,arguments,policy,messages,consumers,"
+                    + "message_stats.publish_details.rate,message_stats.deliver_get_details.rate";
     private static final String LOAD_COLUMNS = "name,policy,effective_policy_definition,messages,message_bytes,"
             + "consumers,message_stats.deliver_get_details.rate,message_stats.get_empty_details.rate";
 
@@ -95,7 +96,8 @@ final class NamedQueueObserver {
      *
      * @param uncountedQueues receives the queues for which RabbitMQ has no statistics yet; they are missing from the result
      */
-    Map<QueueId, NamedQueueLoad> readLoads(Set<String> hosts, Set<QueueId> uncountedQueues) throws IOException, InterruptedException {
+    Map<QueueId, NamedQueueLoad> readLoads(Set<String> hosts, Set<QueueId> uncountedQueues)
+            throws IOException, InterruptedException {
         Map<QueueId, NamedQueueLoad> loads = new TreeMap<>();
         for (String host : hosts) {
             api.find("/queues/" + ManagementApi.encodeSegment(host) + "?columns=" + LOAD_COLUMNS).stream()
@@ -155,7 +157,8 @@ final class NamedQueueObserver {
     private boolean hasNamedReadPermission() throws IOException, InterruptedException {
         UserAccess access = new UserAccess(MicroserviceUser.name(ownHost), ownHost);
         return PermissionsResource.read(api, PermissionsResource.path(access))
-                .filter(permissions -> permissions.isForMicroservices() && !permissions.equals(UserPermissions.ofMicroservices(Set.of())))
+                .filter(permissions -> permissions.isForMicroservices()
+                        && !permissions.equals(UserPermissions.ofMicroservices(Set.of())))
                 .isPresent();
     }
 
@@ -163,7 +166,9 @@ final class NamedQueueObserver {
         Map<String, Map<String, Policy>> policiesByHost = new HashMap<>();
         for (JsonNode node : api.get("/policies")) {
             Policy policy = TopologyObserver.parsePolicy(node);
-            policiesByHost.computeIfAbsent(text(node, "vhost"), host -> new HashMap<>()).put(policy.name(), policy);
+            policiesByHost
+                    .computeIfAbsent(text(node, "vhost"), host -> new HashMap<>())
+                    .put(policy.name(), policy);
         }
         return policiesByHost;
     }
@@ -171,7 +176,9 @@ final class NamedQueueObserver {
     private Map<String, StoredPassword> readUsers() throws IOException, InterruptedException {
         Map<String, StoredPassword> users = new HashMap<>();
         for (JsonNode node : api.get("/users")) {
-            users.put(text(node, "name"), new StoredPassword(text(node, "password_hash"), text(node, "hashing_algorithm")));
+            users.put(
+                    text(node, "name"),
+                    new StoredPassword(text(node, "password_hash"), text(node, "hashing_algorithm")));
         }
         return users;
     }
@@ -185,7 +192,8 @@ final class NamedQueueObserver {
     }
 
     /** Reads one virtual host, or returns empty if it has just been deleted. */
-    private Optional<ObservedHost> readHost(String name, Map<String, Policy> policies) throws IOException, InterruptedException {
+    private Optional<ObservedHost> readHost(String name, Map<String, Policy> policies)
+            throws IOException, InterruptedException {
         String encodedHost = ManagementApi.encodeSegment(name);
         Optional<JsonNode> queueNodes = api.find("/queues/" + encodedHost + "?columns=" + QUEUE_COLUMNS);
         if (queueNodes.isEmpty()) {
@@ -203,15 +211,21 @@ final class NamedQueueObserver {
                 && api.find("/bindings/" + encodedHost + "/e/" + Names.DEAD + "/q/" + Names.DEAD)
                         .filter(bindings -> !bindings.isEmpty())
                         .isPresent();
-        Optional<String> tracedExchangeType =
-                api.find("/exchanges/" + encodedHost + "/" + TracedRoute.EXCHANGE).map(node -> text(node, "type"));
-        return Optional.of(
-                new ObservedHost(deadExchangeType, isDeadQueueBound, tracedExchangeType, tracedExchangeType.isPresent() ? readTracedBindings(encodedHost) : Set.of(), queues, policies));
+        Optional<String> tracedExchangeType = api.find("/exchanges/" + encodedHost + "/" + TracedRoute.EXCHANGE)
+                .map(node -> text(node, "type"));
+        return Optional.of(new ObservedHost(
+                deadExchangeType,
+                isDeadQueueBound,
+                tracedExchangeType,
+                tracedExchangeType.isPresent() ? readTracedBindings(encodedHost) : Set.of(),
+                queues,
+                policies));
     }
 
     private Set<QueueBinding> readTracedBindings(String encodedHost) throws IOException, InterruptedException {
         Set<QueueBinding> queueBindings = new HashSet<>();
-        Optional<JsonNode> bindings = api.find("/exchanges/" + encodedHost + "/" + TracedRoute.EXCHANGE + "/bindings/source");
+        Optional<JsonNode> bindings =
+                api.find("/exchanges/" + encodedHost + "/" + TracedRoute.EXCHANGE + "/bindings/source");
         if (bindings.isEmpty()) {
             return queueBindings;
         }

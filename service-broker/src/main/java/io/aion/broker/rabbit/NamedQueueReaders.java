@@ -88,7 +88,9 @@ public final class NamedQueueReaders {
      * reads both queues has time to connect to both.
      */
     boolean mayRelay(QueueReader reader) {
-        return states.get(reader.instance()) instanceof ReaderState state && state.pollsWithConsumer() > 1 && state.hasSpace();
+        return states.get(reader.instance()) instanceof ReaderState state
+                && state.pollsWithConsumer() > 1
+                && state.hasSpace();
     }
 
     /**
@@ -110,13 +112,15 @@ public final class NamedQueueReaders {
             int programHash = Objects.hash(service.command(), service.tag());
             // A consumer counts only while the instance runs. Otherwise it may belong to another instance, or to a
             // replaced program that is stopping.
-            boolean readsNamedQueue = loads.get(id) instanceof NamedQueueLoad namedLoad && namedLoad.hasReader() && isRunning.test(instance);
+            boolean readsNamedQueue = loads.get(id) instanceof NamedQueueLoad namedLoad
+                    && namedLoad.hasReader()
+                    && isRunning.test(instance);
             // Remember that a program reads both queues, so that the relay takes none of its kanban while the program
             // or the gRPC gateway restarts.
             boolean readsBoth = (readsNamedQueue && consumedQueues.contains(kanbanQueue))
                     || readers.stream()
-                            .anyMatch(previous ->
-                                    previous.instance().service().equals(service.name()) && previous.program() == programHash);
+                            .anyMatch(previous -> previous.instance().service().equals(service.name())
+                                    && previous.program() == programHash);
             // seenQueues.add() is true for the first reader of each queue. The program's hash is stored only if the
             // program reads both queues, and is 0 otherwise.
             var reader = new QueueReader(
@@ -129,9 +133,11 @@ public final class NamedQueueReaders {
             ReaderState oldState = stateOf(instance)
                     .filter(state -> state.reader().equals(reader))
                     .orElse(new ReaderState(reader, 0, null, 0, false, false));
-            NamedQueueLoad kanbanLoad = loads.get(new QueueId(topology.ownRabbit().virtualHost(), kanbanQueue));
+            NamedQueueLoad kanbanLoad =
+                    loads.get(new QueueId(topology.ownRabbit().virtualHost(), kanbanQueue));
             boolean hasReceivedKanban = service.hasQueue()
-                    && (oldState.hasReceivedKanban() || (kanbanLoad != null && kanbanLoad.size().messages() > 0));
+                    && (oldState.hasReceivedKanban()
+                            || (kanbanLoad != null && kanbanLoad.size().messages() > 0));
             // Without statistics for the named queue, the state starts over and the relay pauses.
             newStates.put(
                     instance,
@@ -141,7 +147,8 @@ public final class NamedQueueReaders {
                                     load.size().messages(),
                                     load.hasReader()
                                             ? null
-                                            : Objects.requireNonNullElse(oldState.unreadSinceNanos(), System.nanoTime()),
+                                            : Objects.requireNonNullElse(
+                                                    oldState.unreadSinceNanos(), System.nanoTime()),
                                     readsNamedQueue ? oldState.pollsWithConsumer() + 1 : 0,
                                     hasReceivedKanban,
                                     !budget.isBacklog(load.size()))

@@ -15,11 +15,15 @@ import java.time.Duration;
  * @param requestTimeout the maximum wait for a response
  */
 public record NamedQueueSettings(
-        URI managementUrl, TopologyLimits limits, Duration resyncInterval, Duration retryInterval, Duration requestTimeout) {
+        URI managementUrl,
+        TopologyLimits limits,
+        Duration resyncInterval,
+        Duration retryInterval,
+        Duration requestTimeout) {
 
     /** Omits the URL, which contains a password. */
     @Override
     public String toString() {
-        return "NamedSettings[limits=" + limits + ", resync=" + resyncInterval + "]";
+        return "NamedQueueSettings[limits=" + limits + ", resync=" + resyncInterval + "]";
     }
 }

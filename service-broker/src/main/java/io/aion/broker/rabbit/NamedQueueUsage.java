@@ -80,9 +80,12 @@ public final class NamedQueueUsage {
             Instant now) {
         // Keep only the samples within the growth window, and none if there is no backlog. Also drop samples from the
         // future, which appear when the clock is set back.
-        sizeHistory.keySet().removeIf(at -> at.isAfter(now) || at.isBefore(now.minus(GROWTH_WINDOW)) || backlogs.isEmpty());
+        sizeHistory
+                .keySet()
+                .removeIf(at -> at.isAfter(now) || at.isBefore(now.minus(GROWTH_WINDOW)) || backlogs.isEmpty());
         sizeHistory.put(now, budget.used());
-        Double hoursLeft = budget.hoursLeft(sizeHistory.firstEntry().getValue(), Duration.between(sizeHistory.firstKey(), now));
+        Double hoursLeft =
+                budget.hoursLeft(sizeHistory.firstEntry().getValue(), Duration.between(sizeHistory.firstKey(), now));
         Instant timestamp = now.truncatedTo(ChronoUnit.SECONDS);
         Map<QueueId, Overflow> nextOverflows = new TreeMap<>();
         for (Overflow previous : overflows) {
@@ -96,7 +99,12 @@ public final class NamedQueueUsage {
             if (Duration.between(endedAt, now).abs().compareTo(isFull ? GROWTH_WINDOW : OVERFLOW_RETENTION) < 0) {
                 nextOverflows.put(
                         id,
-                        new Overflow(previous.receiver(), id.virtualHost(), id.name(), previous.since(), isFull ? null : endedAt));
+                        new Overflow(
+                                previous.receiver(),
+                                id.virtualHost(),
+                                id.name(),
+                                previous.since(),
+                                isFull ? null : endedAt));
             }
         }
         Map<QueueId, SpillStatus> nextBacklogs = new TreeMap<>(backlogs);
@@ -110,7 +118,8 @@ public final class NamedQueueUsage {
                 Instant since = backlogs.get(id) instanceof SpillStatus previous ? previous.since() : timestamp;
                 nextBacklogs.put(
                         id,
-                        new SpillStatus(topology.receiverName(id), since, load.size().messages(), hoursLeft, null, null));
+                        new SpillStatus(
+                                topology.receiverName(id), since, load.size().messages(), hoursLeft, null, null));
             }
         });
         backlogs = nextBacklogs;

@@ -114,7 +114,8 @@ public final class NamedQueuesReconciler implements AutoCloseable {
             NamedQueueSettings settings,
             Function<ServicesFile, BiFunction<Microservice, Integer, InstanceEnv>> environmentResolver,
             LongSupplier leaderTerm) {
-        NamedQueuesReconciler reconciler = new NamedQueuesReconciler(address, settings, environmentResolver, leaderTerm);
+        NamedQueuesReconciler reconciler =
+                new NamedQueuesReconciler(address, settings, environmentResolver, leaderTerm);
         reconciler.thread.start();
         return reconciler;
     }
@@ -123,7 +124,9 @@ public final class NamedQueuesReconciler implements AutoCloseable {
     public static OwnRabbit ownRabbitAt(BrokerAddress address) {
         VirtualHostAddress hostAddress = VirtualHostAddress.of(address);
         return new OwnRabbit(
-                String.valueOf(hostAddress.uri().getHost()), hostAddress.virtualHost(), MicroserviceUser.name(hostAddress.virtualHost()));
+                String.valueOf(hostAddress.uri().getHost()),
+                hostAddress.virtualHost(),
+                MicroserviceUser.name(hostAddress.virtualHost()));
     }
 
     /** Sets the single listener that is called when the set of ready bridges changes. */
@@ -174,7 +177,8 @@ public final class NamedQueuesReconciler implements AutoCloseable {
         CachedViews cached = cachedViews;
         if (cached == null
                 || cached.file() != currentFile
-                || System.nanoTime() - cached.fetchedAtNanos() > settings.retryInterval().toNanos()) {
+                || System.nanoTime() - cached.fetchedAtNanos()
+                        > settings.retryInterval().toNanos()) {
             cached = new CachedViews(currentFile, fetchViews(currentFile), System.nanoTime());
             cachedViews = cached;
         }
@@ -194,11 +198,13 @@ public final class NamedQueuesReconciler implements AutoCloseable {
 
     private record CachedViews(@Nullable ServicesFile file, List<NamedQueueView> queues, long fetchedAtNanos) {}
 
-    private List<NamedQueueView> fetchViews(@Nullable ServicesFile currentFile) throws IOException, InterruptedException {
+    private List<NamedQueueView> fetchViews(@Nullable ServicesFile currentFile)
+            throws IOException, InterruptedException {
         NamedTopology desired = topologyOf(currentFile == null ? ServicesFile.empty() : currentFile);
         ObservedNamedTopology observed = observer.observe(desired.virtualHosts());
-        Map<QueueId, String> reasons = new TreeMap<>(
-                NamedQueuePlan.plan(desired, observed, settings.limits(), sizeLimit).conflicts());
+        Map<QueueId, String> reasons =
+                new TreeMap<>(NamedQueuePlan.plan(desired, observed, settings.limits(), sizeLimit)
+                        .conflicts());
         failureReasons.forEach(reasons::putIfAbsent);
         return NamedQueueView.of(desired, observed, reasons);
     }
@@ -295,7 +301,8 @@ public final class NamedQueuesReconciler implements AutoCloseable {
     /** Records which bridges are ready, and runs a relay to the log for each virtual host that collects copies. */
     private void updateBridges(NamedTopology desired, ObservedNamedTopology observed, NamedQueuePlan plan) {
         hasPendingBridges = desired.bridges().keySet().stream()
-                .anyMatch(id -> !plan.readyBridges().contains(id) && !plan.conflicts().containsKey(id));
+                .anyMatch(id ->
+                        !plan.readyBridges().contains(id) && !plan.conflicts().containsKey(id));
         copyRelays.update(observed.hostsWithCopyQueue(desired.copyQueue()));
         if (!plan.readyBridges().equals(readyBridges)) {
             readyBridges = Set.copyOf(plan.readyBridges());
@@ -318,8 +325,8 @@ public final class NamedQueuesReconciler implements AutoCloseable {
         }
         failureReasons = Map.copyOf(reasons);
         plan.conflicts()
-                .forEach((id, reason) ->
-                        messages.add("queue " + id.name() + " in the virtual host " + id.virtualHost() + ": " + reason));
+                .forEach((id, reason) -> messages.add(
+                        "queue " + id.name() + " in the virtual host " + id.virtualHost() + ": " + reason));
         desired.skippedQueues()
                 .forEach(skipped -> messages.add("queue " + skipped.id().name() + " of "
                         + String.join(", ", skipped.ends().services()) + ": " + skipped.reason()));

@@ -1,7 +1,7 @@
 package io.aion.broker.rabbit;
 
-import io.aion.broker.named.UserPermissions;
 import io.aion.broker.named.UserAccess;
+import io.aion.broker.named.UserPermissions;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;

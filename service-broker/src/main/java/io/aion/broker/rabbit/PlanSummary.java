@@ -38,7 +38,10 @@ final class PlanSummary {
                         case TopologyAction.DeletePolicy(String name) -> "-" + name;
                     });
         }
-        String listed = String.join(", ", changes.stream().limit(MAX_LISTED_CHANGES).toList());
-        return changes.size() > MAX_LISTED_CHANGES ? listed + " and " + (changes.size() - MAX_LISTED_CHANGES) + " more" : listed;
+        String listed =
+                String.join(", ", changes.stream().limit(MAX_LISTED_CHANGES).toList());
+        return changes.size() > MAX_LISTED_CHANGES
+                ? listed + " and " + (changes.size() - MAX_LISTED_CHANGES) + " more"
+                : listed;
     }
 }

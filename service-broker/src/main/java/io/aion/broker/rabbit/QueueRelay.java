@@ -108,8 +108,8 @@ final class QueueRelay implements AutoCloseable {
             move(openChannel(sourceConnection), openChannel(targetConnection));
         } catch (IOException | TimeoutException | ShutdownSignalException e) {
             if (!thread.isStopped()) {
-                warnings.warn(
-                        List.of(BrokerConnection.describe(e) + "; they wait in " + sourceQueue + " there, trying again"));
+                warnings.warn(List.of(
+                        BrokerConnection.describe(e) + "; they wait in " + sourceQueue + " there, trying again"));
             }
         } finally {
             // Closing requeues the unacknowledged messages at the head of the queue, in order.

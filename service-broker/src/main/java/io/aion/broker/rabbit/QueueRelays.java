@@ -24,7 +24,11 @@ final class QueueRelays<K> implements AutoCloseable {
      * @param retryDelay the delay before retrying after a failure
      * @param timeout the timeout of requests to RabbitMQ
      */
-    QueueRelays(BrokerAddress address, Duration retryDelay, Duration timeout, Function<K, QueueRelay.RelayRoute> routeFactory) {
+    QueueRelays(
+            BrokerAddress address,
+            Duration retryDelay,
+            Duration timeout,
+            Function<K, QueueRelay.RelayRoute> routeFactory) {
         this.routeFactory = routeFactory;
         this.address = address;
         this.retryDelay = retryDelay;
@@ -39,8 +43,8 @@ final class QueueRelays<K> implements AutoCloseable {
             }
         }
         if (!closed) {
-            keys.forEach(key ->
-                    relays.computeIfAbsent(key, _ -> QueueRelay.open(address, routeFactory.apply(key), retryDelay, timeout)));
+            keys.forEach(key -> relays.computeIfAbsent(
+                    key, _ -> QueueRelay.open(address, routeFactory.apply(key), retryDelay, timeout)));
         }
     }
 

@@ -38,7 +38,11 @@ public record QueueState(String name, long messages, int consumers, Optional<Ins
                 states.put(
                         name,
                         new QueueState(
-                                name, queue.messages(), queue.consumers(), queue.emptySince(), drainingNames.contains(name)));
+                                name,
+                                queue.messages(),
+                                queue.consumers(),
+                                queue.emptySince(),
+                                drainingNames.contains(name)));
             }
         });
         for (Spill spill : spills) {

@@ -158,7 +158,10 @@ public final class QueueTakeover implements AutoCloseable {
         // If kanban are waiting but none arrived here, another consumer must still be the active one.
         boolean isHeldByOtherConsumer = kanbanCount == 0 && readyAtTakeover > 0 && readyAtLastPoll.getAsInt() > 0;
         return new MoveResult(
-                kanbanCount, isHeldByOtherConsumer ? "a consumer that AION did not start reads " + queue + "; end it and try again" : "");
+                kanbanCount,
+                isHeldByOtherConsumer
+                        ? "a consumer that AION did not start reads " + queue + "; end it and try again"
+                        : "");
     }
 
     /**

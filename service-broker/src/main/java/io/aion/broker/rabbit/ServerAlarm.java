@@ -22,8 +22,8 @@ final class ServerAlarm {
     static String describe(JsonNode nodes) {
         for (JsonNode node : nodes) {
             if (node.path("disk_free_alarm").asBoolean(false)) {
-                return "RabbitMQ takes no kanban: its disk has " + formatMegabytes(node, "disk_free") + " free, and it needs "
-                        + formatMegabytes(node, "disk_free_limit");
+                return "RabbitMQ takes no kanban: its disk has " + formatMegabytes(node, "disk_free")
+                        + " free, and it needs " + formatMegabytes(node, "disk_free_limit");
             }
             if (node.path("mem_alarm").asBoolean(false)) {
                 return "RabbitMQ takes no kanban: it uses " + formatMegabytes(node, "mem_used")

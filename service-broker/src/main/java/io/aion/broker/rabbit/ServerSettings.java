@@ -54,10 +54,12 @@ final class ServerSettings {
         if (actual.diskFreeLimit() > 0
                 && actual.diskFreeLimit() != DISK_FREE_LIMIT_DECIMAL
                 && actual.diskFreeLimit() != DISK_FREE_LIMIT_BINARY) {
-            differences.add(
-                    "free-disk limit is " + actual.diskFreeLimit() + " bytes, not 1 GB: disk_free_limit.absolute = 1GB");
+            differences.add("free-disk limit is " + actual.diskFreeLimit()
+                    + " bytes, not 1 GB: disk_free_limit.absolute = 1GB");
         }
-        if (actual.memoryLimit() > 0 && actual.memoryLimit() != MEMORY_LIMIT_DECIMAL && actual.memoryLimit() != MEMORY_LIMIT_BINARY) {
+        if (actual.memoryLimit() > 0
+                && actual.memoryLimit() != MEMORY_LIMIT_DECIMAL
+                && actual.memoryLimit() != MEMORY_LIMIT_BINARY) {
             differences.add("memory limit is " + actual.memoryLimit()
                     + " bytes, not 400 MB: vm_memory_high_watermark.absolute = 400MB");
         }

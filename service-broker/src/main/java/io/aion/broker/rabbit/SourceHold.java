@@ -9,9 +9,9 @@ import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.services.change.MovedEdges;
 import io.aion.time.SteadyClock;
-import io.aion.topology.OutputRoutingKey;
-import io.aion.topology.Names;
 import io.aion.topology.InstanceNumbers;
+import io.aion.topology.Names;
+import io.aion.topology.OutputRoutingKey;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -163,7 +163,8 @@ final class SourceHold {
             return true;
         }
         // The hold is in place. Wait until the microservices on the old path have finished their backlogs.
-        Map<String, Long> currentBacklogs = plan.backlogs(movedEdges.intermediates(), file, clock.now().minus(STATISTICS_DELAY));
+        Map<String, Long> currentBacklogs =
+                plan.backlogs(movedEdges.intermediates(), file, clock.now().minus(STATISTICS_DELAY));
         if (!enterAndCheckElapsed(HoldPhase.DRAINING, STATISTICS_DELAY)) {
             initialBacklogs = currentBacklogs;
             return false;
@@ -187,8 +188,8 @@ final class SourceHold {
             waitStart = clock.now();
             return false;
         }
-        currentBacklogs.forEach(
-                (name, remaining) -> bypassedBacklogs.raiseAlert(Set.of(name), "It still had " + remaining + " kanban at the time limit"));
+        currentBacklogs.forEach((name, remaining) ->
+                bypassedBacklogs.raiseAlert(Set.of(name), "It still had " + remaining + " kanban at the time limit"));
         return true;
     }
 
@@ -224,8 +225,8 @@ final class SourceHold {
         if (!plan.hasHoldQueue()) {
             return true;
         }
-        KanbanMover.MoveResult result =
-                mover.move(Names.HOLD_QUEUE, new CurrentRoutes(file, isBlocked), false, () -> execute(plan.planRelease()));
+        KanbanMover.MoveResult result = mover.move(
+                Names.HOLD_QUEUE, new CurrentRoutes(file, isBlocked), false, () -> execute(plan.planRelease()));
         isPartlyReleased = !result.incompleteReason().isEmpty();
         if (isPartlyReleased) {
             return result.count() > 0;
@@ -239,7 +240,8 @@ final class SourceHold {
             return List.of("services.yml moves an edge, and waits for the end of a spill on the old path");
         }
         if (phase == HoldPhase.REFUSED) {
-            return List.of("services.yml waits for room in a queue after " + String.join(", ", lastRejectedAt.keySet()));
+            return List.of(
+                    "services.yml waits for room in a queue after " + String.join(", ", lastRejectedAt.keySet()));
         }
         return phase == HoldPhase.NONE
                 ? List.of()
@@ -313,8 +315,10 @@ final class SourceHold {
             // The exchange is named after the source, as in "after.camera".
             String sourceName = Names.unescape(
                     envelope.getExchange().substring(envelope.getExchange().indexOf('.') + 1));
-            Microservice source = file.microservice(sourceName).orElse(file.servicesByFormerName().get(sourceName));
-            OutputRoutingKey key = OutputRoutingKey.parse(envelope.getRoutingKey()).orElse(null);
+            Microservice source = file.microservice(sourceName)
+                    .orElse(file.servicesByFormerName().get(sourceName));
+            OutputRoutingKey key =
+                    OutputRoutingKey.parse(envelope.getRoutingKey()).orElse(null);
             if (source == null || key == null) {
                 return Optional.of(new PublishTarget(exchange(), envelope.getRoutingKey()));
             }
@@ -323,7 +327,8 @@ final class SourceHold {
                     ? Optional.empty()
                     : Optional.of(new PublishTarget(
                             Names.routeExchange(source.name()),
-                            Names.afterKey(key.connectionKey(), InstanceNumbers.sameOrWrapped(key.number(), source.scale()))));
+                            Names.afterKey(
+                                    key.connectionKey(), InstanceNumbers.sameOrWrapped(key.number(), source.scale()))));
         }
     }
 }

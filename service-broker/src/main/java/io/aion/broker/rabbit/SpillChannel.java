@@ -104,7 +104,9 @@ final class SpillChannel {
     /** Returns the oldest unacknowledged kanban, as many as fit into one pack. */
     List<Delivery> oldestKanban() {
         int count = 0;
-        for (long bytes = 0; count < Math.min(MAX_KANBAN_PER_PACK, unacknowledged.size()) && bytes < packBytes; count++) {
+        for (long bytes = 0;
+                count < Math.min(MAX_KANBAN_PER_PACK, unacknowledged.size()) && bytes < packBytes;
+                count++) {
             bytes += unacknowledged.get(count).getBody().length;
         }
         return List.copyOf(unacknowledged.subList(0, count));

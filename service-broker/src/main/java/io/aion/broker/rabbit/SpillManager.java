@@ -88,7 +88,8 @@ public final class SpillManager {
             BooleanSupplier mayAct) {
         this.executor = executor;
         this.mover = mover;
-        this.pumpConnection = RabbitConnections.createFactory(address.connections(), "spills", settings.requestTimeout());
+        this.pumpConnection =
+                RabbitConnections.createFactory(address.connections(), "spills", settings.requestTimeout());
         this.settings = settings;
         this.steadyClock = steadyClock;
         this.clock = clock;
@@ -115,7 +116,8 @@ public final class SpillManager {
         long spillBytes = spilledBytes;
         return disk.freeBytes() == 0
                 ? OptionalLong.empty()
-                : OptionalLong.of(Math.max(0, disk.budgetBytes(spillBytes + usedBytes, settings.maxSpillBytes()) - spillBytes));
+                : OptionalLong.of(
+                        Math.max(0, disk.budgetBytes(spillBytes + usedBytes, settings.maxSpillBytes()) - spillBytes));
     }
 
     /** Returns the report on spills and full queues. */
@@ -133,18 +135,22 @@ public final class SpillManager {
      *
      * @param isObservationCurrent whether the topology is unchanged since it was observed
      */
-    boolean reconcile(SpillObservation observed, boolean isObservationCurrent) throws IOException, InterruptedException {
+    boolean reconcile(SpillObservation observed, boolean isObservationCurrent)
+            throws IOException, InterruptedException {
         List<Spill> spills = observed.plan().spills();
         spilledBytes = spills.stream()
                 .mapToLong(spill -> observed.load(spill.packQueue()).bytes())
                 .sum();
-        long remainingBudgetBytes = observed.diskSpace().remainingBytes(spilledBytes + namedQueueBytes, settings.maxSpillBytes());
+        long remainingBudgetBytes =
+                observed.diskSpace().remainingBytes(spilledBytes + namedQueueBytes, settings.maxSpillBytes());
         for (String queue : pumps.keySet()) {
             if (spills.stream().noneMatch(spill -> spill.queue().equals(queue))) {
                 stop(queue);
             }
         }
-        spills.stream().filter(observed.plan()::isReady).forEach(spill -> controlPump(spill, observed, remainingBudgetBytes));
+        spills.stream()
+                .filter(observed.plan()::isReady)
+                .forEach(spill -> controlPump(spill, observed, remainingBudgetBytes));
         updateReport(observed, remainingBudgetBytes);
         if (!isObservationCurrent) {
             return false;
@@ -200,17 +206,20 @@ public final class SpillManager {
                     observed.load(spill.packQueue()).kanbanCount(),
                     savedState.map(SpillFile.Spill::packed).orElse(0L));
             // Nothing has been received yet (0), and the compression ratio starts at 1.
-            PumpStats initialStats =
-                    new PumpStats(packedCount, savedState.map(SpillFile.Spill::dropped).orElse(null), 0, 1);
+            PumpStats initialStats = new PumpStats(
+                    packedCount, savedState.map(SpillFile.Spill::dropped).orElse(null), 0, 1);
             SpillPump newPump = new SpillPump(spill, initialStats, pumpConnection, settings, clock);
             newPump.start();
             return newPump;
         });
-        SurplusPolicy whenDiskFull = observed.dropsOldest(spill.target()) ? SurplusPolicy.DROP_OLDEST : SurplusPolicy.HOLD;
+        SurplusPolicy whenDiskFull =
+                observed.dropsOldest(spill.target()) ? SurplusPolicy.DROP_OLDEST : SurplusPolicy.HOLD;
         // An empty target tells the pump not to refill the receiver's queue yet.
         pump.setInstructions(new Instructions(
                 observed.plan().mayRefillTarget(spill) ? spill.target() : "",
-                !isStalled(spill.target(), observed) ? SurplusPolicy.HOLD : remainingBudgetBytes > 0 ? SurplusPolicy.PACK : whenDiskFull));
+                !isStalled(spill.target(), observed)
+                        ? SurplusPolicy.HOLD
+                        : remainingBudgetBytes > 0 ? SurplusPolicy.PACK : whenDiskFull));
     }
 
     /**
@@ -234,7 +243,8 @@ public final class SpillManager {
             return observed.load(spill.intakeQueue()).kanbanCount() < SpillChannel.MAX_KANBAN_PER_PACK
                     && restoreRoute(plan.planDirectRoute(spill), pump);
         }
-        List<TopologyAction> deletions = plan.planRemoval(spill, steadyClock.now().minus(settings.drainQuietPeriod()));
+        List<TopologyAction> deletions =
+                plan.planRemoval(spill, steadyClock.now().minus(settings.drainQuietPeriod()));
         if (deletions.isEmpty() || !pump.isEmpty()) {
             return false;
         }
@@ -267,8 +277,8 @@ public final class SpillManager {
         Channel channel = mover.openChannel();
         try {
             // Declare an exclusive, non-durable queue with a generated name.
-            String rejectingQueue =
-                    channel.queueDeclare("", false, true, false, REJECTING_QUEUE_ARGUMENTS).getQueue();
+            String rejectingQueue = channel.queueDeclare("", false, true, false, REJECTING_QUEUE_ARGUMENTS)
+                    .getQueue();
             try {
                 channel.queueBind(rejectingQueue, RouteSwitch.OLD, "");
                 Thread.sleep(REJECTION_PERIOD);
@@ -320,7 +330,8 @@ public final class SpillManager {
                     && Ownership.hasReader(queue)
                     && observed.load(observed.plan().entryQueue(queue))
                             .isFull(settings.limits().queueBytes())) {
-                boolean staysFull = isStalled(queue, observed) && remainingBudgetBytes == 0 && !observed.dropsOldest(queue);
+                boolean staysFull =
+                        isStalled(queue, observed) && remainingBudgetBytes == 0 && !observed.dropsOldest(queue);
                 fullQueues.add(new SpillReport.FullQueue(queue, staysFull));
                 areSendersBlocked |= hasNoProgress(queue, observed);
             }
@@ -335,7 +346,9 @@ public final class SpillManager {
                     spill,
                     Optional.ofNullable(pumps.get(spill.queue())).map(SpillPump::stats),
                     observed.load(spill.intakeQueue()).kanbanCount(),
-                    bytesPerHour > 0 && isStalled(spill.target(), observed) ? remainingBudgetBytes / bytesPerHour : null));
+                    bytesPerHour > 0 && isStalled(spill.target(), observed)
+                            ? remainingBudgetBytes / bytesPerHour
+                            : null));
         }
         report.update(spills, fullQueues, areSendersBlocked, observed.diskSpace());
     }

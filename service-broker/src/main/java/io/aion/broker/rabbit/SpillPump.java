@@ -38,6 +38,7 @@ final class SpillPump {
     private static final Duration IDLE_POLL_INTERVAL = Duration.ofMillis(100);
     /** How long an event, such as the pump being empty, counts as recent. */
     private static final Duration RECENT_WINDOW = Duration.ofSeconds(1);
+
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     /** What the pump does with kanban that the receiver can't take yet. */
@@ -102,7 +103,8 @@ final class SpillPump {
      */
     record PumpStats(long packedCount, @Nullable DroppedKanban dropped, long receivedBytes, double compressionRatio) {}
 
-    SpillPump(Spill spill, PumpStats stats, ConnectionFactory connectionFactory, TopologySettings settings, Clock clock) {
+    SpillPump(
+            Spill spill, PumpStats stats, ConnectionFactory connectionFactory, TopologySettings settings, Clock clock) {
         this.spill = spill;
         this.stats = stats;
         this.connectionFactory = connectionFactory;
@@ -128,7 +130,10 @@ final class SpillPump {
 
     /** Returns the rate at which the packs grow while the receiver is stalled. */
     double bytesPerHour() {
-        return stats.receivedBytes() * stats.compressionRatio() * TimeUnit.HOURS.toNanos(1) / (System.nanoTime() - startNanos);
+        return stats.receivedBytes()
+                * stats.compressionRatio()
+                * TimeUnit.HOURS.toNanos(1)
+                / (System.nanoTime() - startNanos);
     }
 
     /** Returns whether there are no packs and the pump has recently forwarded everything. */
@@ -193,7 +198,8 @@ final class SpillPump {
                 }
                 addToStats(0, spillChannel.receive(madeProgress ? Duration.ZERO : pollInterval()));
                 Instructions current = instructions;
-                madeProgress = refill(spillChannel, current.target()) || storePack(spillChannel, current.surplusPolicy(), channel);
+                madeProgress = refill(spillChannel, current.target())
+                        || storePack(spillChannel, current.surplusPolicy(), channel);
                 if (!mayHavePacks && spillChannel.isEmpty()) {
                     lastEmptyNanos = System.nanoTime();
                     // Check the channel again, because a kanban may have been delivered while the intake queue was
@@ -220,7 +226,9 @@ final class SpillPump {
      * whether anything was forwarded.
      */
     private boolean refill(SpillChannel spillChannel, String target) throws IOException, InterruptedException {
-        if (target.isEmpty() || System.nanoTime() - nextDepthCheckNanos < 0 || (!mayHavePacks && spillChannel.isEmpty())) {
+        if (target.isEmpty()
+                || System.nanoTime() - nextDepthCheckNanos < 0
+                || (!mayHavePacks && spillChannel.isEmpty())) {
             return false;
         }
         if (!spillChannel.hasAtMost(target, refillThreshold)) {
@@ -244,7 +252,8 @@ final class SpillPump {
             spillChannel.acknowledge(kanban);
         }
         // Estimate how many kanban of this average size fill one pack. The + 1 avoids a division by zero.
-        refillThreshold = Math.min(SpillChannel.MAX_KANBAN_PER_PACK, packBytes * kanban.size() / (SpillChannel.totalBytes(kanban) + 1));
+        refillThreshold = Math.min(
+                SpillChannel.MAX_KANBAN_PER_PACK, packBytes * kanban.size() / (SpillChannel.totalBytes(kanban) + 1));
         lastRefillNanos = System.nanoTime();
         warnings.warn(List.of());
         return true;
@@ -266,13 +275,16 @@ final class SpillPump {
         spillChannel.acknowledge(kanban);
         packCredit = policy == SurplusPolicy.HOLD ? packCredit - kanban.size() : 0;
         double compressionRatio = pack.length / (SpillChannel.totalBytes(kanban) + 1.0);
-        stats = new PumpStats(stats.packedCount() + kanban.size(), stats.dropped(), stats.receivedBytes(), compressionRatio);
-        if (policy == SurplusPolicy.DROP_OLDEST && fetchOldestPack(spillChannel).orElse(null) instanceof GetResponse oldest) {
+        stats = new PumpStats(
+                stats.packedCount() + kanban.size(), stats.dropped(), stats.receivedBytes(), compressionRatio);
+        if (policy == SurplusPolicy.DROP_OLDEST
+                && fetchOldestPack(spillChannel).orElse(null) instanceof GetResponse oldest) {
             List<Delivery> discarded = KanbanPack.read(oldest.getBody());
             // Without this notice, the service status-kanban would report these kanban as lost.
             PurgeNotice.publish(channel, Names.instanceOf(instructions.target()).service(), clock);
             spillChannel.acknowledge(oldest);
-            DroppedKanban dropped = new DroppedKanban(discarded.size(), sentAt(discarded.getFirst()), sentAt(discarded.getLast()));
+            DroppedKanban dropped =
+                    new DroppedKanban(discarded.size(), sentAt(discarded.getFirst()), sentAt(discarded.getLast()));
             stats = new PumpStats(
                     Math.max(0, stats.packedCount() - discarded.size()),
                     stats.dropped() instanceof DroppedKanban earlier ? earlier.plus(dropped) : dropped,
@@ -300,7 +312,10 @@ final class SpillPump {
     private void addToStats(long packedDelta, long receivedBytes) {
         PumpStats old = stats;
         stats = new PumpStats(
-                Math.max(0, old.packedCount() + packedDelta), old.dropped(), old.receivedBytes() + receivedBytes, old.compressionRatio());
+                Math.max(0, old.packedCount() + packedDelta),
+                old.dropped(),
+                old.receivedBytes() + receivedBytes,
+                old.compressionRatio());
     }
 
     /** Returns when a kanban was sent, or the current time for a plain AMQP message without that header. */

@@ -85,7 +85,9 @@ public final class SpillReport {
                 spill.queue(),
                 spill.target(),
                 saved.map(Spill::since).orElseGet(clock::instant),
-                stats.map(PumpStats::packedCount).or(() -> saved.map(Spill::packed)).orElse(0L),
+                stats.map(PumpStats::packedCount)
+                        .or(() -> saved.map(Spill::packed))
+                        .orElse(0L),
                 intakeCount,
                 hoursLeft,
                 stats.map(PumpStats::dropped)
@@ -105,7 +107,8 @@ public final class SpillReport {
             } else if (previous.dropped() instanceof DroppedKanban dropped
                     && activeSpills.stream().noneMatch(entry -> entry.queue().equals(previous.queue()))) {
                 log.warn("for {}, {}", previous.target(), dropped.describe());
-                spills.add(new Spill(previous.queue(), previous.target(), previous.since(), 0, 0, null, dropped, clock.instant()));
+                spills.add(new Spill(
+                        previous.queue(), previous.target(), previous.since(), 0, 0, null, dropped, clock.instant()));
             }
         }
         state = new SpillFile.State(spills, areSendersBlocked);

@@ -77,7 +77,8 @@ final class TopologyExecutor {
      * @param mayAct checked before each action; the rest are skipped once it returns false
      * @throws IOException if RabbitMQ is unreachable; the next plan then includes the remaining actions
      */
-    TopologyResult execute(List<TopologyAction> actions, BooleanSupplier mayAct) throws IOException, InterruptedException {
+    TopologyResult execute(List<TopologyAction> actions, BooleanSupplier mayAct)
+            throws IOException, InterruptedException {
         int changeCount = 0;
         List<String> faults = new ArrayList<>();
         List<String> waitReasons = new ArrayList<>();
@@ -177,7 +178,8 @@ final class TopologyExecutor {
             }
             case TopologyAction.HandOver _ -> throw new IllegalStateException("a hand-over is not made of hand-overs");
             // RabbitMQ deletes the exchange only if it is unused.
-            case TopologyAction.DeleteExchange(String name) -> runOnChannel(channel -> channel.exchangeDelete(name, true));
+            case TopologyAction.DeleteExchange(String name) ->
+                runOnChannel(channel -> channel.exchangeDelete(name, true));
             case TopologyAction.DeletePolicy(String name) -> api.delete(policyPath(name));
         }
         return true;

@@ -35,6 +35,7 @@ final class TopologyObserver {
     private final Map<String, Instant> emptySince = new HashMap<>();
     /** Since when each queue has been both empty and without bindings. */
     private final Map<String, Instant> idleSince = new HashMap<>();
+
     private final Map<String, Instant> firstSeenAt = new HashMap<>();
 
     private final Set<String> exchangesWithArgumentBindings = new HashSet<>();
@@ -55,7 +56,11 @@ final class TopologyObserver {
 
     /** Reads only the queues, and takes the rest from the last {@link #observe}. */
     ObservedTopology observeQueues() throws IOException, InterruptedException {
-        return new ObservedTopology(lastObservation.exchanges(), readQueues(lastObservation.bindings()), lastObservation.bindings(), lastObservation.policies());
+        return new ObservedTopology(
+                lastObservation.exchanges(),
+                readQueues(lastObservation.bindings()),
+                lastObservation.bindings(),
+                lastObservation.policies());
     }
 
     /** Returns whether a receiver's queue is half full, and so may soon need a spill (a disk buffer). */
@@ -136,13 +141,15 @@ final class TopologyObserver {
                 .collect(Collectors.toSet());
         Instant now = clock.now();
         Map<String, QueueLoad> newLoads = new HashMap<>();
-        for (JsonNode node : api.get("/queues/" + encodedHost + "?columns=name,type,durable,auto_delete,exclusive,arguments,"
-                + "messages,consumers,message_bytes_ready,message_stats.ack")) {
+        for (JsonNode node :
+                api.get("/queues/" + encodedHost + "?columns=name,type,durable,auto_delete,exclusive,arguments,"
+                        + "messages,consumers,message_bytes_ready,message_stats.ack")) {
             String name = text(node, "name");
             // -1 means that RabbitMQ has not counted the queue yet.
             long messages = node.path("messages").asLong(-1);
             Optional<Instant> emptyStart = trackSince(emptySince, name, messages == 0, now);
-            Optional<Instant> idleStart = trackSince(idleSince, name, messages == 0 && !boundQueues.contains(name), now);
+            Optional<Instant> idleStart =
+                    trackSince(idleSince, name, messages == 0 && !boundQueues.contains(name), now);
             Instant firstSeen = trackSince(firstSeenAt, name, true, now).orElse(now);
             QueueLoad load = new QueueLoad(
                     Math.max(0, messages),

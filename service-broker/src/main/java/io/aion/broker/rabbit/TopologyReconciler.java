@@ -86,16 +86,21 @@ public final class TopologyReconciler implements AutoCloseable {
         this.steadyClock = new SteadyClock(clock);
         this.api = new ManagementApi(settings.managementUrl(), settings.requestTimeout());
         this.virtualHost = new VirtualHostSetup(
-                api, hostAddress, new MicroserviceUser(api, hostAddress, settings.passwordFile(), settings.amqpHostAndPort()));
+                api,
+                hostAddress,
+                new MicroserviceUser(api, hostAddress, settings.passwordFile(), settings.amqpHostAndPort()));
         this.reporter = new TopologyReporter(state, virtualHost, hostAddress.toString(), settings, clock);
         this.observer = new TopologyObserver(api, hostAddress.virtualHost(), steadyClock);
-        this.connectionFactory = RabbitConnections.createFactory(address.connections(), "topology", settings.requestTimeout());
+        this.connectionFactory =
+                RabbitConnections.createFactory(address.connections(), "topology", settings.requestTimeout());
         connectionFactory.addConnectionListener(connection ->
                 Objects.requireNonNull(connection).getDelegate().addBlockedListener(reporter::onBlocked, () -> {}));
         this.mover = new KanbanMover(connectionFactory, settings.requestTimeout(), settings.resyncInterval());
-        this.executor = new TopologyExecutor(new RabbitTemplate(connectionFactory), api, mover, hostAddress.virtualHost());
+        this.executor =
+                new TopologyExecutor(new RabbitTemplate(connectionFactory), api, mover, hostAddress.virtualHost());
         this.bypassedBacklogs = new BypassedBacklogs(new Notices(settings.home()));
-        this.sourceHold = new SourceHold(executor, mover, bypassedBacklogs, steadyClock, settings.newQueuePause(), this::mayAct);
+        this.sourceHold =
+                new SourceHold(executor, mover, bypassedBacklogs, steadyClock, settings.newQueuePause(), this::mayAct);
         this.spills = new SpillManager(executor, mover, address, settings, steadyClock, clock, this::mayAct);
         this.batchGates = new BatchGates(state, observer, executor, settings);
         this.thread = new ReconcilerThread("topology", this::runTimedPass, this::nextDelay);
@@ -342,7 +347,8 @@ public final class TopologyReconciler implements AutoCloseable {
             // Holds and spills reroute kanban temporarily. Adjust the inputs of the plan, so that the plan does not
             // undo those routes.
             HoldPlan holdPlan = new HoldPlan(observed);
-            SpillPlan spillPlan = new SpillPlan(desired, observed, steadyClock.now().minus(settings.newQueuePause()));
+            SpillPlan spillPlan =
+                    new SpillPlan(desired, observed, steadyClock.now().minus(settings.newQueuePause()));
             Plan fullPlan = TopologyPlan.plan(
                     spillPlan.adjustedTopology(),
                     holdPlan.observedWithoutHold(desired),
@@ -410,13 +416,16 @@ public final class TopologyReconciler implements AutoCloseable {
     }
 
     /** Advances a pending edge move and returns whether to run again immediately. */
-    private boolean moveEdges(HoldPlan holdPlan, Plan topologyPlan, Topology desired) throws IOException, InterruptedException {
+    private boolean moveEdges(HoldPlan holdPlan, Plan topologyPlan, Topology desired)
+            throws IOException, InterruptedException {
         // Find the senders that a full queue may be rejecting. The counts are seconds old, so a half-full queue may be
         // full by now.
-        Set<String> rejectedSenders = sourceHold.trackRejectedSenders(holdPlan.sendersThatMayResend(queue -> observer.loads()
-                .getOrDefault(queue, QueueLoad.NONE)
-                .isHalfFull(settings.limits().queueBytes())));
-        pendingFile.ifPresent(pending -> pending.updateQueueState(rejectedSenders, bypassedBacklogs.blockingBacklogs(holdPlan)));
+        Set<String> rejectedSenders =
+                sourceHold.trackRejectedSenders(holdPlan.sendersThatMayResend(queue -> observer.loads()
+                        .getOrDefault(queue, QueueLoad.NONE)
+                        .isHalfFull(settings.limits().queueBytes())));
+        pendingFile.ifPresent(
+                pending -> pending.updateQueueState(rejectedSenders, bypassedBacklogs.blockingBacklogs(holdPlan)));
         Optional<MovedEdges> movedEdges = pendingFile.flatMap(PendingFile::pendingEdges);
         Optional<ServicesFile> file = state.fileOf(desired);
         if (file.isEmpty()) {
@@ -428,7 +437,11 @@ public final class TopologyReconciler implements AutoCloseable {
         }
         if (movedEdges.isEmpty() || sourceHold.mustRelease(holdPlan, movedEdges.get())) {
             return sourceHold.release(
-                    holdPlan, topologyPlan.changesRoutes(), rulesUpdated, () -> mayAct() && reporter.refreshAlarm(), file.get());
+                    holdPlan,
+                    topologyPlan.changesRoutes(),
+                    rulesUpdated,
+                    () -> mayAct() && reporter.refreshAlarm(),
+                    file.get());
         }
         if (sourceHold.drain(holdPlan, movedEdges.get(), file.get())) {
             bypassedBacklogs.deadLetterBacklogs(movedEdges.get().bypassed().keySet());

@@ -48,7 +48,9 @@ final class TopologyReporter {
         if (newAlarm.isEmpty() != alarm.isEmpty()) {
             log.warn(
                     "{}",
-                    newAlarm.isEmpty() ? "RabbitMQ takes kanban again" : newAlarm + "; senders wait until there is room");
+                    newAlarm.isEmpty()
+                            ? "RabbitMQ takes kanban again"
+                            : newAlarm + "; senders wait until there is room");
         }
         alarm = newAlarm;
     }
@@ -127,6 +129,7 @@ final class TopologyReporter {
                     reason,
                     settings.resyncInterval().toSeconds());
         }
-        state.updateStatus(last -> last.asUnreachable(clock.instant(), reason, isAmqpReachable ? "" : ServerAlarm.UNREACHABLE_MESSAGE));
+        state.updateStatus(last ->
+                last.asUnreachable(clock.instant(), reason, isAmqpReachable ? "" : ServerAlarm.UNREACHABLE_MESSAGE));
     }
 }

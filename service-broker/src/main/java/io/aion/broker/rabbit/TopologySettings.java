@@ -41,6 +41,7 @@ public record TopologySettings(
     /** Omits the URL, which contains a password. */
     @Override
     public String toString() {
-        return "TopologySettings[limits=" + limits + ", resync=" + resyncInterval + ", drainQuiet=" + drainQuietPeriod + "]";
+        return "TopologySettings[limits=" + limits + ", resync=" + resyncInterval + ", drainQuiet=" + drainQuietPeriod
+                + "]";
     }
 }

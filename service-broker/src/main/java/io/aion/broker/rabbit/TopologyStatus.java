@@ -58,7 +58,16 @@ public record TopologyStatus(
             List<String> settingDifferences,
             String alarm) {
         return new TopologyStatus(
-                now, true, inPlace, draining, refused, pending, settingDifferences, ServerSettings.UNCHECKABLE_SETTINGS, "", alarm);
+                now,
+                true,
+                inPlace,
+                draining,
+                refused,
+                pending,
+                settingDifferences,
+                ServerSettings.UNCHECKABLE_SETTINGS,
+                "",
+                alarm);
     }
 
     /** Returns whether {@code reachable} and {@code inPlace}, the fields that listeners react to, are unchanged. */

@@ -116,7 +116,8 @@ final class TracedCopyConverter implements QueueRelay.RelayRoute {
 
     /** Derives an ID that stays the same on redelivery, but differs between identical messages of the same second. */
     private String deriveId(String bridgeName, Instant forwardedAt, byte[] body) {
-        String fingerprint = sourceHost + "/" + bridgeName + "@" + forwardedAt.getEpochSecond() + "#" + Arrays.hashCode(body);
+        String fingerprint =
+                sourceHost + "/" + bridgeName + "@" + forwardedAt.getEpochSecond() + "#" + Arrays.hashCode(body);
         return KanbanId.derive(fingerprint, TracedRoute.EXCHANGE, body.length, duplicates.nextOrdinal(fingerprint));
     }
 

@@ -1,7 +1,7 @@
 package io.aion.broker.rabbit;
 
-import io.aion.broker.named.UserPermissions;
 import io.aion.broker.named.UserAccess;
+import io.aion.broker.named.UserPermissions;
 import io.aion.broker.topology.ObservedTopology;
 import io.aion.topology.Names;
 import java.io.IOException;
@@ -113,6 +113,7 @@ final class VirtualHostSetup {
             memoryLimit = node.path("mem_limit").asLong(0);
             diskFreeLimit = node.path("disk_free_limit").asLong(0);
         }
-        return ServerSettings.differences(new ServerSettings.ActualSettings(version, plugins, diskFreeLimit, memoryLimit));
+        return ServerSettings.differences(
+                new ServerSettings.ActualSettings(version, plugins, diskFreeLimit, memoryLimit));
     }
 }

@@ -30,7 +30,8 @@ final class ActionExecutor {
      *
      * @param mayAct checked before each action; the remaining actions are skipped once it returns false
      */
-    Map<InstanceNumber, HeadInspection> execute(ResolvedServicesFile file, List<Action> actions, BooleanSupplier mayAct) {
+    Map<InstanceNumber, HeadInspection> execute(
+            ResolvedServicesFile file, List<Action> actions, BooleanSupplier mayAct) {
         Map<InstanceNumber, HeadInspection> inspections = new HashMap<>();
         for (Action action : actions) {
             if (!mayAct.getAsBoolean()) {
@@ -40,7 +41,8 @@ final class ActionExecutor {
                 case Action.Start start -> {
                     ResolvedLaunch launch = file.launches().get(start.id().withoutCopy());
                     if (launch != null) {
-                        launch.launch().ifPresent(resolved -> runtime.start(start.id(), resolved, start.waitingCount()));
+                        launch.launch()
+                                .ifPresent(resolved -> runtime.start(start.id(), resolved, start.waitingCount()));
                     }
                 }
                 case Action.Update update -> {
@@ -55,7 +57,8 @@ final class ActionExecutor {
                     runtime.stop(stop.id(), stop.runId());
                 }
                 case Action.Forget forget -> runtime.forget(forget.id());
-                case Action.InspectHead inspection -> inspections.put(inspection.instance(), queues.inspectHead(inspection));
+                case Action.InspectHead inspection ->
+                    inspections.put(inspection.instance(), queues.inspectHead(inspection));
             }
         }
         return inspections;

@@ -42,7 +42,12 @@ final class BacklogCache {
      * @param awaitingVerdict the instances whose last run has not been judged a success or a failure yet; their queues are
      *     read too
      */
-    void refresh(ResolvedServicesFile file, List<Run> runs, boolean readAll, Set<String> hintedServices, Set<InstanceNumber> awaitingVerdict) {
+    void refresh(
+            ResolvedServicesFile file,
+            List<Run> runs,
+            boolean readAll,
+            Set<String> hintedServices,
+            Set<InstanceNumber> awaitingVerdict) {
         Map<InstanceNumber, String> queueNames = new HashMap<>();
         runs.stream()
                 .filter(run -> !run.queue().isEmpty())
@@ -54,7 +59,8 @@ final class BacklogCache {
         });
         Set<InstanceNumber> endedInstances = collectNewlyEnded(runs);
         backlogs.keySet().retainAll(queueNames.keySet());
-        queueNames.keySet()
+        queueNames
+                .keySet()
                 .removeIf(instance -> !readAll
                         && !hintedServices.contains(instance.service())
                         && !endedInstances.contains(instance)
@@ -62,7 +68,8 @@ final class BacklogCache {
                         && isKnown(instance));
         if (!queueNames.isEmpty()) {
             Map<String, Backlog> freshBacklogs = queues.backlogs(queueNames.values());
-            queueNames.forEach((instance, queue) -> backlogs.put(instance, freshBacklogs.getOrDefault(queue, new Backlog.Unknown())));
+            queueNames.forEach((instance, queue) ->
+                    backlogs.put(instance, freshBacklogs.getOrDefault(queue, new Backlog.Unknown())));
         }
     }
 

@@ -75,7 +75,8 @@ final class HeldHints {
      * @param startedServices the services of which an instance was started
      * @param canStart tests whether a kanban could start an instance of the service
      */
-    Optional<Instant> releaseFinished(Set<String> checkedServices, Set<String> startedServices, Predicate<String> canStart, Instant now) {
+    Optional<Instant> releaseFinished(
+            Set<String> checkedServices, Set<String> startedServices, Predicate<String> canStart, Instant now) {
         Optional<Instant> earliestCheck = Optional.empty();
         for (String service : Set.copyOf(heldHints.keySet())) {
             HeldHint hint = heldHints.getOrDefault(service, new HeldHint(now, now));
@@ -91,7 +92,9 @@ final class HeldHints {
             if (checkedServices.contains(service)) {
                 // Check at 10%, 40% and 100% of the hold time.
                 Duration nextCheckAge = age.multipliedBy(3).plus(holdTime.dividedBy(10));
-                hint = new HeldHint(hint.arrivedAt(), hint.arrivedAt().plus(nextCheckAge.compareTo(holdTime) < 0 ? nextCheckAge : holdTime));
+                hint = new HeldHint(
+                        hint.arrivedAt(),
+                        hint.arrivedAt().plus(nextCheckAge.compareTo(holdTime) < 0 ? nextCheckAge : holdTime));
                 heldHints.put(service, hint);
             }
             Instant checkAt = hint.nextCheckAt();

@@ -189,7 +189,9 @@ public final class InstanceReconciler implements AutoCloseable {
     /** Returns the same instances as {@link #instances}, with the facts that explain their state. */
     public List<InstanceFacts> facts() {
         UnaryOperator<Instant> toWallClock = clock.wallTimeConverter();
-        return facts.stream().map(instanceFacts -> instanceFacts.toWallClock(toWallClock)).toList();
+        return facts.stream()
+                .map(instanceFacts -> instanceFacts.toWallClock(toWallClock))
+                .toList();
     }
 
     /** Returns the output of an instance, or empty if it has never run here. */
@@ -219,8 +221,8 @@ public final class InstanceReconciler implements AutoCloseable {
                 nextPassAt = clock.now().plus(settings.resyncInterval());
             }
             try {
-                boolean _ =
-                        wakeSignal.tryAcquire(Duration.between(clock.now(), nextPassAt).toMillis(), TimeUnit.MILLISECONDS);
+                boolean _ = wakeSignal.tryAcquire(
+                        Duration.between(clock.now(), nextPassAt).toMillis(), TimeUnit.MILLISECONDS);
                 wakeSignal.drainPermits();
             } catch (InterruptedException e) {
                 return;
@@ -295,7 +297,13 @@ public final class InstanceReconciler implements AutoCloseable {
         }
         // Wake up for the next check of a held hint too. A microservice gets no further hint until its last one is
         // released.
-        return earliest(nextPassAt, hints.releaseFinished(hintedServices, startedServices, file.startableServices(outcome.statuses())::contains, clock.now()));
+        return earliest(
+                nextPassAt,
+                hints.releaseFinished(
+                        hintedServices,
+                        startedServices,
+                        file.startableServices(outcome.statuses())::contains,
+                        clock.now()));
     }
 
     private boolean mayAct() {

@@ -62,7 +62,9 @@ public record InstanceView(
     public record LastExit(@Nullable Integer code, Instant at, String how, boolean failed) {
         static @Nullable LastExit of(Optional<Exit> exit) {
             return exit.map(lastExit -> new LastExit(
-                            lastExit.code().isPresent() ? (Integer) lastExit.code().getAsInt() : null,
+                            lastExit.code().isPresent()
+                                    ? (Integer) lastExit.code().getAsInt()
+                                    : null,
                             lastExit.endedAt(),
                             lastExit.describe(),
                             !lastExit.stopRequested() && lastExit.code().orElse(0) != 0))
@@ -107,6 +109,8 @@ public record InstanceView(
                 status.skippedStarts(),
                 LastExit.of(status.lastExit()),
                 status.state().nextStart().orElse(null),
-                status.waitingCount().isPresent() ? (Integer) status.waitingCount().getAsInt() : null);
+                status.waitingCount().isPresent()
+                        ? (Integer) status.waitingCount().getAsInt()
+                        : null);
     }
 }

@@ -21,7 +21,8 @@ import java.util.function.BinaryOperator;
  */
 final class Interventions {
 
-    private record InterventionRequest(Collection<InstanceNumber> instances, Intervention intervention, CompletableFuture<Void> completion) {}
+    private record InterventionRequest(
+            Collection<InstanceNumber> instances, Intervention intervention, CompletableFuture<Void> completion) {}
 
     private final Queue<InterventionRequest> pendingRequests = new ConcurrentLinkedQueue<>();
     private final List<InterventionRequest> takenRequests = new ArrayList<>();
@@ -32,7 +33,8 @@ final class Interventions {
      * the request.
      */
     CompletableFuture<Void> submit(Collection<InstanceNumber> instances, Intervention intervention) {
-        InterventionRequest request = new InterventionRequest(List.copyOf(instances), intervention, new CompletableFuture<>());
+        InterventionRequest request =
+                new InterventionRequest(List.copyOf(instances), intervention, new CompletableFuture<>());
         pendingRequests.add(request);
         return request.completion();
     }
@@ -65,7 +67,8 @@ final class Interventions {
                 takenRequests.add(request);
                 for (InstanceNumber instance : request.instances()) {
                     // The enum constants are declared in ascending order of precedence.
-                    interventions.merge(instance, request.intervention(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+                    interventions.merge(
+                            instance, request.intervention(), BinaryOperator.maxBy(Comparator.naturalOrder()));
                 }
             }
         }

@@ -137,7 +137,8 @@ public final class RabbitInstanceQueues implements InstanceQueues {
             boolean hasFetchedKanban = false;
             try (Channel channel = openConnection.get().createChannel()) {
                 HeadInspection inspection = new QueueHeadInspector(channel, request, clock).inspect();
-                hasFetchedKanban = inspection instanceof HeadInspection.Found || inspection instanceof HeadInspection.DeadLettered;
+                hasFetchedKanban =
+                        inspection instanceof HeadInspection.Found || inspection instanceof HeadInspection.DeadLettered;
                 return inspection;
             } finally {
                 awaitRequeue(request.queue(), hasFetchedKanban ? REQUEUE_TIMEOUT : SHORT_REQUEUE_TIMEOUT);

@@ -12,7 +12,8 @@ import java.time.Duration;
  * @param hintsOffAfter how long an instance must run before its hints are switched off; a running instance does not need them
  * @param limits the limits that apply when planning starts and stops
  */
-public record ReconcilerSettings(Duration resyncInterval, Duration hintHoldTime, Duration hintsOffAfter, InstanceLimits limits) {
+public record ReconcilerSettings(
+        Duration resyncInterval, Duration hintHoldTime, Duration hintsOffAfter, InstanceLimits limits) {
 
     /**
      * The default settings. Holding a hint for 100 ms limits the load from a busy service that has an idle instance.

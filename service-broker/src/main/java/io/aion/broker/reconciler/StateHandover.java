@@ -29,10 +29,10 @@ public record StateHandover(Path dataFolder) {
     List<DesiredInstance> handOver(ResolvedServicesFile file, List<Run> runs) {
         List<DesiredInstance> desired = new ArrayList<>(file.desiredInstances());
         file.newNamesByOldName()
-                .forEach((oldName, newName) ->
-                        desired.removeIf(instance -> instance.key().service().equals(newName)
-                                && !moveState(
-                                        new InstanceNumber(oldName, instance.key().number()), instance.key(), runs)));
+                .forEach((oldName, newName) -> desired.removeIf(instance -> instance.key()
+                                .service()
+                                .equals(newName)
+                        && !moveState(new InstanceNumber(oldName, instance.key().number()), instance.key(), runs)));
         return desired;
     }
 
@@ -61,7 +61,8 @@ public record StateHandover(Path dataFolder) {
     }
 
     private static boolean isAlive(InstanceNumber instance, List<Run> runs) {
-        return runs.stream().anyMatch(run -> run.isAlive() && run.id().withoutCopy().equals(instance));
+        return runs.stream()
+                .anyMatch(run -> run.isAlive() && run.id().withoutCopy().equals(instance));
     }
 
     private Path statePath(InstanceNumber instance) {

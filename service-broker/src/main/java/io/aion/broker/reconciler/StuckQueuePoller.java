@@ -1,7 +1,7 @@
 package io.aion.broker.reconciler;
 
-import io.aion.spring.ServiceResponse;
 import io.aion.spring.ServiceRequest;
+import io.aion.spring.ServiceResponse;
 import io.aion.topology.StuckQueue;
 import java.io.IOException;
 import java.time.Duration;
@@ -51,8 +51,9 @@ public final class StuckQueuePoller implements AutoCloseable {
     }
 
     private List<StuckQueue> fetch() {
-        try (ServiceResponse response =
-                new ServiceRequest("GET", baseUrl + "/api/board/stuck", Duration.ofMillis(POLL_INTERVAL_MILLIS)).send()) {
+        try (ServiceResponse response = new ServiceRequest(
+                        "GET", baseUrl + "/api/board/stuck", Duration.ofMillis(POLL_INTERVAL_MILLIS))
+                .send()) {
             List<StuckQueue> reports = List.of(response.orThrow().readJson(StuckQueue[].class));
             consecutiveFailures = 0;
             return reports;

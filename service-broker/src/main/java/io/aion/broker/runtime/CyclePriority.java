@@ -54,7 +54,10 @@ public final class CyclePriority {
         if (requested.isPresent()) {
             return isPermitted.test(priority)
                     ? Optional.empty()
-                    : warningFor(service, "can't start, because AION may not run chrt with priority " + priority, howToAllow);
+                    : warningFor(
+                            service,
+                            "can't start, because AION may not run chrt with priority " + priority,
+                            howToAllow);
         }
         return !isNeeded(service)
                 ? Optional.empty()

@@ -107,7 +107,8 @@ final class FileOutputReader implements OutputReader {
 
     /** Returns the files to read with their offsets in the whole output, oldest first. */
     private List<OutputSegment> listSegments(FileOrigin origin, long size) throws IOException {
-        List<OutputSegment> segments = new ArrayList<>(List.of(new OutputSegment(currentFile, origin.startOffset(), size)));
+        List<OutputSegment> segments =
+                new ArrayList<>(List.of(new OutputSegment(currentFile, origin.startOffset(), size)));
         if (position < origin.startOffset() && origin.outputId().equals(outputId)) {
             for (Path file : rotatedFiles.get()) {
                 long length = size(file);
@@ -119,14 +120,17 @@ final class FileOutputReader implements OutputReader {
 
     private byte[] read(List<OutputSegment> segments) throws IOException {
         OutputSegment lastSegment = segments.getLast();
-        ByteBuffer buffer = ByteBuffer.allocate(Math.clamp(lastSegment.startOffset() + lastSegment.size() - position, 0, BUFFER_BYTES));
+        ByteBuffer buffer = ByteBuffer.allocate(
+                Math.clamp(lastSegment.startOffset() + lastSegment.size() - position, 0, BUFFER_BYTES));
         for (OutputSegment segment : segments) {
             long offset = position + buffer.position() - segment.startOffset();
             if (offset < 0 || offset >= segment.size() || !buffer.hasRemaining()) {
                 continue;
             }
             try (FileChannel in = FileChannel.open(segment.file(), StandardOpenOption.READ)) {
-                for (int bytesRead = 0; bytesRead >= 0 && buffer.hasRemaining() && offset < segment.size(); offset += bytesRead) {
+                for (int bytesRead = 0;
+                        bytesRead >= 0 && buffer.hasRemaining() && offset < segment.size();
+                        offset += bytesRead) {
                     bytesRead = in.read(buffer, offset);
                 }
             }

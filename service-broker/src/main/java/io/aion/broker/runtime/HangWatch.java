@@ -52,7 +52,11 @@ final class HangWatch {
                 // Time counts more slowly for a busy process. A new counter value resets it.
                 Duration unchangedFor = heartbeatsByRunId.get(run.runId()) instanceof Heartbeat last
                                 && last.counter().equals(counter)
-                        ? last.unchangedFor().plus(ProcessTable.isBusy(pid) ? CHECK_INTERVAL.dividedBy(BUSY_TIMEOUT_FACTOR) : CHECK_INTERVAL)
+                        ? last.unchangedFor()
+                                .plus(
+                                        ProcessTable.isBusy(pid)
+                                                ? CHECK_INTERVAL.dividedBy(BUSY_TIMEOUT_FACTOR)
+                                                : CHECK_INTERVAL)
                         : Duration.ZERO;
                 if (unchangedFor.compareTo(HANG_TIMEOUT) < 0) {
                     newHeartbeats.put(run.runId(), new Heartbeat(counter, unchangedFor));

@@ -54,6 +54,7 @@ public record LaunchSettings(
     /** Omits the values of variables. */
     @Override
     public String toString() {
-        return "LaunchSettings[home=" + home + ", servicesDir=" + servicesDir + ", given=" + baseVariables.keySet() + "]";
+        return "LaunchSettings[home=" + home + ", servicesDir=" + servicesDir + ", given=" + baseVariables.keySet()
+                + "]";
     }
 }

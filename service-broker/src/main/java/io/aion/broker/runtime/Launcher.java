@@ -108,7 +108,8 @@ final class Launcher {
             Path tempFile = runsFolder.resolve("launch.sh.new");
             Files.copy(in, tempFile, StandardCopyOption.REPLACE_EXISTING);
             Files.setPosixFilePermissions(tempFile, PosixFilePermissions.fromString("rw-r--r--"));
-            return Files.move(tempFile, scriptFile, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            return Files.move(
+                    tempFile, scriptFile, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         }
     }
 }

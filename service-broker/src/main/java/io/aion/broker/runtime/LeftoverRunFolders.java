@@ -44,7 +44,8 @@ final class LeftoverRunFolders {
      */
     void deleteRemoved(Collection<InstanceId> supervised, Collection<InstanceNumber> desired) {
         supervised.forEach(id -> folders.remove(RunFolder.of(runsFolder, id).path()));
-        folders.removeIf(folder -> desired.stream().noneMatch(instance -> belongsTo(folder, instance)) && delete(folder));
+        folders.removeIf(
+                folder -> desired.stream().noneMatch(instance -> belongsTo(folder, instance)) && delete(folder));
     }
 
     /**

@@ -37,6 +37,7 @@ final class LocalRun {
 
     /** How much of the last output is kept with the exit. */
     private static final int EXIT_OUTPUT_LINES = 3;
+
     private static final int EXIT_OUTPUT_MAX_CHARS = 500;
 
     private final RunFolder folder;
@@ -75,7 +76,8 @@ final class LocalRun {
 
     /** Starts watching a newly created child process. */
     void watchChild(Process process) {
-        wrapperProcess = ProcessTable.find(process.pid()).map(info -> new ProcessIdentity(info.pid(), info.startTicks()));
+        wrapperProcess =
+                ProcessTable.find(process.pid()).map(info -> new ProcessIdentity(info.pid(), info.startTicks()));
         Thread.ofVirtual().name("run " + record.id()).start(() -> {
             process.onExit().join();
             watch();
@@ -89,7 +91,8 @@ final class LocalRun {
     boolean adopt() {
         Optional<ProcessIdentity> recordedProcess = folder.readProcessIdentity();
         // Some programs overwrite their environment to set a process title, so accept the parent's marker too.
-        Optional<ProcessInfo> program = recordedProcess.flatMap(LocalRun::findAlive)
+        Optional<ProcessInfo> program = recordedProcess
+                .flatMap(LocalRun::findAlive)
                 .filter(info -> ProcessTable.hasMarker(info.pid(), record.runId())
                         || ProcessTable.hasMarker(info.parentPid(), record.runId()));
         List<ProcessInfo> members = program.isPresent() ? List.of() : ProcessTable.processesOfRun(record.runId());
@@ -209,7 +212,8 @@ final class LocalRun {
             LOG.debug("the last line of {} could not be ended; its next start tries again", record.id(), e);
         }
         try {
-            lastOutput = output().lastSince(record.outputOffset(), EXIT_OUTPUT_LINES).strip();
+            lastOutput =
+                    output().lastSince(record.outputOffset(), EXIT_OUTPUT_LINES).strip();
         } catch (RuntimeException e) {
             lastOutput = "(its output can't be read)";
         }
@@ -235,7 +239,10 @@ final class LocalRun {
         if (terminateAll()) {
             LOG.info("{} ended when asked to", record.id());
         } else {
-            LOG.warn("{} did not end within {} ms of being asked to and was killed", record.id(), stopTimeout.toMillis());
+            LOG.warn(
+                    "{} did not end within {} ms of being asked to and was killed",
+                    record.id(),
+                    stopTimeout.toMillis());
         }
         pollUntil(() -> !isAlive(), stopTimeout);
     }
@@ -271,7 +278,9 @@ final class LocalRun {
                     stopTimeout);
         }
         if (!pollUntil(() -> !isWrapperAlive(), EXIT_CODE_TIMEOUT)) {
-            wrapperProcess.flatMap(process -> ProcessHandle.of(process.pid())).ifPresent(ProcessHandle::destroyForcibly);
+            wrapperProcess
+                    .flatMap(process -> ProcessHandle.of(process.pid()))
+                    .ifPresent(ProcessHandle::destroyForcibly);
         }
         return allExited;
     }

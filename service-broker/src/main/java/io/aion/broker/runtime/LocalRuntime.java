@@ -82,7 +82,8 @@ public final class LocalRuntime implements InstanceRuntime {
         return open(settings, clock, Launcher.findOnPath("setsid"));
     }
 
-    static LocalRuntime open(LocalRuntimeSettings settings, Clock clock, Optional<String> setsidPath) throws IOException {
+    static LocalRuntime open(LocalRuntimeSettings settings, Clock clock, Optional<String> setsidPath)
+            throws IOException {
         if (!Files.isReadable(Path.of("/proc/self/stat"))) {
             throw new IllegalStateException("microservices as local processes need Linux with /proc mounted");
         }
@@ -129,7 +130,12 @@ public final class LocalRuntime implements InstanceRuntime {
                 folder.output(List.of()).size());
         List<String> secrets = folder.withEarlierSecrets(launch.secrets());
         LocalRun run = new LocalRun(
-                folder, record, InstanceSecrets.stringsToMask(secrets), settings.stopTimeout(), clock, this::notifyListener);
+                folder,
+                record,
+                InstanceSecrets.stringsToMask(secrets),
+                settings.stopTimeout(),
+                clock,
+                this::notifyListener);
         runsByInstance.put(id, run);
         try {
             Files.createDirectories(launch.directory());
@@ -183,7 +189,9 @@ public final class LocalRuntime implements InstanceRuntime {
             LocalRun run = runsByInstance.get(id);
             return run != null ? run.secrets() : folder.secrets();
         });
-        return runsByInstance.containsKey(id) || Files.exists(output.currentFile()) ? Optional.of(output) : Optional.empty();
+        return runsByInstance.containsKey(id) || Files.exists(output.currentFile())
+                ? Optional.of(output)
+                : Optional.empty();
     }
 
     @Override
@@ -265,7 +273,8 @@ public final class LocalRuntime implements InstanceRuntime {
     private void adoptRuns() throws IOException {
         Path bootFile = runsFolder.resolve("boot");
         String bootId = ProcessTable.bootId();
-        boolean isSameBoot = Files.exists(bootFile) && Files.readString(bootFile).equals(bootId);
+        boolean isSameBoot =
+                Files.exists(bootFile) && Files.readString(bootFile).equals(bootId);
         int aliveCount = 0;
         try (Stream<Path> folders = Files.list(runsFolder)) {
             for (Path path : folders.filter(Files::isDirectory).toList()) {
@@ -278,8 +287,8 @@ public final class LocalRuntime implements InstanceRuntime {
                     continue;
                 }
                 RunRecord record = correctStartTime(folder, savedRecord.get());
-                LocalRun run =
-                        new LocalRun(folder, record, folder.secrets(), settings.stopTimeout(), clock, this::notifyListener);
+                LocalRun run = new LocalRun(
+                        folder, record, folder.secrets(), settings.stopTimeout(), clock, this::notifyListener);
                 runsByInstance.put(record.id(), run);
                 aliveCount += run.adopt() ? 1 : 0;
             }
@@ -295,7 +304,8 @@ public final class LocalRuntime implements InstanceRuntime {
         return folder.readProcessIdentity()
                 .flatMap(process -> ProcessTable.age(process.startTicks()))
                 .map(clock.instant()::minus)
-                .filter(actualStart -> Duration.between(record.startedAt(), actualStart).abs().compareTo(START_TOLERANCE) > 0)
+                .filter(actualStart ->
+                        Duration.between(record.startedAt(), actualStart).abs().compareTo(START_TOLERANCE) > 0)
                 .map(record::withStartTime)
                 .orElse(record);
     }

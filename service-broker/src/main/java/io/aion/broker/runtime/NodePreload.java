@@ -44,7 +44,9 @@ public final class NodePreload {
         // Quote the path only if necessary, because Node.js understands quotes in this variable only since version 12.
         String option = "--require "
                 + (script.matches("[\\w./-]+") ? script : '"' + script.replaceAll("[\"\\\\]", "\\\\$0") + '"');
-        return variables.with(Map.of(NODE_OPTIONS_VARIABLE, (variables.values().getOrDefault(NODE_OPTIONS_VARIABLE, "") + " " + option).strip()));
+        return variables.with(Map.of(
+                NODE_OPTIONS_VARIABLE,
+                (variables.values().getOrDefault(NODE_OPTIONS_VARIABLE, "") + " " + option).strip()));
     }
 
     /** Writes the script into this folder if necessary, and returns the variables that load it. */

@@ -255,7 +255,8 @@ public final class OutputLog implements InstanceLog {
                 return new FileFollower(joinAndMask(lines), size);
             }
             // The follower reads the unterminated line again, together with its continuation.
-            return new FileFollower(joinAndMask(lines.subList(0, Math.max(0, lines.size() - 1))), Math.max(0, size - partialLength));
+            return new FileFollower(
+                    joinAndMask(lines.subList(0, Math.max(0, lines.size() - 1))), Math.max(0, size - partialLength));
         } catch (IOException e) {
             throw readFailure(e);
         }

@@ -50,7 +50,8 @@ final class OutputOffsets {
          * rename.
          */
         private Path writeTemp(Path file) throws IOException {
-            return Files.writeString(file.resolveSibling(file.getFileName() + ".new"), outputId + " " + startOffset + "\n");
+            return Files.writeString(
+                    file.resolveSibling(file.getFileName() + ".new"), outputId + " " + startOffset + "\n");
         }
     }
 

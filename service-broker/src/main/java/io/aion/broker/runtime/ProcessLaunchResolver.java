@@ -1,11 +1,11 @@
 package io.aion.broker.runtime;
 
 import io.aion.broker.instances.Launchable;
-import io.aion.services.VariableExpansion;
 import io.aion.services.Fault;
-import io.aion.services.Microservice;
 import io.aion.services.HostVariables;
+import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
+import io.aion.services.VariableExpansion;
 import io.aion.services.split.SplitFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,6 +40,7 @@ public final class ProcessLaunchResolver implements LaunchResolver {
     private final LaunchSettings settings;
     /** The script {@code run}, which starts any built-in connector (a "ready-made"). */
     private final Path connectorScript;
+
     private final Map<String, String> baseVariables;
 
     /**
@@ -63,7 +64,8 @@ public final class ProcessLaunchResolver implements LaunchResolver {
         String targetNode = service.targetNode();
         if (!targetNode.isEmpty() && !targetNode.equals(device)) {
             return ResolvedLaunch.notReady(
-                    new Launchable.Elsewhere("its targetNode is " + targetNode + ", but this node is " + device), queue);
+                    new Launchable.Elsewhere("its targetNode is " + targetNode + ", but this node is " + device),
+                    queue);
         }
         Optional<String> url = settings.rabbitmqUrl().get();
         if (url.isEmpty()) {
@@ -87,7 +89,8 @@ public final class ProcessLaunchResolver implements LaunchResolver {
             Variables variables =
                     NodePreload.isNeeded(service) ? NodePreload.install(resolved, settings.home()) : resolved;
             return resolveCommand(service, directory, variables.values())
-                    .map(command -> ResolvedLaunch.ready(buildLaunch(command, localDirectory, fetchedFolders, variables, queue)))
+                    .map(command -> ResolvedLaunch.ready(
+                            buildLaunch(command, localDirectory, fetchedFolders, variables, queue)))
                     .orElseGet(() -> ResolvedLaunch.notReady(
                             new Launchable.NoCommand(
                                     "it has no command, and " + directory.resolve("run") + " does not exist"),
@@ -125,10 +128,11 @@ public final class ProcessLaunchResolver implements LaunchResolver {
                         settings.home().resolve("secrets")));
     }
 
-    private Optional<List<String>> resolveCommand(Microservice service, Path directory, Map<String, String> environment) {
+    private Optional<List<String>> resolveCommand(
+            Microservice service, Path directory, Map<String, String> environment) {
         if (service.builtInConnector().isPresent()) {
-            return Optional.of(
-                    List.of(connectorScript.toString(), service.builtInConnector().get()));
+            return Optional.of(List.of(
+                    connectorScript.toString(), service.builtInConnector().get()));
         }
         if (service.command().isEmpty()) {
             Path runScript = directory.resolve("run");
@@ -144,15 +148,27 @@ public final class ProcessLaunchResolver implements LaunchResolver {
      * uses the first candidate, and lists all candidates for the error message.
      */
     private ProcessLaunch buildLaunch(
-            List<String> configuredCommand, Path localDirectory, FetchedFolders fetchedFolders, Variables variables, String queue) {
+            List<String> configuredCommand,
+            Path localDirectory,
+            FetchedFolders fetchedFolders,
+            Variables variables,
+            String queue) {
         Path directory = fetchedFolders.redirect(localDirectory);
         List<Path> candidates = programCandidates(configuredCommand.getFirst(), localDirectory, fetchedFolders);
-        Optional<Path> existingProgram = candidates.stream().filter(Files::exists).findFirst();
-        List<String> command =
-                new ArrayList<>(configuredCommand.stream().map(fetchedFolders::redirect).toList());
-        existingProgram.or(() -> candidates.stream().findFirst()).ifPresent(program -> command.set(0, program.toString()));
+        Optional<Path> existingProgram =
+                candidates.stream().filter(Files::exists).findFirst();
+        List<String> command = new ArrayList<>(
+                configuredCommand.stream().map(fetchedFolders::redirect).toList());
+        existingProgram
+                .or(() -> candidates.stream().findFirst())
+                .ifPresent(program -> command.set(0, program.toString()));
         return new ProcessLaunch(
-                command, directory, variables.values(), queue, variables.secrets(), existingProgram.isPresent() ? List.of() : candidates);
+                command,
+                directory,
+                variables.values(),
+                queue,
+                variables.secrets(),
+                existingProgram.isPresent() ? List.of() : candidates);
     }
 
     /**

@@ -192,7 +192,8 @@ final class ProcessTable {
     static String bootId() {
         String kernelBootId;
         try {
-            kernelBootId = Files.readString(PROC.resolve("sys/kernel/random/boot_id")).trim();
+            kernelBootId =
+                    Files.readString(PROC.resolve("sys/kernel/random/boot_id")).trim();
         } catch (IOException e) {
             kernelBootId = "unknown";
         }

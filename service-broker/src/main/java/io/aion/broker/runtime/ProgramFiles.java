@@ -25,7 +25,8 @@ final class ProgramFiles {
     private static final Pattern SOURCE_FILE = Pattern.compile(
             "(?i).*\\.(py|[cm]?[jt]s|go|java|jar|sh|rb|pl|php|lua)|run|requirements\\.txt|package\\.json|go\\.mod|pom\\.xml");
     /** Folders with generated content, which often changes at each start. */
-    private static final Pattern GENERATED_FOLDER = Pattern.compile("\\..*|node_modules|__pycache__|venv|target|build|dist");
+    private static final Pattern GENERATED_FOLDER =
+            Pattern.compile("\\..*|node_modules|__pycache__|venv|target|build|dist");
 
     private static final int MAX_DEPTH = 4;
     /** The maximum number of entries scanned per folder tree, since a script may be in a large home directory. */

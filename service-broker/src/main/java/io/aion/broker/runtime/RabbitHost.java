@@ -14,8 +14,8 @@ final class RabbitHost {
      * Matches a URL such as {@code amqp://user:pw@rabbitmq:5672/vhost}, and captures the text before the host and after
      * the port. The user info extends to the last '@' before the path, because an unencoded password may contain one.
      */
-    private static final Pattern CLUSTER_URL =
-            Pattern.compile("(" + SCHEME_REGEX + "(?:[^/?]*@)?)rabbitmq(?::\\d*)?((?:[/?].*)?)", Pattern.CASE_INSENSITIVE);
+    private static final Pattern CLUSTER_URL = Pattern.compile(
+            "(" + SCHEME_REGEX + "(?:[^/?]*@)?)rabbitmq(?::\\d*)?((?:[/?].*)?)", Pattern.CASE_INSENSITIVE);
 
     /** Matches any AMQP URL. Group 2 is its host and port. */
     private static final Pattern ACTUAL_URL = Pattern.compile("(" + SCHEME_REGEX + ")(?:[^/?]*@)?([^/?@]+).*");
@@ -30,7 +30,9 @@ final class RabbitHost {
     static String localize(String url, String actualUrl) {
         Matcher configured = CLUSTER_URL.matcher(url);
         Matcher actual = ACTUAL_URL.matcher(actualUrl);
-        return configured.matches() && actual.matches() ? configured.group(1) + actual.group(2) + configured.group(2) : url;
+        return configured.matches() && actual.matches()
+                ? configured.group(1) + actual.group(2) + configured.group(2)
+                : url;
     }
 
     /**
@@ -47,6 +49,10 @@ final class RabbitHost {
         }
         // Split only at the colon before the port, since an IPv6 address contains colons too.
         String[] hostAndPort = replaced.replaceFirst(SCHEME_REGEX, "").split(":(?=\\d+$)", 2);
-        return Map.of(NamedQueues.ADDRESS_VARIABLE, hostAndPort[0], "RMQ_PORT", hostAndPort.length > 1 ? hostAndPort[1] : "5672");
+        return Map.of(
+                NamedQueues.ADDRESS_VARIABLE,
+                hostAndPort[0],
+                "RMQ_PORT",
+                hostAndPort.length > 1 ? hostAndPort[1] : "5672");
     }
 }

@@ -250,7 +250,8 @@ final class RunFolder {
      * writes the file {@code stopping} for runs that have already ended.
      */
     boolean hasEndedBeforeStop() {
-        return exitTime().flatMap(ended -> modifiedTime(STOPPING_FILE).map(ended::isBefore))
+        return exitTime()
+                .flatMap(ended -> modifiedTime(STOPPING_FILE).map(ended::isBefore))
                 .orElse(false);
     }
 

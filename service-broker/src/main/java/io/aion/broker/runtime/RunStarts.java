@@ -28,7 +28,8 @@ final class RunStarts {
 
     /** Records that a run begins at the current end of the output. */
     void recordStart() throws IOException {
-        String previousStart = readOffsets().stream().findFirst().map(start -> " " + start).orElse("");
+        String previousStart =
+                readOffsets().stream().findFirst().map(start -> " " + start).orElse("");
         // The file has one line: the new offset, followed by the previous one.
         Files.writeString(file, (offsets.truncatedBytes() + output.size()) + previousStart + "\n");
     }
@@ -42,7 +43,8 @@ final class RunStarts {
         try {
             long truncatedBytes = offsets.truncatedBytes();
             // Make the offsets relative to the current file.
-            List<Long> starts = readOffsets().stream().map(start -> start - truncatedBytes).toList();
+            List<Long> starts =
+                    readOffsets().stream().map(start -> start - truncatedBytes).toList();
             if (starts.size() < (isRunning ? 2 : 1)) {
                 return Optional.empty();
             }

@@ -2,12 +2,12 @@ package io.aion.broker.runtime;
 
 import io.aion.catalog.Trait;
 import io.aion.routes.InstanceRoutes;
-import io.aion.services.VariableExpansion;
 import io.aion.services.Microservice;
 import io.aion.services.ReadyMade;
 import io.aion.services.Secrets;
 import io.aion.services.ServicesFile;
 import io.aion.services.SourceGraph;
+import io.aion.services.VariableExpansion;
 import io.aion.spring.SecretFiles;
 import io.aion.topology.InMemoryKeys;
 import io.aion.topology.Names;
@@ -54,7 +54,11 @@ public record Variables(Map<String, String> values, Set<String> confidentialName
      * @param secretsFolder the folder in which {@code ${secret:name}} is looked up
      */
     public record SharedInputs(
-            Map<String, String> baseVariables, String deviceName, String amqpUrl, UnaryOperator<String> urlRewriter, Path secretsFolder) {
+            Map<String, String> baseVariables,
+            String deviceName,
+            String amqpUrl,
+            UnaryOperator<String> urlRewriter,
+            Path secretsFolder) {
 
         /** Omits the values, which may be secret. */
         @Override
@@ -165,11 +169,15 @@ public record Variables(Map<String, String> values, Set<String> confidentialName
             String value = secretFiles.substitute(VariableExpansion.expand(variable.getValue(), env), usedSecrets);
             env.put(
                     variable.getKey(),
-                    variable.getKey().equals(RABBITMQ_URL) ? shared.urlRewriter().apply(value) : value);
+                    variable.getKey().equals(RABBITMQ_URL)
+                            ? shared.urlRewriter().apply(value)
+                            : value);
         }
         env.putAll(RabbitHost.localizeHostVariables(env, shared.urlRewriter()));
         if (service.readyMade().isPresent()) {
-            env.put(ReadyMade.SETTINGS_VARIABLE, connectorSettingsJson(service.readyMade().get(), env, secretFiles, usedSecrets));
+            env.put(
+                    ReadyMade.SETTINGS_VARIABLE,
+                    connectorSettingsJson(service.readyMade().get(), env, secretFiles, usedSecrets));
         }
         List<String> secrets = InstanceSecrets.findAll(env, usedSecrets);
         return new Variables(env, findConfidentialNames(env, secrets), secrets);
@@ -210,11 +218,14 @@ public record Variables(Map<String, String> values, Set<String> confidentialName
      * Returns a connector's settings as JSON. Values are expanded before encoding, so quotes and line breaks in a
      * secret are escaped.
      */
-    private static String connectorSettingsJson(ReadyMade readyMade, Map<String, String> env, SecretFiles secretFiles, List<String> usedSecrets)
+    private static String connectorSettingsJson(
+            ReadyMade readyMade, Map<String, String> env, SecretFiles secretFiles, List<String> usedSecrets)
             throws IOException {
         Map<String, String> expanded = new LinkedHashMap<>();
         for (Map.Entry<String, String> setting : readyMade.scalarValues().entrySet()) {
-            expanded.put(setting.getKey(), secretFiles.substitute(VariableExpansion.expand(setting.getValue(), env), usedSecrets));
+            expanded.put(
+                    setting.getKey(),
+                    secretFiles.substitute(VariableExpansion.expand(setting.getValue(), env), usedSecrets));
         }
         usedSecrets.addAll(InstanceSecrets.findAll(expanded, List.of()));
         return readyMade.toJson(expanded);

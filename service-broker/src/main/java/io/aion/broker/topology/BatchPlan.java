@@ -127,8 +127,8 @@ public final class BatchPlan {
                 if (queues.isEmpty()) {
                     List<TopologyAction> binds =
                             bindings.stream().<TopologyAction>map(Bind::new).toList();
-                    actions.add(new Switch(
-                            List.of(List.of(declare(fanout, Exchange.FANOUT)), binds, List.of(new Bind(gate(fanout))))));
+                    actions.add(new Switch(List.of(
+                            List.of(declare(fanout, Exchange.FANOUT)), binds, List.of(new Bind(gate(fanout))))));
                 }
             }
         });
@@ -174,7 +174,8 @@ public final class BatchPlan {
      * The queue {@link Names#HOLD_QUEUE} indicates such a change: it is declared one round before any binding changes.
      */
     private boolean hasStableRoutes(String sender, Predicate<String> isUsable) {
-        List<String> exchanges = List.of(Names.afterExchange(sender), Names.routeExchange(sender), Names.defaultRouteExchange(sender));
+        List<String> exchanges =
+                List.of(Names.afterExchange(sender), Names.routeExchange(sender), Names.defaultRouteExchange(sender));
         return exchanges.stream().allMatch(isUsable)
                 && !observed.queues().containsKey(Names.HOLD_QUEUE)
                 && bindingsFrom(exchanges, observed.bindings()).equals(bindingsFrom(exchanges, desired.bindings()));

@@ -57,7 +57,8 @@ final class BindingPlan {
                 .sorted(Comparator.comparingInt(BindingPlan::distanceFromReceiver))
                 .toList();
         this.obsolete = obsolete.stream()
-                .sorted(Comparator.comparingInt(BindingPlan::distanceFromReceiver).reversed())
+                .sorted(Comparator.comparingInt(BindingPlan::distanceFromReceiver)
+                        .reversed())
                 .toList();
         this.newSenders = missing.stream()
                 .filter(binding -> isFromSender(binding) && !binding.toQueue())
@@ -96,8 +97,8 @@ final class BindingPlan {
                 .map(BindingPlan::pathOf)
                 .filter(path -> !frozenPaths.contains(path))
                 .collect(Collectors.toUnmodifiableSet());
-        List<TopologyAction> actions = new ArrayList<>(bindingChanges(
-                binding -> !frozenPaths.contains(pathOf(binding)) && (isEdgeOfNewSender(binding) || !handOverPaths.contains(pathOf(binding)))));
+        List<TopologyAction> actions = new ArrayList<>(bindingChanges(binding -> !frozenPaths.contains(pathOf(binding))
+                && (isEdgeOfNewSender(binding) || !handOverPaths.contains(pathOf(binding)))));
         Set<Move> plannedMoves = new HashSet<>();
         handOverPaths.stream().sorted().forEach(path -> {
             List<Move> pathMoves =
@@ -156,19 +157,26 @@ final class BindingPlan {
         List<Binding> removals = obsolete.stream().filter(filter).toList();
         List<RouteSwitch> switches = RouteSwitch.of(desired, observed, additions, removals, moves);
         Set<Binding> switchedBindings = switches.stream()
-                .flatMap(routeSwitch -> Stream.concat(routeSwitch.additions().stream(), routeSwitch.removals().stream()))
+                .flatMap(
+                        routeSwitch -> Stream.concat(routeSwitch.additions().stream(), routeSwitch.removals().stream()))
                 .collect(Collectors.toSet());
         // A routing key without bindings of its own takes the 'default' route. Keys that will have bindings are
         // therefore switched before 'default' changes. Keys that lose their last binding are switched afterwards.
         List<TopologyAction> actions = new ArrayList<>();
-        Predicate<RouteSwitch> runsFirst = routeSwitch -> !isDefaultRoute(routeSwitch.source().name()) && !routeSwitch.becomesUnbound();
-        Predicate<RouteSwitch> runsLast = routeSwitch -> !isDefaultRoute(routeSwitch.source().name()) && routeSwitch.becomesUnbound();
+        Predicate<RouteSwitch> runsFirst =
+                routeSwitch -> !isDefaultRoute(routeSwitch.source().name()) && !routeSwitch.becomesUnbound();
+        Predicate<RouteSwitch> runsLast =
+                routeSwitch -> !isDefaultRoute(routeSwitch.source().name()) && routeSwitch.becomesUnbound();
         switches.stream().filter(runsFirst).forEach(routeSwitch -> actions.add(routeSwitch.action()));
         additions.stream()
                 .filter(binding -> !switchedBindings.contains(binding) && !isFromSender(binding))
                 .forEach(binding -> actions.add(new TopologyAction.Bind(binding)));
-        switches.stream().filter(runsFirst.or(runsLast).negate()).forEach(routeSwitch -> actions.add(routeSwitch.action()));
-        additions.stream().filter(BindingPlan::isFromSender).forEach(binding -> actions.add(new TopologyAction.Bind(binding)));
+        switches.stream()
+                .filter(runsFirst.or(runsLast).negate())
+                .forEach(routeSwitch -> actions.add(routeSwitch.action()));
+        additions.stream()
+                .filter(BindingPlan::isFromSender)
+                .forEach(binding -> actions.add(new TopologyAction.Bind(binding)));
         removals.stream()
                 .filter(binding -> !switchedBindings.contains(binding))
                 .forEach(binding -> actions.add(new TopologyAction.Unbind(binding)));

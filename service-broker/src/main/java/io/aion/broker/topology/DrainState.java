@@ -80,18 +80,21 @@ record DrainState(
             if (isQuiet) {
                 quietQueues.add(name);
             }
-            Ownership.instanceRefOf(name).filter(instance -> !desiredInstances.contains(instance)).ifPresent(instance -> {
-                removed.add(instance);
-                if (!isQuiet) {
-                    active.add(instance);
-                }
-            });
+            Ownership.instanceRefOf(name)
+                    .filter(instance -> !desiredInstances.contains(instance))
+                    .ifPresent(instance -> {
+                        removed.add(instance);
+                        if (!isQuiet) {
+                            active.add(instance);
+                        }
+                    });
         }
         Set<String> reachableQueues = propagateActivity(active, removed, observed);
         // An activation queue holds only wake-up signals, so it may be deleted even if more signals can arrive.
         Set<String> deletable = quietQueues.stream()
                 .filter(name -> name.startsWith(Names.ACTIVATE_PREFIX) || !reachableQueues.contains(name))
-                .filter(name -> Ownership.instanceRefOf(name).filter(active::contains).isEmpty())
+                .filter(name ->
+                        Ownership.instanceRefOf(name).filter(active::contains).isEmpty())
                 .collect(Collectors.toCollection(TreeSet::new));
         // A replaced queue becomes idle only once it is unbound, so unbind it as soon as no active instance can send to
         // it. Do not wait until the sender's queue is deleted: a foreign binding can prevent that forever.
@@ -136,7 +139,8 @@ record DrainState(
      *
      * @return the queues that may still receive kanban
      */
-    private static Set<String> propagateActivity(Set<InstanceRef> active, Set<InstanceRef> removed, ObservedTopology observed) {
+    private static Set<String> propagateActivity(
+            Set<InstanceRef> active, Set<InstanceRef> removed, ObservedTopology observed) {
         Set<String> reachableQueues = new HashSet<>();
         if (active.isEmpty()) {
             return reachableQueues;
@@ -174,7 +178,9 @@ record DrainState(
     boolean needs(Binding binding) {
         int instanceNumber = Ownership.instanceNumberInKey(binding.key());
         return drainingPublishers(binding)
-                .anyMatch(instance -> instanceNumber == 0 ? !desiredSenders.contains(instance.service()) : instanceNumber == instance.number());
+                .anyMatch(instance -> instanceNumber == 0
+                        ? !desiredSenders.contains(instance.service())
+                        : instanceNumber == instance.number());
     }
 
     /** Replaces an obsolete wildcard binding with one binding for each draining instance. */
@@ -197,7 +203,8 @@ record DrainState(
                 .map(InstanceRef::service)
                 .distinct()
                 .filter(service -> !desiredSenders.contains(service))
-                .filter(service -> !observed.bindings().contains(Binding.queue(Names.afterExchange(service), "#", Names.LOG_STREAM)))
+                .filter(service -> !observed.bindings()
+                        .contains(Binding.queue(Names.afterExchange(service), "#", Names.LOG_STREAM)))
                 .flatMap(service -> Stream.of(
                         Binding.queue(Names.routeExchange(service), Names.NOTICES_BINDING_KEY, Names.LOG_STREAM),
                         Binding.exchange(Names.afterExchange(service), "#", Names.routeExchange(service)),
@@ -220,8 +227,8 @@ record DrainState(
     /** Returns whether a draining instance publishes through this exchange. */
     boolean needs(String exchange) {
         return Ownership.publisherOf(exchange)
-                .filter(service ->
-                        removedInstances.stream().anyMatch(instance -> instance.service().equals(service)))
+                .filter(service -> removedInstances.stream()
+                        .anyMatch(instance -> instance.service().equals(service)))
                 .isPresent();
     }
 }

@@ -99,11 +99,12 @@ public final class HoldPlan {
         }
         return sources.stream()
                 .filter(_ -> !queue.firstSeenAt().isAfter(createdBefore))
-                .filter(source -> !exists(holdQueueBinding(source)) && (exists(directBinding(source)) || exists(gateBinding(source))))
+                .filter(source -> !exists(holdQueueBinding(source))
+                        && (exists(directBinding(source)) || exists(gateBinding(source))))
                 .<TopologyAction>map(source -> new Switch(List.of(
                         List.of(
-                                new TopologyAction.DeclareExchange(
-                                        new Exchange(gateExchange(source), Exchange.TOPIC, Names.routeExchange(source))),
+                                new TopologyAction.DeclareExchange(new Exchange(
+                                        gateExchange(source), Exchange.TOPIC, Names.routeExchange(source))),
                                 new Bind(gateBinding(source))),
                         List.of(new Unbind(directBinding(source))),
                         List.of(new Bind(holdQueueBinding(source))))))
@@ -146,9 +147,10 @@ public final class HoldPlan {
                         .filter(_ -> queue.emptySince()
                                 .filter(emptySince -> !emptySince.isAfter(since))
                                 .isEmpty())
-                        .map(instance -> file.servicesByFormerName().get(instance.service()) instanceof Microservice renamed
-                                ? renamed.name()
-                                : instance.service())
+                        .map(instance ->
+                                file.servicesByFormerName().get(instance.service()) instanceof Microservice renamed
+                                        ? renamed.name()
+                                        : instance.service())
                         .filter(service -> oldRouteServices.contains(service)
                                 || (file.microservice(service).isEmpty() && queue.consumers() > 0))
                         .ifPresent(service -> backlogs.merge(service, Math.max(0, queue.messages()), Long::sum)));
@@ -172,7 +174,8 @@ public final class HoldPlan {
                         && !binding.destination().equals(Names.LOG_STREAM)
                         && isFull.test(binding.destination()))
                 .flatMap(binding -> Ownership.publisherOf(binding.source()).stream());
-        return Stream.concat(sendersToFullQueues, gatedSources.stream().filter(_ -> hasHoldQueue())).collect(Collectors.toSet());
+        return Stream.concat(sendersToFullQueues, gatedSources.stream().filter(_ -> hasHoldQueue()))
+                .collect(Collectors.toSet());
     }
 
     private boolean exists(Binding binding) {

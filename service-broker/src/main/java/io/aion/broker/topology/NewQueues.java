@@ -43,7 +43,8 @@ record NewQueues(Set<String> names, Optional<Instant> nextReadyAt) {
             Instant readyAt = existing.firstSeenAt().plus(delay);
             if (readyAt.isAfter(now)) {
                 names.add(queue.name());
-                nextReadyAt = nextReadyAt.filter(other -> other.isBefore(readyAt)).or(() -> Optional.of(readyAt));
+                nextReadyAt =
+                        nextReadyAt.filter(other -> other.isBefore(readyAt)).or(() -> Optional.of(readyAt));
             }
         }
         return new NewQueues(names, nextReadyAt);

@@ -23,16 +23,17 @@ public final class Ownership {
      * Matches an instance's input queue ({@code before.camera.001}) or the bridge queue that forwards its output
      * ({@code to.camera.001}).
      */
-    private static final Pattern INSTANCE_QUEUE = pattern(anyOf(Names.BEFORE_PREFIX, Names.TO_PREFIX) + NAME_GROUP + NUMBER_GROUP);
+    private static final Pattern INSTANCE_QUEUE =
+            pattern(anyOf(Names.BEFORE_PREFIX, Names.TO_PREFIX) + NAME_GROUP + NUMBER_GROUP);
     /**
      * Matches a second queue. It stands in for an input queue while the input queue's type changes or its batches are
      * unpacked.
      */
-    private static final Pattern SECOND_QUEUE =
-            pattern(anyOf(Names.BEFORE_PREFIX) + NAME_GROUP + NUMBER_GROUP + anyOf(Names.SECOND_SUFFIX, Names.UNPACKED_SUFFIX));
+    private static final Pattern SECOND_QUEUE = pattern(
+            anyOf(Names.BEFORE_PREFIX) + NAME_GROUP + NUMBER_GROUP + anyOf(Names.SECOND_SUFFIX, Names.UNPACKED_SUFFIX));
     /** Matches a queue for an instance on another device. The groups are device, service and instance number. */
-    private static final Pattern DEVICE_QUEUE = pattern(anyOf(Names.DEVICE_PREFIX) + NAME_GROUP + "\\." + NAME_GROUP + NUMBER_GROUP
-            + "(?:" + Pattern.quote(Names.URGENT_SUFFIX) + ")?");
+    private static final Pattern DEVICE_QUEUE = pattern(anyOf(Names.DEVICE_PREFIX) + NAME_GROUP + "\\." + NAME_GROUP
+            + NUMBER_GROUP + "(?:" + Pattern.quote(Names.URGENT_SUFFIX) + ")?");
 
     /** Matches the queue for kanban that name their target device themselves. */
     private static final Pattern NAMED_DEVICE_QUEUE = pattern(anyOf(Names.DEVICE_PREFIX) + NAME_GROUP);
@@ -80,7 +81,9 @@ public final class Ownership {
             case Exchange.TOPIC ->
                 publisherOf(exchange.name())
                         .filter(service -> List.of(
-                                        Names.afterExchange(service), Names.routeExchange(service), Names.defaultRouteExchange(service))
+                                        Names.afterExchange(service),
+                                        Names.routeExchange(service),
+                                        Names.defaultRouteExchange(service))
                                 .contains(exchange.name()))
                         .isPresent();
             case Exchange.DIRECT -> DIRECT_EXCHANGE.matcher(exchange.name()).matches();
@@ -100,7 +103,8 @@ public final class Ownership {
 
     /** Returns whether the queue name is reserved for AION in its own virtual host. */
     public static boolean isReserved(String queue) {
-        return List.of(Names.LOG_STREAM, Names.DEAD, Names.UNROUTED, Names.HOLD_QUEUE).contains(queue)
+        return List.of(Names.LOG_STREAM, Names.DEAD, Names.UNROUTED, Names.HOLD_QUEUE)
+                        .contains(queue)
                 || List.of(INSTANCE_QUEUE, SECOND_QUEUE, DEVICE_QUEUE, NAMED_DEVICE_QUEUE, HINT_QUEUE).stream()
                         .anyMatch(pattern -> pattern.matcher(queue).matches());
     }

@@ -43,7 +43,9 @@ final class Policies {
         add(policies, "before", "^" + Policy.escapeRegex(Names.BEFORE_PREFIX), inputDefinition);
         // A 'fast' microservice has a classic queue instead of a quorum queue.
         if (services.stream().anyMatch(Microservice::fast)) {
-            policies.put(Policy.FAST, new Policy(Policy.FAST, "^" + Policy.escapeRegex(Names.BEFORE_PREFIX), fastQueue(limits)));
+            policies.put(
+                    Policy.FAST,
+                    new Policy(Policy.FAST, "^" + Policy.escapeRegex(Names.BEFORE_PREFIX), fastQueue(limits)));
         }
         add(policies, "device", "^" + Policy.escapeRegex(Names.DEVICE_PREFIX), inputDefinition);
         add(
@@ -109,7 +111,8 @@ final class Policies {
      * Adds the policy of an instance's bridge queue, {@code to.<service>.<NNN>}. Its messages expire immediately, and
      * are dead-lettered to the service's exchange as the output of that instance.
      */
-    private static void addBridge(Map<String, Policy> policies, String service, int instanceNumber, TopologyLimits limits) {
+    private static void addBridge(
+            Map<String, Policy> policies, String service, int instanceNumber, TopologyLimits limits) {
         String queue = Names.toQueue(service, instanceNumber);
         Map<String, Object> definition = new HashMap<>(inputQueue(limits));
         definition.put("message-ttl", 0L);

@@ -4,8 +4,8 @@ import io.aion.broker.topology.ObservedTopology.ObservedQueue;
 import io.aion.broker.topology.Ownership.InstanceRef;
 import io.aion.broker.topology.Topology.Successor;
 import io.aion.broker.topology.TopologyAction.Move;
-import io.aion.topology.Names;
 import io.aion.topology.InstanceNumbers;
+import io.aion.topology.Names;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -77,7 +77,8 @@ record QueueMigration(Topology topology, Set<String> replacedQueues, List<Move> 
             Successor successor = desired.successors().get(instance.service());
             String target = successor == null
                     ? Names.beforeQueue(instance.service(), instance.number())
-                    : Names.beforeQueue(successor.service(), InstanceNumbers.sameOrWrapped(instance.number(), successor.scale()));
+                    : Names.beforeQueue(
+                            successor.service(), InstanceNumbers.sameOrWrapped(instance.number(), successor.scale()));
             return Optional.of(target).filter(desired.queues()::containsKey);
         });
     }
@@ -107,6 +108,7 @@ record QueueMigration(Topology topology, Set<String> replacedQueues, List<Move> 
         if (secondQueues.values().stream().anyMatch(name -> name.endsWith(Names.UNPACKED_SUFFIX))) {
             policies.put(Policy.UNPACKED, Policies.UNPACKED_QUEUES_POLICY);
         }
-        return new Topology(desired.exchanges(), queues, bindings, policies, desired.successors(), desired.ruleQueues());
+        return new Topology(
+                desired.exchanges(), queues, bindings, policies, desired.successors(), desired.ruleQueues());
     }
 }

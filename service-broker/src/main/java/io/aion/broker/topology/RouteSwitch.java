@@ -31,7 +31,12 @@ import java.util.stream.Stream;
  * @param becomesUnbound whether the key has no binding afterwards
  */
 public record RouteSwitch(
-        Exchange source, String key, List<Binding> additions, List<Binding> removals, boolean wasUnbound, boolean becomesUnbound) {
+        Exchange source,
+        String key,
+        List<Binding> additions,
+        List<Binding> removals,
+        boolean wasUnbound,
+        boolean becomesUnbound) {
 
     private static final String GATE = Names.SWITCH_PREFIX + "gate";
     /** The exchange that leads to the old targets. Kanban pass through it until {@link #CUT_OVER}. */
@@ -56,26 +61,40 @@ public record RouteSwitch(
 
     /** Returns the switches that the given binding changes require. */
     static List<RouteSwitch> of(
-            Topology desired, ObservedTopology observed, List<Binding> additions, List<Binding> removals, List<Move> moves) {
+            Topology desired,
+            ObservedTopology observed,
+            List<Binding> additions,
+            List<Binding> removals,
+            List<Move> moves) {
         Map<RouteKey, List<Binding>> added = byRoute(additions);
         Map<RouteKey, List<Binding>> removed = byRoute(removals);
         Map<RouteKey, List<Binding>> existing = byRoute(observed.bindings());
         List<RouteSwitch> switches = new ArrayList<>();
-        Stream.concat(additions.stream(), removals.stream()).map(RouteKey::of).distinct().forEach(route -> {
-            Exchange source = observed.exchanges().get(route.source());
-            // Switch only on a microservice's route exchange that already exists as desired. Its alternate must exist
-            // too, because the switch may bind to it.
-            if (source != null
-                    && source.name().startsWith(Names.ROUTE_PREFIX)
-                    && source.equals(desired.exchanges().get(source.name()))
-                    && observed.exchanges().containsKey(source.alternate())) {
-                List<Binding> keyAdditions = added.getOrDefault(route, List.of());
-                List<Binding> keyRemovals = removed.getOrDefault(route, List.of());
-                int existingCount = existing.getOrDefault(route, List.of()).size();
-                switches.add(new RouteSwitch(
-                        source, route.key(), keyAdditions, keyRemovals, existingCount == 0, keyAdditions.isEmpty() && keyRemovals.size() == existingCount));
-            }
-        });
+        Stream.concat(additions.stream(), removals.stream())
+                .map(RouteKey::of)
+                .distinct()
+                .forEach(route -> {
+                    Exchange source = observed.exchanges().get(route.source());
+                    // Switch only on a microservice's route exchange that already exists as desired. Its alternate must
+                    // exist
+                    // too, because the switch may bind to it.
+                    if (source != null
+                            && source.name().startsWith(Names.ROUTE_PREFIX)
+                            && source.equals(desired.exchanges().get(source.name()))
+                            && observed.exchanges().containsKey(source.alternate())) {
+                        List<Binding> keyAdditions = added.getOrDefault(route, List.of());
+                        List<Binding> keyRemovals = removed.getOrDefault(route, List.of());
+                        int existingCount =
+                                existing.getOrDefault(route, List.of()).size();
+                        switches.add(new RouteSwitch(
+                                source,
+                                route.key(),
+                                keyAdditions,
+                                keyRemovals,
+                                existingCount == 0,
+                                keyAdditions.isEmpty() && keyRemovals.size() == existingCount));
+                    }
+                });
         return switches.stream().filter(candidate -> candidate.isNeeded(moves)).toList();
     }
 
@@ -115,7 +134,8 @@ public record RouteSwitch(
                 .forEach(gateBinding -> {
                     innerBindings.stream()
                             .filter(binding -> binding.source().equals(activeExchange))
-                            .map(binding -> new Binding(gateBinding.source(), binding.destination(), binding.toQueue(), gateBinding.key()))
+                            .map(binding -> new Binding(
+                                    gateBinding.source(), binding.destination(), binding.toQueue(), gateBinding.key()))
                             .filter(binding -> !existing.contains(binding))
                             .forEach(binding -> rebindSteps.add(new Bind(binding)));
                     rebindSteps.add(new Unbind(gateBinding));
@@ -129,7 +149,8 @@ public record RouteSwitch(
      */
     TopologyAction action() {
         Binding gateBinding = Binding.exchange(source.name(), key, GATE);
-        List<Binding> innerBindings = Stream.concat(targetBindings(OLD, wasUnbound, removals), targetBindings(NEW, becomesUnbound, additions))
+        List<Binding> innerBindings = Stream.concat(
+                        targetBindings(OLD, wasUnbound, removals), targetBindings(NEW, becomesUnbound, additions))
                 .toList();
 
         List<TopologyAction> detour = new ArrayList<>();
@@ -183,7 +204,8 @@ public record RouteSwitch(
     private static List<TopologyAction> removalSteps(List<Binding> innerBindings, List<Exchange> exchanges) {
         return Stream.<TopologyAction>concat(
                         innerBindings.stream().map(Unbind::new),
-                        exchanges.reversed().stream().map(exchange -> new TopologyAction.DeleteExchange(exchange.name())))
+                        exchanges.reversed().stream()
+                                .map(exchange -> new TopologyAction.DeleteExchange(exchange.name())))
                 .toList();
     }
 

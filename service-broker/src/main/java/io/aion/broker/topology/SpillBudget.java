@@ -33,8 +33,9 @@ public record SpillBudget(long freeBytes, long reserveBytes, long totalBytes) {
      */
     public long budgetBytes(long usedBytes, long limitBytes) {
         long available = freeBytes + usedBytes;
-        long share =
-                Math.max((available - Math.max(reserveBytes, totalBytes / SWEEPER_FREE_DIVISOR)) / 2, (available - reserveBytes) / 10);
+        long share = Math.max(
+                (available - Math.max(reserveBytes, totalBytes / SWEEPER_FREE_DIVISOR)) / 2,
+                (available - reserveBytes) / 10);
         return Math.min(share, limitBytes);
     }
 

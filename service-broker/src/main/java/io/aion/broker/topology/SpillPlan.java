@@ -84,7 +84,9 @@ public final class SpillPlan {
             // Use the intake unless senders already publish directly to the target. Also use it for a receiver that was
             // added back to services.yml and has no bindings yet, because new kanban must not overtake its spill.
             boolean isPublishedDirectly = isBound(spill.target()) && !isDiverted(spill);
-            if (!isPublishedDirectly && exists(spill.intakeQueue()) && desired.queues().containsKey(spill.target())) {
+            if (!isPublishedDirectly
+                    && exists(spill.intakeQueue())
+                    && desired.queues().containsKey(spill.target())) {
                 intakeByQueue.putIfAbsent(spill.target(), spill.intakeQueue());
             }
         }
@@ -199,7 +201,8 @@ public final class SpillPlan {
      */
     public List<TopologyAction> planDirectRoute(Spill spill) {
         return entryQueue(spill.target()).equals(spill.intakeQueue())
-                ? List.of(RouteSwitch.prepare(ownedBindingsTo(spill.intakeQueue()), spill.intakeQueue(), spill.target()))
+                ? List.of(
+                        RouteSwitch.prepare(ownedBindingsTo(spill.intakeQueue()), spill.intakeQueue(), spill.target()))
                 : List.of();
     }
 

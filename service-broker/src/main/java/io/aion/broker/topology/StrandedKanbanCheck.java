@@ -40,15 +40,16 @@ public final class StrandedKanbanCheck {
     private static boolean isKeptOrRenamed(ServicesFile file, InstanceRef instance) {
         Microservice service = file.microservices().get(instance.service());
         return (service != null && service.hasQueue() && instance.number() <= service.scale())
-                || (file.servicesByFormerName().get(instance.service()) instanceof Microservice successor && successor.hasQueue());
+                || (file.servicesByFormerName().get(instance.service()) instanceof Microservice successor
+                        && successor.hasQueue());
     }
 
     private static Fault warning(String service, long kanbanCount) {
         // The warning concerns the whole file, so it points at line 1.
         return Fault.warning(
                 1,
-                kanbanCount + " kanban wait for " + service + ", or for numbers of it, that this file does not have: nothing"
-                        + " will handle them",
+                kanbanCount + " kanban wait for " + service
+                        + ", or for numbers of it, that this file does not have: nothing" + " will handle them",
                 "once the file is applied, 'aionctl drain " + service
                         + "' moves them to dead, and with --to SERVICE to another microservice");
     }

@@ -119,13 +119,19 @@ public sealed interface TopologyAction {
         /** Returns a copy without the actions that remove something. */
         public Plan withoutRemovals() {
             return new Plan(
-                    actions.stream().filter(Plan::isAddition).toList(), List.of(), problems, newQueues, pendingChanges, replanAt);
+                    actions.stream().filter(Plan::isAddition).toList(),
+                    List.of(),
+                    problems,
+                    newQueues,
+                    pendingChanges,
+                    replanAt);
         }
 
         /** Returns whether the plan deletes a queue whose consumers will wait for its replacement. */
         public boolean replacesConsumedQueue() {
             return actions.stream()
-                    .anyMatch(action -> action instanceof DeleteQueue(Queue _, boolean allowConsumers) && allowConsumers);
+                    .anyMatch(
+                            action -> action instanceof DeleteQueue(Queue _, boolean allowConsumers) && allowConsumers);
         }
 
         private static boolean isAddition(TopologyAction action) {

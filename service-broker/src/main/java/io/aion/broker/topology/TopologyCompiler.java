@@ -107,7 +107,8 @@ public final class TopologyCompiler {
             }
             bindings.add(Binding.queue(directExchange, Names.directKey(instanceNumber), queue));
             if (needsHint(service, instanceNumber)) {
-                bindings.add(Binding.queue(directExchange, Names.directKey(instanceNumber), Names.activationQueue(service.name())));
+                bindings.add(Binding.queue(
+                        directExchange, Names.directKey(instanceNumber), Names.activationQueue(service.name())));
             }
         }
     }
@@ -121,7 +122,8 @@ public final class TopologyCompiler {
             addQueue(Names.toQueue(service.name(), instanceNumber), QueueKind.SHARED);
         }
         if (!service.nextService().isEmpty()) {
-            addExchange(Names.routeExchange(service.name()), Exchange.TOPIC, Names.defaultRouteExchange(service.name()));
+            addExchange(
+                    Names.routeExchange(service.name()), Exchange.TOPIC, Names.defaultRouteExchange(service.name()));
             addExchange(Names.defaultRouteExchange(service.name()), Exchange.TOPIC, Names.UNROUTED);
             service.nextService().keySet().forEach(key -> addEdges(service, key));
             // Some outputs of built-in rules must be delivered only if nextService lists their key. Bind these keys
@@ -134,12 +136,15 @@ public final class TopologyCompiler {
                 // still be working off its queue with the default entry of an earlier file.
                 for (int instanceNumber = 1; instanceNumber <= service.scale(); instanceNumber++) {
                     bindings.add(Binding.queue(
-                            Names.routeExchange(service.name()), Names.afterKey(Kanban.DEFAULT_KEY, instanceNumber), Names.LOG_STREAM));
+                            Names.routeExchange(service.name()),
+                            Names.afterKey(Kanban.DEFAULT_KEY, instanceNumber),
+                            Names.LOG_STREAM));
                 }
             }
             // This binding keeps receipts and progress reports off the default route. They reach the log on two paths,
             // but are stored only once.
-            bindings.add(Binding.queue(Names.routeExchange(service.name()), Names.NOTICES_BINDING_KEY, Names.LOG_STREAM));
+            bindings.add(
+                    Binding.queue(Names.routeExchange(service.name()), Names.NOTICES_BINDING_KEY, Names.LOG_STREAM));
             bindings.add(Binding.exchange(afterExchange, MATCH_ALL, Names.routeExchange(service.name())));
         }
         bindings.add(Binding.queue(afterExchange, MATCH_ALL, Names.LOG_STREAM));
@@ -183,7 +188,8 @@ public final class TopologyCompiler {
     /** Returns whether a kanban could start the instance or another copy of it. */
     private boolean needsHint(Microservice service, int instanceNumber) {
         return InstanceRoutes.isStartedByKanban(service)
-                && (service.multiple() || !runningInstances.contains(new Names.Instance(service.name(), instanceNumber)));
+                && (service.multiple()
+                        || !runningInstances.contains(new Names.Instance(service.name(), instanceNumber)));
     }
 
     private void addExchange(String name, String type, String alternate) {

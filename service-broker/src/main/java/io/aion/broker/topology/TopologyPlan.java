@@ -165,7 +165,8 @@ public final class TopologyPlan {
                 && existing.firstSeenAt().plus(COUNT_TIMEOUT).isBefore(now)) {
             problems.add("RabbitMQ has not counted what is in " + Names.LOG_STREAM + " for " + COUNT_TIMEOUT.toSeconds()
                     + " s. If senders get the error \"Stream not found\", the stream exists by name only: delete "
-                    + Names.LOG_STREAM + " in RabbitMQ's management, and AION creates it again (docs/internals/topology.md)");
+                    + Names.LOG_STREAM
+                    + " in RabbitMQ's management, and AION creates it again (docs/internals/topology.md)");
         }
     }
 
@@ -188,7 +189,8 @@ public final class TopologyPlan {
                 .flatMap(stream -> stream)
                 .filter(binding -> !observed.bindings().contains(binding))
                 .filter(binding -> !conflictingExchanges.contains(binding.source()))
-                .filter(binding -> !(binding.toQueue() ? foreignQueues : conflictingExchanges).contains(binding.destination()))
+                .filter(binding ->
+                        !(binding.toQueue() ? foreignQueues : conflictingExchanges).contains(binding.destination()))
                 .toList();
         List<Move> moves = migration.moves().stream()
                 .filter(move -> !foreignQueues.contains(move.to()))
@@ -239,7 +241,9 @@ public final class TopologyPlan {
      */
     private void removePolicies() {
         for (Policy policy : observed.policies().values()) {
-            if (!desired.policies().containsKey(policy.name()) && Ownership.owns(policy) && !matchesDrainingQueue(policy)) {
+            if (!desired.policies().containsKey(policy.name())
+                    && Ownership.owns(policy)
+                    && !matchesDrainingQueue(policy)) {
                 actions.add(new TopologyAction.DeletePolicy(policy.name()));
             }
         }

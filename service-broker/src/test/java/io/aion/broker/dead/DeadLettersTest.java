@@ -11,8 +11,8 @@ import com.rabbitmq.client.GetResponse;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.messaging.BrokerAddress;
-import io.aion.messaging.message.ManualAction;
 import io.aion.messaging.message.DeadHeaders;
+import io.aion.messaging.message.ManualAction;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestBroker;
@@ -262,7 +262,9 @@ class DeadLettersTest {
             }
             await().until(() -> letters.list("dead").size() == 3);
             List<ParkedKanban> all = letters.list("dead");
-            assertThat(all).extracting(ParkedKanban::virtualHost).containsExactly(host.name(), other.name(), other.name());
+            assertThat(all)
+                    .extracting(ParkedKanban::virtualHost)
+                    .containsExactly(host.name(), other.name(), other.name());
             assertThat(all).extracting(ParkedKanban::id).containsExactly("same", "same~2", "same~3");
             assertThat(all.get(1).from()).isEqualTo("work");
             assertThat(all.get(1).reason()).contains("rejected");
@@ -311,8 +313,9 @@ class DeadLettersTest {
             connection = host.connect();
             channel = connection.createChannel();
             await().ignoreExceptions()
-                    .untilAsserted(() ->
-                            assertThat(few.list("dead")).extracting(ParkedKanban::id).containsExactly("k1", "k2"));
+                    .untilAsserted(() -> assertThat(few.list("dead"))
+                            .extracting(ParkedKanban::id)
+                            .containsExactly("k1", "k2"));
         } finally {
             few.close();
         }

@@ -13,8 +13,8 @@ import io.aion.broker.topology.Files;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.Trail;
-import io.aion.log.PurgeNotice;
 import io.aion.log.LogEntry;
+import io.aion.log.PurgeNotice;
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.message.ManualAction;
 import io.aion.messaging.message.Micros;
@@ -157,7 +157,10 @@ class QueueEmptierTest {
         for (String id : ids) {
             Trail trail = Trail.first(id, "camera", 1, Micros.now(CLOCK));
             channel.basicPublish(
-                    "before.slow", "" + number, TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), new byte[] {'{', '}'});
+                    "before.slow",
+                    "" + number,
+                    TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE),
+                    new byte[] {'{', '}'});
         }
         channel.waitForConfirmsOrDie(60_000);
     }

@@ -7,14 +7,14 @@ import io.aion.broker.instances.DesiredInstance;
 import io.aion.broker.instances.Exit;
 import io.aion.broker.instances.InstanceId;
 import io.aion.broker.instances.InstanceId.InstanceNumber;
+import io.aion.broker.instances.InstanceLimits;
 import io.aion.broker.instances.InstancePlan;
 import io.aion.broker.instances.InstanceStatus;
 import io.aion.broker.instances.Launchable;
-import io.aion.broker.instances.InstanceLimits;
-import io.aion.broker.instances.StartMode;
 import io.aion.broker.instances.ObservedInstances;
 import io.aion.broker.instances.PlannerState;
 import io.aion.broker.instances.Run;
+import io.aion.broker.instances.StartMode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -36,7 +36,8 @@ class InstanceCausesTest {
 
     @Test
     void oneThatRunsHasNone() {
-        assertThat(InstanceCauses.diagnose(facts(StartMode.ALWAYS, READY, EMPTY, run(Optional.empty(), false)), RABBIT, NOW))
+        assertThat(InstanceCauses.diagnose(
+                        facts(StartMode.ALWAYS, READY, EMPTY, run(Optional.empty(), false)), RABBIT, NOW))
                 .isEmpty();
     }
 
@@ -48,7 +49,8 @@ class InstanceCausesTest {
                 CauseCode.WAITING_FOR_KANBAN,
                 "no kanban has arrived yet; the first one");
         assertCause(facts(StartMode.INTERVAL, READY, EMPTY), CauseCode.INTERVAL_NOT_DUE, "next start, in 60 s");
-        assertCause(facts(StartMode.ON_DEMAND, READY, new Backlog.Known(2, 0, 0)), CauseCode.STARTING, "about to start");
+        assertCause(
+                facts(StartMode.ON_DEMAND, READY, new Backlog.Known(2, 0, 0)), CauseCode.STARTING, "about to start");
         assertCause(
                 facts(StartMode.ON_DEMAND, new Launchable.NotYet("the user is missing"), EMPTY),
                 CauseCode.NOT_YET,
@@ -121,12 +123,13 @@ class InstanceCausesTest {
             InstanceFacts facts = factsWithoutQueue(StartMode.ALWAYS, READY, ended((int) each[0]));
             assertCause(facts, (CauseCode) each[1], (String) each[2]);
         }
-        InstanceFacts never =
-                factsWithoutQueue(StartMode.ALWAYS, READY, ended(OptionalInt.empty(), "could not be started: no memory"));
+        InstanceFacts never = factsWithoutQueue(
+                StartMode.ALWAYS, READY, ended(OptionalInt.empty(), "could not be started: no memory"));
         assertCause(never, CauseCode.NOT_STARTED, "no memory");
         InstanceFacts unknown = factsWithoutQueue(StartMode.ALWAYS, READY, ended(OptionalInt.empty(), "No space left"));
         assertCause(unknown, CauseCode.EXITED, "its exit code is not known");
-        assertCause(factsWithoutQueue(StartMode.STARTUP, READY, ended(0)), CauseCode.FINISHED, "exited 0; it starts again");
+        assertCause(
+                factsWithoutQueue(StartMode.STARTUP, READY, ended(0)), CauseCode.FINISHED, "exited 0; it starts again");
         assertCause(factsWithoutQueue(StartMode.STARTUP, READY, ended(4)), CauseCode.EXITED, "last lines: no camera");
     }
 
@@ -176,7 +179,10 @@ class InstanceCausesTest {
     @Test
     void whatCanNotBeStartedHere() {
         assertCause(
-                facts(StartMode.ON_DEMAND, new Launchable.NoCommand("it has no command, and run does not exist"), EMPTY),
+                facts(
+                        StartMode.ON_DEMAND,
+                        new Launchable.NoCommand("it has no command, and run does not exist"),
+                        EMPTY),
                 CauseCode.NO_COMMAND,
                 "run does not exist");
         assertCause(
@@ -191,7 +197,8 @@ class InstanceCausesTest {
 
     @Test
     void whatIsOnItsWayOut() {
-        assertCause(facts(StartMode.ALWAYS, READY, EMPTY, run(Optional.empty(), true)), CauseCode.ENDING, "is stopping");
+        assertCause(
+                facts(StartMode.ALWAYS, READY, EMPTY, run(Optional.empty(), true)), CauseCode.ENDING, "is stopping");
         InstancePlan.PlanOutcome removed = InstancePlan.plan(
                 List.of(),
                 Map.of(),

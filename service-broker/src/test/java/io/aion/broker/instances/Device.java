@@ -229,7 +229,8 @@ final class Device {
             return new HeadInspection.Empty(question.runId());
         }
         Head head = new Head(first.id, first.deliveries++);
-        if (question.suspectId().filter(first.id::equals).isPresent() && head.deliveryCount() > question.deliveryThreshold()) {
+        if (question.suspectId().filter(first.id::equals).isPresent()
+                && head.deliveryCount() > question.deliveryThreshold()) {
             parked.add(queue.removeFirst());
             return new HeadInspection.DeadLettered(question.runId(), head);
         }

@@ -208,7 +208,9 @@ class InstancePlanPropertyTest {
         return device.wanted.values().stream()
                         .filter(wanted -> wanted.launch() instanceof Launchable.Ready)
                         .allMatch(wanted -> wanted.mode() == StartMode.INTERVAL
-                                || (wanted.mode() != StartMode.ALWAYS || !wanted.startsImmediately() || device.live(wanted.key()) > 0)
+                                || (wanted.mode() != StartMode.ALWAYS
+                                                || !wanted.startsImmediately()
+                                                || device.live(wanted.key()) > 0)
                                         && (!wanted.hasQueue()
                                                 || device.queues
                                                         .getOrDefault(wanted.key(), new java.util.ArrayDeque<>())

@@ -155,7 +155,15 @@ class InstancePlanTest extends PlannedInstance {
         plan();
         assertThat(state()).isEqualTo("running");
         wanted = new DesiredInstance(
-                KEY, StartMode.ALWAYS, true, 1, 1, Optional.empty(), "before.alert.001", new Launchable.Ready("v2"), false);
+                KEY,
+                StartMode.ALWAYS,
+                true,
+                1,
+                1,
+                Optional.empty(),
+                "before.alert.001",
+                new Launchable.Ready("v2"),
+                false);
         assertThat(plan().actions())
                 .containsExactly(new Action.Update(ID, runs.getFirst().runId(), "v2"));
     }
@@ -167,7 +175,15 @@ class InstancePlanTest extends PlannedInstance {
         live(ID, 0);
         plan();
         wanted = new DesiredInstance(
-                KEY, StartMode.ALWAYS, true, 1, 1, Optional.empty(), "before.alert.001", new Launchable.Ready("v2"), false);
+                KEY,
+                StartMode.ALWAYS,
+                true,
+                1,
+                1,
+                Optional.empty(),
+                "before.alert.001",
+                new Launchable.Ready("v2"),
+                false);
         assertThat(plan().actions())
                 .containsExactly(new Action.Stop(ID, runs.getFirst().runId(), "its definition has changed"));
         runs.set(0, runs.getFirst().withState(Optional.empty(), true, Optional.empty()));

@@ -103,7 +103,9 @@ abstract class PlannedInstance {
 
     Run ended(Run run, int code) {
         return run.withState(
-                run.startingReason(), false, Optional.of(new Exit(OptionalInt.of(code), now, false, "cannot open /dev/x")));
+                run.startingReason(),
+                false,
+                Optional.of(new Exit(OptionalInt.of(code), now, false, "cannot open /dev/x")));
     }
 
     static Run keptPod(Run run, Optional<String> coming) {

@@ -29,7 +29,15 @@ class RenamedInstanceTest {
             false,
             Optional.empty());
     private static final DesiredInstance WANTED = new DesiredInstance(
-            NEW, StartMode.ON_DEMAND, false, 1, 1, Optional.empty(), "before.new.001", new Launchable.Ready("v1"), false);
+            NEW,
+            StartMode.ON_DEMAND,
+            false,
+            1,
+            1,
+            Optional.empty(),
+            "before.new.001",
+            new Launchable.Ready("v1"),
+            false);
 
     @Test
     void endsAtOnceSoThatItsKanbanCanGoOn() {

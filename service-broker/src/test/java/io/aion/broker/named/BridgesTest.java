@@ -129,7 +129,9 @@ class BridgesTest {
         equal.nextOrdinal("y");
         equal.nextOrdinal("z");
         equal.commit();
-        assertThat(equal.nextOrdinal("x")).as("remembers no more than it is told").isZero();
+        assertThat(equal.nextOrdinal("x"))
+                .as("remembers no more than it is told")
+                .isZero();
     }
 
     private static Bridges bridges(String name, int number) {

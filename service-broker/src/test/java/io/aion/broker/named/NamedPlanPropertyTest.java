@@ -140,11 +140,14 @@ class NamedPlanPropertyTest {
             assertThat(host.inForce(id.name())).isEqualTo(NamedPolicies.BRIDGE_POLICY);
             assertThat(host.tracedExchange).isEqualTo("topic");
             assertThat(host.queues).containsKeys(id.name(), traced.target());
-            assertThat(host.traced).contains(new QueueBinding(traced.target(), TracedRoute.bindingKeyFor(traced.target())));
+            assertThat(host.traced)
+                    .contains(new QueueBinding(traced.target(), TracedRoute.bindingKeyFor(traced.target())));
             String log = id.virtualHost().equals("aion") ? Names.LOG_STREAM : NamedWorld.COPIES;
             assertThat(host.traced).anyMatch(tie -> tie.queue().equals(log));
             if (!id.virtualHost().equals("aion")) {
-                assertThat(host.inForce(log)).as("never holds up a bridge").isEqualTo(NamedPolicies.logCopiesPolicyName(log));
+                assertThat(host.inForce(log))
+                        .as("never holds up a bridge")
+                        .isEqualTo(NamedPolicies.logCopiesPolicyName(log));
             }
         }
     }
@@ -167,8 +170,9 @@ class NamedPlanPropertyTest {
     private static void assertPolicy(NamedWorld world, Set<QueueId> somebodys) {
         world.hosts.forEach((name, host) -> {
             NamedWorld.Ranked policy = host.policies.get(Policy.NAMED);
-            Set<String> covered =
-                    policy == null ? Set.of() : QueueNamePattern.parse(policy.policy().pattern());
+            Set<String> covered = policy == null
+                    ? Set.of()
+                    : QueueNamePattern.parse(policy.policy().pattern());
             assertThat(covered).doesNotContain("dead").allMatch(queue -> host.queues.containsKey(queue));
             world.made.stream()
                     .filter(id -> id.virtualHost().equals(name)

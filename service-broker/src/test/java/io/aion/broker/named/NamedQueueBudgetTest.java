@@ -16,13 +16,15 @@ class NamedQueueBudgetTest {
     @Test
     void oneQueueMayTakeTheWholeBudget() {
         NamedQueueBudget nearly = budget(BUDGET - 1, NamedQueueBudget.MAX_MESSAGES - 1);
-        assertThat(NamedQueueBudget.isFull(nearly.used(), nearly.nextLimit(OPEN))).isFalse();
+        assertThat(NamedQueueBudget.isFull(nearly.used(), nearly.nextLimit(OPEN)))
+                .isFalse();
     }
 
     @Test
     void eitherLimitClosesQueuesWithABacklogAndLeavesTheOthersOpen() {
         for (NamedQueueBudget usedUp : List.of(budget(BUDGET, 1), budget(1, NamedQueueBudget.MAX_MESSAGES))) {
-            assertThat(NamedQueueBudget.isFull(usedUp.used(), usedUp.nextLimit(OPEN))).isTrue();
+            assertThat(NamedQueueBudget.isFull(usedUp.used(), usedUp.nextLimit(OPEN)))
+                    .isTrue();
             assertThat(NamedQueueBudget.isFull(new QueueSize(50, 50), usedUp.nextLimit(OPEN)))
                     .isFalse();
         }

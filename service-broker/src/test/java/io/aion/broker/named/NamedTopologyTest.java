@@ -115,13 +115,18 @@ class NamedTopologyTest {
             byte[] digest = sha.digest(password.getBytes(StandardCharsets.UTF_8));
             byte[] hash = java.util.Arrays.copyOf(salt, salt.length + digest.length);
             System.arraycopy(digest, 0, hash, salt.length, digest.length);
-            StoredPassword account = new StoredPassword(Base64.getEncoder().encodeToString(hash), "rabbit_password_hashing_sha256");
-            NamedQueuePlan plan = NamedQueuePlan.plan(topology, there(account, UserPermissions.PROGRAM_USER), Files.LIMITS, Optional.empty());
+            StoredPassword account =
+                    new StoredPassword(Base64.getEncoder().encodeToString(hash), "rabbit_password_hashing_sha256");
+            NamedQueuePlan plan = NamedQueuePlan.plan(
+                    topology, there(account, UserPermissions.PROGRAM_USER), Files.LIMITS, Optional.empty());
             assertThat(plan.conflicts().containsKey(new QueueId("v", "q"))).isEqualTo(password.equals("other"));
             assertThat(plan.actions()).noneMatch(action -> action instanceof NamedQueueAction.MakeUser);
         }
         NamedQueuePlan plan = NamedQueuePlan.plan(
-                topology, there(new StoredPassword("", ""), new UserPermissions("", ".*", "^other$")), Files.LIMITS, Optional.empty());
+                topology,
+                there(new StoredPassword("", ""), new UserPermissions("", ".*", "^other$")),
+                Files.LIMITS,
+                Optional.empty());
         assertThat(plan.conflicts().get(new QueueId("v", "q")))
                 .contains("lacks the permission in the virtual host 'v' to read this queue");
         assertThat(plan.actions())
@@ -135,7 +140,11 @@ class NamedTopologyTest {
                 "admin",
                 Set.of("v"),
                 Map.of("anna", account),
-                Map.of(new UserAccess("anna", "v"), rights, new UserAccess("admin", "v"), UserPermissions.MANAGEMENT_USER),
+                Map.of(
+                        new UserAccess("anna", "v"),
+                        rights,
+                        new UserAccess("admin", "v"),
+                        UserPermissions.MANAGEMENT_USER),
                 Map.of("v", ObservedHost.EMPTY));
     }
 
@@ -162,7 +171,8 @@ class NamedTopologyTest {
                     .append(i)
                     .append('\n');
         }
-        NamedQueuePlan plan = NamedQueuePlan.plan(NamedFiles.topology(yaml.toString()), NOTHING, Files.LIMITS, Optional.empty());
+        NamedQueuePlan plan =
+                NamedQueuePlan.plan(NamedFiles.topology(yaml.toString()), NOTHING, Files.LIMITS, Optional.empty());
         assertThat(plan.conflicts()).isNotEmpty();
         assertThat(plan.conflicts().size()
                         + plan.actions().stream()

@@ -30,8 +30,11 @@ final class NamedWorld {
 
     static final String COPIES = TracedRoute.logCopyQueue("aion");
 
-    private static final Set<String> AIONS =
-            Set.of(Policy.NAMED, NamedPolicies.DEAD_LETTER_POLICY, NamedPolicies.BRIDGE_POLICY, NamedPolicies.logCopiesPolicyName(COPIES));
+    private static final Set<String> AIONS = Set.of(
+            Policy.NAMED,
+            NamedPolicies.DEAD_LETTER_POLICY,
+            NamedPolicies.BRIDGE_POLICY,
+            NamedPolicies.logCopiesPolicyName(COPIES));
 
     /** A policy with its priority. */
     record Ranked(Policy policy, int priority) {}
@@ -88,8 +91,16 @@ final class NamedWorld {
                         .forEach(user -> world.rights.put(
                                 new UserAccess(user, name),
                                 user.equals(SELF)
-                                        ? NamedFiles.pick(random, List.of(UserPermissions.MANAGEMENT_USER, UserPermissions.LEGACY_MANAGEMENT_USER))
-                                        : NamedFiles.pick(random, List.of(UserPermissions.PROGRAM_USER, new UserPermissions("", "^$", "^q1$")))));
+                                        ? NamedFiles.pick(
+                                                random,
+                                                List.of(
+                                                        UserPermissions.MANAGEMENT_USER,
+                                                        UserPermissions.LEGACY_MANAGEMENT_USER))
+                                        : NamedFiles.pick(
+                                                random,
+                                                List.of(
+                                                        UserPermissions.PROGRAM_USER,
+                                                        new UserPermissions("", "^$", "^q1$")))));
             }
         }
         if (world.hosts.containsKey("aion") && random.nextInt(4) != 0) {
@@ -98,7 +109,9 @@ final class NamedWorld {
                     new UserAccess("aion-aion", "aion"),
                     NamedFiles.pick(
                             random,
-                            List.of(UserPermissions.ofMicroservices(List.of()), UserPermissions.ofMicroservices(List.of("q1", "old")))));
+                            List.of(
+                                    UserPermissions.ofMicroservices(List.of()),
+                                    UserPermissions.ofMicroservices(List.of("q1", "old")))));
         }
         return world;
     }
@@ -262,7 +275,8 @@ final class NamedWorld {
         users.forEach((user, password) -> all.add("user " + user + " " + password));
         rights.forEach((access, may) -> {
             if (!access.user().equals("aion-aion")) {
-                all.add("rights " + access + (may.equals(UserPermissions.LEGACY_MANAGEMENT_USER) ? UserPermissions.MANAGEMENT_USER : may));
+                all.add("rights " + access
+                        + (may.equals(UserPermissions.LEGACY_MANAGEMENT_USER) ? UserPermissions.MANAGEMENT_USER : may));
             }
         });
         hosts.forEach((name, host) -> {

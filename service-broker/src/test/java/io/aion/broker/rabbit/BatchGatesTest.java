@@ -169,7 +169,8 @@ microservices:
     void aBacklogThatIsSetAsideBecomesSingleDeadLetters() throws Exception {
         leaveBacklog(2);
         try (QueueTakeover takeover = new QueueTakeover(scene.owner().mover(), STORE, Clock.systemUTC())) {
-            assertThat(takeover.moveTo(new KanbanMover.QueueDestination(Names.DEAD)).count())
+            assertThat(takeover.moveTo(new KanbanMover.QueueDestination(Names.DEAD))
+                            .count())
                     .isEqualTo(128);
         }
         scene.read(Names.DEAD).getsInOrder(128);

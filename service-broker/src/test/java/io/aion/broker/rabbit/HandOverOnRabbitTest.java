@@ -201,7 +201,8 @@ class HandOverOnRabbitTest {
         try (UnhurriedMover unhurried = new UnhurriedMover(host)) {
             for (String target : List.of("nowhere", "to")) {
                 soon(() -> channel.messageCount("from") == held);
-                KanbanMover.MoveResult moved = unhurried.get().move("from", new KanbanMover.QueueDestination(target), false);
+                KanbanMover.MoveResult moved =
+                        unhurried.get().move("from", new KanbanMover.QueueDestination(target), false);
                 assertThat(moved.count()).isEqualTo(target.equals("to") ? held : 0);
             }
         }

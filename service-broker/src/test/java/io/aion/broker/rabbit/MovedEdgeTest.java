@@ -171,7 +171,8 @@ class MovedEdgeTest extends OwnedTopology {
             file.apply(DIRECT);
             sendUntil(() -> new HoldPlan(observe()).isHoldingAll(Set.of("a")));
 
-            owner.bypassedBacklogs().setStuckQueues(List.of(new StuckQueue("b", 1, 10_000, 10_000, 50, 0, "", "", "no database")));
+            owner.bypassedBacklogs()
+                    .setStuckQueues(List.of(new StuckQueue("b", 1, 10_000, 10_000, 50, 0, "", "", "no database")));
 
             sendUntil(() -> emptier.progress("b").filter(its -> !its.running()).isPresent());
             assertThat(names("queues")).doesNotContain(Names.HOLD_QUEUE);
@@ -186,7 +187,12 @@ class MovedEdgeTest extends OwnedTopology {
     private DesiredFile follow() throws IOException {
         DesiredSettings settings = new DesiredSettings(home, 10_000, 20, Duration.ofSeconds(1));
         DesiredFile file = DesiredFile.open(
-                settings.createFolderSource(), settings, new FleetStore(home), _ -> List.of(), () -> true, Clock.systemUTC());
+                settings.createFolderSource(),
+                settings,
+                new FleetStore(home),
+                _ -> List.of(),
+                () -> true,
+                Clock.systemUTC());
         owner.watchPendingFile(file, this::rulesFollow);
         file.onChange(owner::setDesired);
         owner.setDesired(file.current());

@@ -116,7 +116,8 @@ class NamedQueueMonitorTest {
         send("{\"connectionKey\":\"default\",\"metadata\":" + metadata + "}");
         send("{not JSON");
         send("{\"plain\":2}");
-        SOON.until(() -> reading().hasReceivedKanban() && reading().timeWithoutConsumer().isPositive());
+        SOON.until(() ->
+                reading().hasReceivedKanban() && reading().timeWithoutConsumer().isPositive());
         assertThat(aion.messageCount(KANBAN)).isEqualTo(3);
 
         program.consume("in");

@@ -96,7 +96,10 @@ class ReadQueueChangesTypeTest {
 
     private static void send(KanbanSender sender, int from, int to) throws Exception {
         for (int i = from; i < to; i++) {
-            sender.send(PublishTarget.onAfterExchange("a", "default", 1), Kanban.of(Map.of("i", i)), Trail.first("k" + i, "a", 1, 0))
+            sender.send(
+                            PublishTarget.onAfterExchange("a", "default", 1),
+                            Kanban.of(Map.of("i", i)),
+                            Trail.first("k" + i, "a", 1, 0))
                     .get(60, TimeUnit.SECONDS);
         }
     }

@@ -56,7 +56,8 @@ class SourceHoldTest {
     @Test
     void aFileWaitsForASpillWithoutALimit() throws Exception {
         HoldPlan plan = queue(Names.spillQueue(Names.beforeQueue("program", 1)), 100);
-        MovedEdges moved = new MovedEdges(Set.of(), Set.of(), Set.of(), new BypassedBacklogs(notices).blockingBacklogs(plan));
+        MovedEdges moved =
+                new MovedEdges(Set.of(), Set.of(), Set.of(), new BypassedBacklogs(notices).blockingBacklogs(plan));
 
         while (minute.incrementAndGet() < 60) {
             assertThat(hold.drain(plan, moved, FILE)).isFalse();

@@ -89,7 +89,9 @@ class SpillTest {
             assertThat(scene.hasSpill()).isFalse();
             assertThat(scene.sent()).isLessThan(600);
 
-            scene.owner().spills().setStuckQueues(List.of(new StuckQueue("store", 1, 0, 0, 0, 0, "", "", "no database")));
+            scene.owner()
+                    .spills()
+                    .setStuckQueues(List.of(new StuckQueue("store", 1, 0, 0, 0, 0, "", "", "no database")));
             scene.sendAll(600);
         }
     }
@@ -158,7 +160,9 @@ class SpillTest {
             soon("the disk buffer is full", () -> scene.hoursLeft().equals(List.of(0.0)));
             scene.sendUntil(1_500);
 
-            soon("AION knows it", () -> scene.owner().spills().report().fullQueues().contains(new FullQueue(STORE, true)));
+            soon(
+                    "AION knows it",
+                    () -> scene.owner().spills().report().fullQueues().contains(new FullQueue(STORE, true)));
             assertThat(scene.sent()).isLessThan(1_500);
             SpillScene.Reader store = scene.read(STORE);
             soon("all have arrived", () -> store.count() == 1_500);

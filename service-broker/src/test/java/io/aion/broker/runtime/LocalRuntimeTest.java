@@ -177,8 +177,8 @@ class LocalRuntimeTest extends RealProcesses {
     @Test
     void worksWithoutSetsid() throws IOException {
         runtime.close();
-        runtime =
-                LocalRuntime.open(LocalRuntimeSettings.defaults(home, Optional.empty()), Clock.systemUTC(), Optional.empty());
+        runtime = LocalRuntime.open(
+                LocalRuntimeSettings.defaults(home, Optional.empty()), Clock.systemUTC(), Optional.empty());
         start("sleep 1000 & wait", Map.of());
         awaitPid();
         Run run = only();

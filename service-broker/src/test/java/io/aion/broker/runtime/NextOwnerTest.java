@@ -145,9 +145,7 @@ class NextOwnerTest extends RealProcesses {
         awaitPid();
         Path pidFile = home.resolve("run/sensor-001/pid");
         String own = ProcessHandle.current().pid() + " "
-                + ProcessTable.find(ProcessHandle.current().pid())
-                        .orElseThrow()
-                        .startTicks() + "\n";
+                + ProcessTable.find(ProcessHandle.current().pid()).orElseThrow().startTicks() + "\n";
         runtime.stop(ID, only().runId());
         awaitEnd();
         runtime.close();

@@ -38,7 +38,17 @@ public final class Files {
         for (String name : names) {
             devices.put(
                     name,
-                    new Device(name, "192.0.2.1", 22, "", "", "/var/lib/aion", Device.DEFAULT_AION_PORT, 0, List.of(), ""));
+                    new Device(
+                            name,
+                            "192.0.2.1",
+                            22,
+                            "",
+                            "",
+                            "/var/lib/aion",
+                            Device.DEFAULT_AION_PORT,
+                            0,
+                            List.of(),
+                            ""));
         }
         return new ServicesFile(file.deviceName(), file.debug(), devices, file.microservices());
     }

@@ -193,7 +193,9 @@ class TopologyCompilerTest {
         assertThat("device.7")
                 .containsPattern(Objects.requireNonNull(named.policies().get("aion.device"))
                         .pattern());
-        assertThat(Ownership.instanceNumberInKey("*.*.device.7")).as("of all numbers").isZero();
+        assertThat(Ownership.instanceNumberInKey("*.*.device.7"))
+                .as("of all numbers")
+                .isZero();
         assertThat(Ownership.instanceNumberInKey("device.7")).isEqualTo(7);
     }
 

@@ -162,7 +162,8 @@ public final class AlarmController {
         Kind kind = Kind.of(action)
                 .orElseThrow(() -> ProblemException.notFound("the actions are seen, shelve, unshelve and forget"));
         Microservice rule = requireRule(checkedText("service", request.service()));
-        String user = checkedText("user", CallerHeaders.user(http).isEmpty() ? request.user() : CallerHeaders.user(http));
+        String user =
+                checkedText("user", CallerHeaders.user(http).isEmpty() ? request.user() : CallerHeaders.user(http));
         long shelveMillis = kind == Kind.SHELVE ? shelveMillis(request) : 0;
         List<String> ids = new ArrayList<>();
         Set<String> alarmNames = new LinkedHashSet<>();
@@ -227,7 +228,8 @@ public final class AlarmController {
      * Returns the affected alarms, each as an instance number and a {@code by} map. For a listed alarm, the map is the
      * instance's own, so that its values have the types that the instance uses.
      */
-    private List<Map.Entry<Integer, Map<String, Object>>> findTargets(Microservice rule, Kind kind, AlarmRequest request) {
+    private List<Map.Entry<Integer, Map<String, Object>>> findTargets(
+            Microservice rule, Kind kind, AlarmRequest request) {
         boolean hasAlarmPerTag = LimitsFile.configuredPath(rule).isPresent();
         // Unless it names a single tag, 'forget' needs no listed alarm and goes to every instance. Any other request
         // goes only to the instances that list a matching alarm.
@@ -238,8 +240,8 @@ public final class AlarmController {
                 : alarmsOf(rule, hasAlarmPerTag ? tagFilter(request) : group -> OperatorAction.matches(by, group))
                         .filter(alarm -> kind != Kind.UNSHELVE || alarm.shelved() != null)
                         .map(alarm -> Map.entry(alarm.number(), alarm.by()));
-        List<Map.Entry<Integer, Map<String, Object>>> targets = candidates.filter(
-                        target -> request.number() == null || target.getKey().equals(request.number()))
+        List<Map.Entry<Integer, Map<String, Object>>> targets = candidates
+                .filter(target -> request.number() == null || target.getKey().equals(request.number()))
                 .toList();
         if (targets.isEmpty()) {
             throw ProblemException.notFound(
@@ -291,8 +293,8 @@ public final class AlarmController {
     private Map<String, Object> requestedGroup(Microservice rule, AlarmRequest request) {
         boolean hasRequestedValue =
                 request.by() == null ? request.value() != null : !request.by().isEmpty();
-        boolean groupsByMachine =
-                LimitsFile.configuredPath(rule).isPresent() || !rule.setting("when").isEmpty();
+        boolean groupsByMachine = LimitsFile.configuredPath(rule).isPresent()
+                || !rule.setting("when").isEmpty();
         String defaultField = hasRequestedValue && groupsByMachine ? LimitTable.MACHINE_FIELD : null;
         if (!(rule.readyMade().orElseThrow().settings().getOrDefault("by", defaultField) instanceof String field)) {
             if (request.value() != null) {

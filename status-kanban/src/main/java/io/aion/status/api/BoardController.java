@@ -1,8 +1,8 @@
 package io.aion.status.api;
 
 import io.aion.rules.Coverage;
-import io.aion.spring.ResponseType;
 import io.aion.spring.EventStream;
+import io.aion.spring.ResponseType;
 import io.aion.status.board.BoardState;
 import io.aion.status.cycle.CycleState;
 import io.aion.status.rules.CoverageWatch;
@@ -61,7 +61,8 @@ public final class BoardController {
      */
     @GetMapping("/stuck")
     public List<StuckQueue> stuck() {
-        return coverageWatch.withCoverageProblems(rules.troubles(board.stuckQueues()).asStuckQueues());
+        return coverageWatch.withCoverageProblems(
+                rules.troubles(board.stuckQueues()).asStuckQueues());
     }
 
     /**
@@ -77,7 +78,8 @@ public final class BoardController {
     @GetMapping("/coverage")
     public List<RuleCoverage> coverage() {
         List<RuleCoverage> coverages = new ArrayList<>();
-        coverageWatch.current()
+        coverageWatch
+                .current()
                 .forEach((rule, result) -> coverages.add(new RuleCoverage(
                         rule,
                         result.limits(),

@@ -1,7 +1,7 @@
 package io.aion.status.api;
 
-import io.aion.status.history.BoardHistory;
 import io.aion.status.history.BestCycleStore;
+import io.aion.status.history.BoardHistory;
 import io.aion.status.history.LastDay;
 import java.util.List;
 import org.springframework.web.bind.annotation.GetMapping;

@@ -1,8 +1,8 @@
 package io.aion.status.api;
 
 import io.aion.spring.RulesRevision;
-import io.aion.spring.erase.ErasureResponse;
 import io.aion.spring.erase.ErasureCriteria;
+import io.aion.spring.erase.ErasureResponse;
 import io.aion.status.rules.RuleHost;
 import io.aion.status.rules.group.RuleTrouble;
 import io.aion.status.snapshots.SnapshotScheduler;

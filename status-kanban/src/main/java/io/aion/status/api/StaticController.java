@@ -1,9 +1,9 @@
 package io.aion.status.api;
 
 import io.aion.kanban.KanbanCodec;
-import io.aion.spring.ResponseType;
 import io.aion.spring.EventStream;
 import io.aion.spring.ProblemException;
+import io.aion.spring.ResponseType;
 import io.aion.status.statics.StaticEntry;
 import io.aion.status.statics.StaticStore;
 import io.aion.status.statics.StaticTopics;

@@ -1,8 +1,8 @@
 package io.aion.status.api;
 
 import io.aion.kanban.Kanban;
-import io.aion.spring.erase.ErasureResponse;
 import io.aion.spring.erase.ErasureCriteria;
+import io.aion.spring.erase.ErasureResponse;
 import io.aion.status.statics.StaticEntry;
 import io.aion.status.statics.StaticStore;
 import java.time.Instant;

@@ -90,7 +90,8 @@ public final class TagController {
                         rules.limits(rule.name()).limitsOf(machine).stream()
                                 .filter(limit -> !limit.terms().isDiscrete()),
                         TagValues.limitsInCondition(rule.setting("when")).stream())
-                .map(limit -> new TagLimit(rule.name(), limit.field(), finiteOrNull(limit.low()), finiteOrNull(limit.high())));
+                .map(limit -> new TagLimit(
+                        rule.name(), limit.field(), finiteOrNull(limit.low()), finiteOrNull(limit.high())));
     }
 
     /**

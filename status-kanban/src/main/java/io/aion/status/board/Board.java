@@ -60,6 +60,7 @@ public final class Board {
     private final RecentKanbanIndex recentKanban;
     /** The send time of the last kanban on each edge, to detect reordering. */
     private final BoundedMap<OutputEdge, Long> lastSentAtByEdge = new BoundedMap<>(MAX_EDGES);
+
     private final BoundedMap<OutputEdge, List<Destination>> targetsByEdge = new BoundedMap<>(MAX_EDGES);
     private final HopTimes hops = new HopTimes(MAX_HOPS);
     private final LossDetector lossDetector;
@@ -113,7 +114,9 @@ public final class Board {
         // Stop expecting kanban at the target of a removed edge. The service broker holds kanban back while it changes
         // routes, and then sends them along the new edges.
         Set<InstanceRoutes.Edge> edges = Set.copyOf(routes.edges());
-        previousRoutes.edges().stream().filter(edge -> !edges.contains(edge)).forEach(edge -> lossDetector.forget(edge.target()));
+        previousRoutes.edges().stream()
+                .filter(edge -> !edges.contains(edge))
+                .forEach(edge -> lossDetector.forget(edge.target()));
         targetsByEdge.clear();
         routesChangedAt = now;
         depthsUpdatedAt = depthsUpdatedAt == 0 ? now : depthsUpdatedAt;
@@ -167,7 +170,13 @@ public final class Board {
         }
         finishedCount++;
         countReordering(kanban);
-        cycles.recordFinished(kanban.instance(), kanban.parents(), kanban.sentAt(), kanban.handlerStartedAt(), kanban.handlerEndedAt(), now);
+        cycles.recordFinished(
+                kanban.instance(),
+                kanban.parents(),
+                kanban.sentAt(),
+                kanban.handlerStartedAt(),
+                kanban.handlerEndedAt(),
+                now);
         InstanceLine line = lineFor(kanban.instance());
         if (line != null) {
             // An empty key marks a receipt: the input was handled without an output.
@@ -200,7 +209,8 @@ public final class Board {
      * one message. All kanban of a batch have the same offset in the log.
      */
     public void recordBatched(FinishedKanban kanban, long offset, long now) {
-        for (Destination target : targetsByEdge.getOrDefault(new OutputEdge(kanban.instance(), kanban.key()), List.of())) {
+        for (Destination target :
+                targetsByEdge.getOrDefault(new OutputEdge(kanban.instance(), kanban.key()), List.of())) {
             queueOf(new Instance(target.service(), target.instanceNumber()))
                     .ifPresent(queue -> queue.batches.recordSent(offset, kanban.id(), now));
         }
@@ -277,8 +287,10 @@ public final class Board {
         depths = kanbanDepths;
         depthsUpdatedAt = now;
         queues.keySet()
-                .removeIf(instance -> !queuedInstances.contains(instance) && !kanbanDepths.apiCounts().containsKey(instance));
-        kanbanDepths.apiCounts()
+                .removeIf(instance -> !queuedInstances.contains(instance)
+                        && !kanbanDepths.apiCounts().containsKey(instance));
+        kanbanDepths
+                .apiCounts()
                 .forEach((instance, count) ->
                         queues.computeIfAbsent(instance, _ -> new QueueHealth()).recordCount(count, now));
         lossDetector.updateDepths(kanbanDepths, now);
@@ -322,7 +334,12 @@ public final class Board {
             Long depth = depths == null ? null : depths.waiting().get(instance);
             totalWaiting += depth == null ? 0 : depth;
             services.add(lines.getOrDefault(instance, EMPTY_LINE)
-                    .toLine(instance, depth, queueOf(instance).flatMap(queue -> queue.growth(now)), dequeueCounter, now));
+                    .toLine(
+                            instance,
+                            depth,
+                            queueOf(instance).flatMap(queue -> queue.growth(now)),
+                            dequeueCounter,
+                            now));
         }
         List<@Nullable Double> hopQuantiles = hops.quantilesMillis(0.5, 0.99);
         long lost = lossDetector.updateLostCount(now);
@@ -332,7 +349,9 @@ public final class Board {
                 new BoardState.Totals(
                         finishedCount,
                         lost,
-                        lossDetector.lastIncreaseAt() == 0 ? null : IsoTimes.formatMicros(lossDetector.lastIncreaseAt()),
+                        lossDetector.lastIncreaseAt() == 0
+                                ? null
+                                : IsoTimes.formatMicros(lossDetector.lastIncreaseAt()),
                         lossDetector.lossUnknownSince(),
                         totalWaiting,
                         depths == null && depthsUpdatedAt > 0 ? IsoTimes.formatMicros(depthsUpdatedAt) : null,
@@ -348,14 +367,18 @@ public final class Board {
     }
 
     /** Records that an instance received a kanban, and returns whether this was the first time. */
-    private boolean recordArrival(Instance instance, @Nullable InstanceLine line, String parentId, String flow, long handlerStartedAt) {
+    private boolean recordArrival(
+            Instance instance, @Nullable InstanceLine line, String parentId, String flow, long handlerStartedAt) {
         RecentKanbanIndex.SendInfo parentSend = recentKanban.find(parentId);
         if (queues.get(instance) instanceof QueueHealth queue) {
             queue.recordFinished(parentId);
         }
         boolean isNew = false;
         if (line != null) {
-            isNew = line.recordIn(parentId, parentSend == null || parentSend.flow() == null ? flow : parentSend.flow(), handlerStartedAt);
+            isNew = line.recordIn(
+                    parentId,
+                    parentSend == null || parentSend.flow() == null ? flow : parentSend.flow(),
+                    handlerStartedAt);
             if (isNew && parentSend != null && parentSend.sentAt() > 0 && handlerStartedAt >= parentSend.sentAt()) {
                 boolean includesStartup = line.hasStartedAfter(parentSend.sentAt());
                 line.recordHop(handlerStartedAt - parentSend.sentAt(), includesStartup);
@@ -404,7 +427,8 @@ public final class Board {
 
     private void countReordering(FinishedKanban kanban) {
         if (kanban.sentAt() > 0) {
-            Long previousSentAt = lastSentAtByEdge.put(new OutputEdge(kanban.instance(), kanban.key()), kanban.sentAt());
+            Long previousSentAt =
+                    lastSentAtByEdge.put(new OutputEdge(kanban.instance(), kanban.key()), kanban.sentAt());
             if (previousSentAt != null && previousSentAt > kanban.sentAt()) {
                 reorderedCount++;
             }
@@ -417,7 +441,9 @@ public final class Board {
      */
     private @Nullable InstanceLine lineFor(Instance instance) {
         InstanceLine line = lines.get(instance);
-        if (line == null && (listedInstances.contains(instance) || lines.size() < limits.maxUnlistedInstances() + listedInstances.size())) {
+        if (line == null
+                && (listedInstances.contains(instance)
+                        || lines.size() < limits.maxUnlistedInstances() + listedInstances.size())) {
             line = new InstanceLine();
             lines.put(instance, line);
         }

@@ -16,11 +16,16 @@ final class DequeueCounter {
     private @Nullable Map<Instance, ReportedDepths.ApiCounts> lastCounts;
 
     void update(ReportedDepths newDepths) {
-        Map<Instance, ReportedDepths.ApiCounts> previousCounts = lastCounts == null ? newDepths.apiCounts() : lastCounts;
+        Map<Instance, ReportedDepths.ApiCounts> previousCounts =
+                lastCounts == null ? newDepths.apiCounts() : lastCounts;
         newDepths.apiCounts().forEach((instance, count) -> {
-            long previouslyDequeued = previousCounts.get(instance) instanceof ReportedDepths.ApiCounts previous ? previous.dequeued() : 0;
+            long previouslyDequeued =
+                    previousCounts.get(instance) instanceof ReportedDepths.ApiCounts previous ? previous.dequeued() : 0;
             // RabbitMQ counts from 0 again after a restart.
-            dequeuedCounts.merge(instance, count.dequeued() < previouslyDequeued ? count.dequeued() : count.dequeued() - previouslyDequeued, Long::sum);
+            dequeuedCounts.merge(
+                    instance,
+                    count.dequeued() < previouslyDequeued ? count.dequeued() : count.dequeued() - previouslyDequeued,
+                    Long::sum);
         });
         dequeuedCounts.keySet().retainAll(newDepths.apiCounts().keySet());
         lastCounts = newDepths.apiCounts();

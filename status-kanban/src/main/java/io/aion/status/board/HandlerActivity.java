@@ -17,9 +17,11 @@ final class HandlerActivity {
 
     /** A ring buffer of the most recent handler durations. */
     private final long[] durations = new long[MAX_DURATIONS];
+
     private int nextIndex;
     /** Whether the instance reports its handler durations. If not, they are estimated from the queue counts. */
     private boolean reportsDurations;
+
     private boolean wasActiveSinceLastCount;
     private long lastWaiting;
     private long lastDequeued;
@@ -72,7 +74,9 @@ final class HandlerActivity {
 
     /** Returns the idle time after which the instance counts as stuck. */
     long idleLimitMicros() {
-        return Math.max(MIN_IDLE_LIMIT_MICROS, IDLE_LIMIT_FACTOR * Arrays.stream(durations).max().orElse(0));
+        return Math.max(
+                MIN_IDLE_LIMIT_MICROS,
+                IDLE_LIMIT_FACTOR * Arrays.stream(durations).max().orElse(0));
     }
 
     private void addDuration(long micros) {

@@ -13,6 +13,7 @@ final class HopTimes {
 
     /** A ring buffer of the hop times. */
     private final long[] hopMicros;
+
     private long addedCount;
 
     /** Whether all recorded hops include waiting for a program to start. */
@@ -55,7 +56,8 @@ final class HopTimes {
         List<@Nullable Double> millis = new ArrayList<>(quantiles.length);
         for (double quantile : quantiles) {
             // The nearest-rank method.
-            millis.add(size == 0 ? null : sorted[Math.clamp((int) Math.ceil(quantile * size) - 1, 0, size - 1)] / 1000.0);
+            millis.add(
+                    size == 0 ? null : sorted[Math.clamp((int) Math.ceil(quantile * size) - 1, 0, size - 1)] / 1000.0);
         }
         return millis;
     }

@@ -108,7 +108,11 @@ final class InstanceLine {
      * @param dequeueCounter how many kanban have left each queue according to RabbitMQ
      */
     BoardState.Line toLine(
-            Instance instance, @Nullable Long waiting, Optional<QueueGrowth> growth, DequeueCounter dequeueCounter, long now) {
+            Instance instance,
+            @Nullable Long waiting,
+            Optional<QueueGrowth> growth,
+            DequeueCounter dequeueCounter,
+            long now) {
         // An instance that reads a queue named in its env may log nothing, so RabbitMQ's figures serve as a minimum.
         Double namedQueueRate = dequeueCounter.namedQueueRate(instance);
         long handledCount = namedQueueRate == null ? inCount : Math.max(inCount, dequeueCounter.count(instance));
@@ -146,11 +150,16 @@ final class InstanceLine {
     }
 
     private LastOut toLastOut(FinishedKanban kanban) {
-        return new LastOut(kanban.id(), kanban.flow(), kanban.key(), kanban.device(), IsoTimes.formatMicros(sentAt(kanban)));
+        return new LastOut(
+                kanban.id(), kanban.flow(), kanban.key(), kanban.device(), IsoTimes.formatMicros(sentAt(kanban)));
     }
 
     private static BoardState.Progress toProgress(ProgressReport report) {
         return new BoardState.Progress(
-                report.id(), report.flow(), report.fractionDone(), report.text(), IsoTimes.formatMicros(report.readAt()));
+                report.id(),
+                report.flow(),
+                report.fractionDone(),
+                report.text(),
+                IsoTimes.formatMicros(report.readAt()));
     }
 }

@@ -83,7 +83,9 @@ final class LossDetector {
             return;
         }
         if (earlyArrivals.remove(new KanbanArrival(target, id)) == null) {
-            expectedByInstance.computeIfAbsent(target, key -> new BoundedMap<>(maxExpectedPerInstance)).put(id, sentAt);
+            expectedByInstance
+                    .computeIfAbsent(target, key -> new BoundedMap<>(maxExpectedPerInstance))
+                    .put(id, sentAt);
         }
     }
 
@@ -133,7 +135,9 @@ final class LossDetector {
                 // expected, or the surplus would hide real losses.
                 deadLetteredCount = Math.min(
                         deadLetteredCount,
-                        expectedByInstance.values().stream().mapToLong(BoundedMap::size).sum());
+                        expectedByInstance.values().stream()
+                                .mapToLong(BoundedMap::size)
+                                .sum());
             }
             deadLetteredCount += Math.max(0, newDepths.dead() - depths.dead());
         }

@@ -12,4 +12,5 @@ import io.aion.topology.Names.Instance;
  * @param text a description of the current step
  * @param readAt when the board read the report, in epoch microseconds
  */
-public record ProgressReport(Instance instance, String id, String flow, double fractionDone, String text, long readAt) {}
+public record ProgressReport(
+        Instance instance, String id, String flow, double fractionDone, String text, long readAt) {}

@@ -52,10 +52,13 @@ final class QueueGrowth {
     /** Returns the change in depth per second over the last 10 s, which is negative while the queue shrinks. */
     double perSecond() {
         Map.Entry<Long, Long> last = depthByTime.lastEntry();
-        Map.Entry<Long, Long> earlier = last == null ? null : depthByTime.floorEntry(last.getKey() - RATE_WINDOW_MICROS);
+        Map.Entry<Long, Long> earlier =
+                last == null ? null : depthByTime.floorEntry(last.getKey() - RATE_WINDOW_MICROS);
         return last == null || earlier == null
                 ? 0
-                : (last.getValue() - earlier.getValue()) * (double) MICROS_PER_SECOND / (last.getKey() - earlier.getKey());
+                : (last.getValue() - earlier.getValue())
+                        * (double) MICROS_PER_SECOND
+                        / (last.getKey() - earlier.getKey());
     }
 
     /** Returns whether the depth rose (sign 1) or fell (sign -1) in each of the last steps. */

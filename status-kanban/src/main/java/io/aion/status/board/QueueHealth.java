@@ -92,7 +92,8 @@ final class QueueHealth {
     }
 
     /** Describes the queue if its instance has been idle, or has reported an outage, for too long. */
-    Optional<StuckQueue> describeIfStuck(Instance instance, long now, InstanceRoutes routes, Map<Instance, QueueHealth> queues) {
+    Optional<StuckQueue> describeIfStuck(
+            Instance instance, long now, InstanceRoutes routes, Map<Instance, QueueHealth> queues) {
         boolean hasOutage = hasOutage(now);
         long idleMillis = (hasOutage ? now - outageSince : activity.idleMicros()) / 1_000;
         long limitMillis = hasOutage ? MIN_OUTAGE_MILLIS : activity.idleLimitMicros() / 1_000;
@@ -105,8 +106,9 @@ final class QueueHealth {
         // slow.
         var readers = routes.destinations(instance.service(), "", instance.number());
         String slowReaders = readers.stream()
-                .filter(reader -> queues.get(new Instance(reader.service(), reader.instanceNumber())) instanceof QueueHealth queue
-                        && queue.lastCount.waiting() > readers.size())
+                .filter(reader ->
+                        queues.get(new Instance(reader.service(), reader.instanceNumber())) instanceof QueueHealth queue
+                                && queue.lastCount.waiting() > readers.size())
                 .map(reader -> reader.service())
                 .collect(Collectors.joining(" or "));
         return Optional.of(new StuckQueue(
@@ -118,7 +120,9 @@ final class QueueHealth {
                 lastCount.unacknowledged(),
                 oldest.map(UnfinishedKanban.TrackedKanban::id).orElse(""),
                 oldest.map(UnfinishedKanban.TrackedKanban::flow).orElse(""),
-                !hasOutage ? "" : slowReaders.isEmpty() ? outageReason : outageReason.replace("a later service", slowReaders)));
+                !hasOutage
+                        ? ""
+                        : slowReaders.isEmpty() ? outageReason : outageReason.replace("a later service", slowReaders)));
     }
 
     private boolean hasOutage(long now) {

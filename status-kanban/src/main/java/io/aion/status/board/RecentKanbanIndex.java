@@ -55,9 +55,13 @@ final class RecentKanbanIndex {
     SendInfo find(String id) {
         long hash = hash(id);
         long lastEvictedNumber = Math.max(0, newestNumber - hashes.length);
-        for (long number = newestInBucket[index(hash)]; number > lastEvictedNumber; number = previousInBucket[index(number)]) {
+        for (long number = newestInBucket[index(hash)];
+                number > lastEvictedNumber;
+                number = previousInBucket[index(number)]) {
             if (hashes[index(number)] == hash) {
-                return new SendInfo(sendTimes[index(number)], newestNumber - number < MAX_FLOW_IDS ? flows[(int) (number % MAX_FLOW_IDS)] : null);
+                return new SendInfo(
+                        sendTimes[index(number)],
+                        newestNumber - number < MAX_FLOW_IDS ? flows[(int) (number % MAX_FLOW_IDS)] : null);
             }
         }
         return null;

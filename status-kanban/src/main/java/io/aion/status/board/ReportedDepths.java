@@ -46,7 +46,9 @@ public record ReportedDepths(
         apiCounts.forEach((instance, count) -> {
             long processed = count.unacknowledged() - unprocessedCount.apply(instance, count.unacknowledged());
             depths.computeIfPresent(instance, (_, depth) -> depth - processed);
-            counts.put(instance, new ApiCounts(count.waiting() - processed, count.unacknowledged() - processed, count.dequeued()));
+            counts.put(
+                    instance,
+                    new ApiCounts(count.waiting() - processed, count.unacknowledged() - processed, count.dequeued()));
         });
         return new ReportedDepths(depths, counts, dead, unrouted, namedQueueRates, lossUnknownSince);
     }
@@ -62,7 +64,8 @@ public record ReportedDepths(
                     ? queue.batches.extraKanbanCount(Math.max(0, count.waiting()), now)
                     : 0;
             depths.computeIfPresent(instance, (_, depth) -> depth + extraKanban);
-            counts.put(instance, new ApiCounts(count.waiting() + extraKanban, count.unacknowledged(), count.dequeued()));
+            counts.put(
+                    instance, new ApiCounts(count.waiting() + extraKanban, count.unacknowledged(), count.dequeued()));
         });
         return new ReportedDepths(depths, counts, dead, unrouted, namedQueueRates, lossUnknownSince);
     }

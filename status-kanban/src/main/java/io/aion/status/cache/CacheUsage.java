@@ -19,9 +19,13 @@ public record CacheUsage(long usedBytes, long limitBytes, long evictedKeys, long
     /** Parses the response to {@code INFO}. A missing line counts as 0, because Redis omits empty databases. */
     public static CacheUsage of(Properties info) {
         Matcher keyspace = KEYSPACE_LINE.matcher(info.getProperty("db0", ""));
-        long keysWithoutExpiry = keyspace.find() ? Long.parseLong(keyspace.group(1)) - Long.parseLong(keyspace.group(2)) : 0;
+        long keysWithoutExpiry =
+                keyspace.find() ? Long.parseLong(keyspace.group(1)) - Long.parseLong(keyspace.group(2)) : 0;
         return new CacheUsage(
-                longValue(info, "used_memory"), longValue(info, "maxmemory"), longValue(info, "evicted_keys"), keysWithoutExpiry);
+                longValue(info, "used_memory"),
+                longValue(info, "maxmemory"),
+                longValue(info, "evicted_keys"),
+                keysWithoutExpiry);
     }
 
     private static long longValue(Properties info, String name) {

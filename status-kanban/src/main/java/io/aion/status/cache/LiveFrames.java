@@ -46,7 +46,8 @@ public final class LiveFrames {
      *     no new frame arrived
      * @throws org.springframework.dao.DataAccessException if Redis is unreachable
      */
-    public Optional<byte[]> awaitNextFrame(String service, int instanceNumber, String lastFrameId) throws InterruptedException {
+    public Optional<byte[]> awaitNextFrame(String service, int instanceNumber, String lastFrameId)
+            throws InterruptedException {
         String instance = service + "_" + instanceNumber;
         List<String> keys = List.of("aion:live:" + instance, "aion:watched:" + instance);
         for (int poll = 0; poll < MAX_POLLS; poll++) {

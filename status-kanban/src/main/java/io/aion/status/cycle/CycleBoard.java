@@ -57,7 +57,8 @@ public final class CycleBoard {
      * @param handlerStart when the handler was called
      * @param handlerEnd when the handler returned
      */
-    public void recordFinished(Instance instance, List<String> parentIds, long sentAt, long handlerStart, long handlerEnd, long now) {
+    public void recordFinished(
+            Instance instance, List<String> parentIds, long sentAt, long handlerStart, long handlerEnd, long now) {
         if (sentAt > 0) {
             lastSentAt = sentAt;
             lastReadAt = now;

@@ -119,7 +119,8 @@ final class CycleMeter {
         if (completedAt == 0) {
             return;
         }
-        boolean hasClockJumped = completedAt > now + MAX_REORDER_MICROS || completedAt < lastCompletedAt - MIN_CLOCK_SETBACK_MICROS;
+        boolean hasClockJumped =
+                completedAt > now + MAX_REORDER_MICROS || completedAt < lastCompletedAt - MIN_CLOCK_SETBACK_MICROS;
         lastCompletedAt = completedAt;
         if (hasClockJumped) {
             recordClockJump(now);
@@ -134,7 +135,8 @@ final class CycleMeter {
         switch (counter) {
             case SourceCycles cycles -> cycles.recordSent(completedAt);
             case ReceiverCycles cycles ->
-                parentIds.forEach(id -> cycles.recordHandled(id, handlerStart == 0 ? completedAt : handlerStart, completedAt));
+                parentIds.forEach(
+                        id -> cycles.recordHandled(id, handlerStart == 0 ? completedAt : handlerStart, completedAt));
         }
     }
 
@@ -160,7 +162,9 @@ final class CycleMeter {
         currentTally = new CycleTally();
         window.advance(elapsedMicros);
         counter.countMissing(readUntil);
-        while (!openSeconds.isEmpty() && (openSeconds.getFirst().end() < readUntil - MAX_REORDER_MICROS || openSeconds.size() > MAX_OPEN_SECONDS)) {
+        while (!openSeconds.isEmpty()
+                && (openSeconds.getFirst().end() < readUntil - MAX_REORDER_MICROS
+                        || openSeconds.size() > MAX_OPEN_SECONDS)) {
             closeSecond(openSeconds.removeFirst());
         }
         state = window.state(instance, cycle, isSource, waits != null);
@@ -182,7 +186,8 @@ final class CycleMeter {
         waitAttribution.attributeLateCycles(tally, second.waits());
         CycleTally.LongestDelay longest = tally.longest;
         if (longest != null && window.isLongest(longest.micros())) {
-            tally.longest = new CycleTally.LongestDelay(longest.micros(), longest.endedAt(), longest.cause(), nearbyTimes(longest));
+            tally.longest = new CycleTally.LongestDelay(
+                    longest.micros(), longest.endedAt(), longest.cause(), nearbyTimes(longest));
         }
         window.add(tally, second.end());
     }
@@ -191,7 +196,9 @@ final class CycleMeter {
     private List<Long> nearbyTimes(CycleTally.LongestDelay longest) {
         long delayStart = longest.endedAt() - longest.micros();
         long margin = NEARBY_CYCLES * cycle.micros();
-        return LongStream.concat(completionsBetween(delayStart - margin, delayStart), completionsBetween(longest.endedAt(), longest.endedAt() + margin))
+        return LongStream.concat(
+                        completionsBetween(delayStart - margin, delayStart),
+                        completionsBetween(longest.endedAt(), longest.endedAt() + margin))
                 .distinct()
                 .boxed()
                 .toList();

@@ -42,7 +42,9 @@ final class CycleWindow {
 
     /** Advances the window by this time, adding an empty tally for each step boundary that it crosses. */
     void advance(long micros) {
-        for (long newSteps = Math.min(STEP_COUNT, (elapsedMicros + micros) / stepMicros - elapsedMicros / stepMicros); newSteps > 0; newSteps--) {
+        for (long newSteps = Math.min(STEP_COUNT, (elapsedMicros + micros) / stepMicros - elapsedMicros / stepMicros);
+                newSteps > 0;
+                newSteps--) {
             steps.addLast(new CycleTally());
         }
         while (steps.size() > STEP_COUNT) {
@@ -82,9 +84,12 @@ final class CycleWindow {
             total.add(tally);
             lateByStep.add(tally.lateCount);
         }
-        long measuredMicros = elapsedAtFirstCycle < 0 ? 0 : Math.min(elapsedMicros - elapsedAtFirstCycle + SECOND_MICROS, STEP_COUNT * stepMicros);
+        long measuredMicros = elapsedAtFirstCycle < 0
+                ? 0
+                : Math.min(elapsedMicros - elapsedAtFirstCycle + SECOND_MICROS, STEP_COUNT * stepMicros);
         // Extrapolate to a full minute. Otherwise a single late cycle during startup would miss the goal.
-        double extrapolatedCycles = total.cycleCount * Math.max(1, (double) MINUTE_MICROS / Math.max(SECOND_MICROS, measuredMicros));
+        double extrapolatedCycles =
+                total.cycleCount * Math.max(1, (double) MINUTE_MICROS / Math.max(SECOND_MICROS, measuredMicros));
         // The goal is the percentage of cycles that must be on time. The check whether it is missed compares
         // thousandths of a percent, so that floating-point error can't change the result.
         return new CycleState(
@@ -135,7 +140,9 @@ final class CycleWindow {
                 millis(longest.micros()),
                 Micros.toInstant(longest.endedAt()),
                 longest.cause() == null ? null : longest.cause().apiName(),
-                longest.nearbyTimes().stream().map(at -> millis(at - delayStart)).toList());
+                longest.nearbyTimes().stream()
+                        .map(at -> millis(at - delayStart))
+                        .toList());
     }
 
     private static double millis(long micros) {

@@ -126,14 +126,17 @@ final class ReceiverCycles implements CycleCounter {
         long handlerTime = handlerEnd - handlerStart;
         long queueTime = handlerStart - sentAt;
         // A kanban queued behind a late one inherits its cause, and only the additional delay counts as lost time.
-        DelayCause inheritedCause = lastHandlerEnd > sentAt && handlerStart - lastHandlerEnd < STANDSTILL_MICROS ? lastCause : null;
+        DelayCause inheritedCause =
+                lastHandlerEnd > sentAt && handlerStart - lastHandlerEnd < STANDSTILL_MICROS ? lastCause : null;
         DelayCause cause;
         if (handlerTime > cycleMicros || (inheritedCause == null && handlerTime >= queueTime)) {
             cause = DelayCause.HANDLER;
         } else if (inheritedCause != null) {
             cause = inheritedCause;
         } else {
-            cause = handlerStart - Math.max(sentAt, lastHandlerEnd) > STANDSTILL_MICROS ? DelayCause.STANDSTILL : DelayCause.QUEUE;
+            cause = handlerStart - Math.max(sentAt, lastHandlerEnd) > STANDSTILL_MICROS
+                    ? DelayCause.STANDSTILL
+                    : DelayCause.QUEUE;
         }
         tally.lostMicros += Math.max(0, (inheritedCause == null ? delay : handlerEnd - lastHandlerEnd) - cycleMicros);
         tally.recordLate(cause, delay, 1, handlerEnd);
@@ -180,7 +183,10 @@ final class ReceiverCycles implements CycleCounter {
         } else {
             cause = lastCause == null ? DelayCause.STANDSTILL : lastCause;
         }
-        long delay = now - (overdueSamples.isEmpty() ? sentAt : overdueSamples.firstEntry().getValue());
+        long delay = now
+                - (overdueSamples.isEmpty()
+                        ? sentAt
+                        : overdueSamples.firstEntry().getValue());
         CycleTally tally = tallyAt.apply(now);
         tally.lostMicros += cause == DelayCause.STANDSTILL ? delay : 0;
         tally.recordLate(cause, delay, 1, now);

@@ -94,7 +94,11 @@ final class SourceCycles implements CycleCounter {
         tally.lostMicros += missedCycles * cycleMicros;
         long groupSize = Math.ceilDiv(missedCycles, MAX_GROUPS);
         for (long counted = 0; counted < missedCycles; counted += groupSize) {
-            tally.recordLate(cause, until - gapStart - counted * cycleMicros, Math.min(groupSize, missedCycles - counted), until);
+            tally.recordLate(
+                    cause,
+                    until - gapStart - counted * cycleMicros,
+                    Math.min(groupSize, missedCycles - counted),
+                    until);
         }
         nextCycleStart += missedCycles * cycleMicros;
     }

@@ -40,7 +40,8 @@ final class WaitAttribution {
             lastCause = null;
         } else if (tally.lateCount == 0) {
             lastCause = null;
-            baselineWaitMicros += SMOOTHING_FACTOR * (Math.min(waits.cpuWaitMicros(), MAX_BASELINE_MICROS) - baselineWaitMicros);
+            baselineWaitMicros +=
+                    SMOOTHING_FACTOR * (Math.min(waits.cpuWaitMicros(), MAX_BASELINE_MICROS) - baselineWaitMicros);
         } else {
             // An instance that is late without losing more time is still working off the backlog from the previous
             // cause.
@@ -56,6 +57,8 @@ final class WaitAttribution {
         if (waits.gcPauseMicros() >= MIN_EXPLAINED_FRACTION * lostMicros) {
             return DelayCause.COLLECTOR;
         }
-        return waits.cpuWaitMicros() - baselineWaitMicros >= MIN_EXPLAINED_FRACTION * lostMicros ? DelayCause.CORE : null;
+        return waits.cpuWaitMicros() - baselineWaitMicros >= MIN_EXPLAINED_FRACTION * lostMicros
+                ? DelayCause.CORE
+                : null;
     }
 }

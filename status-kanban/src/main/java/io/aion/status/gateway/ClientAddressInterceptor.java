@@ -25,7 +25,8 @@ final class ClientAddressInterceptor implements ServerInterceptor {
     public <Q, P> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, P> call, Metadata headers, ServerCallHandler<Q, P> next) {
         return call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress client
-                ? Contexts.interceptCall(Context.current().withValue(ADDRESS_KEY, client.getAddress()), call, headers, next)
+                ? Contexts.interceptCall(
+                        Context.current().withValue(ADDRESS_KEY, client.getAddress()), call, headers, next)
                 : next.startCall(call, headers);
     }
 }

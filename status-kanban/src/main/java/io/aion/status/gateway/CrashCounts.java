@@ -48,7 +48,8 @@ final class CrashCounts {
     private record Suspect(Instance instance, String kanbanId) {
 
         static Suspect of(Instance instance, Delivery delivery) {
-            return new Suspect(instance, delivery.hasMessageId() ? delivery.trail().id() : ContentHash.of(delivery.body()));
+            return new Suspect(
+                    instance, delivery.hasMessageId() ? delivery.trail().id() : ContentHash.of(delivery.body()));
         }
     }
 
@@ -61,7 +62,8 @@ final class CrashCounts {
     synchronized void recordDisconnect(Instance instance, List<Delivery> unhandled) {
         int maxCount = unhandled.size() == 1 ? maxAttempts : maxAttempts - 1;
         for (Delivery delivery : unhandled) {
-            crashCounts.merge(Suspect.of(instance, delivery), 1, (count, increment) -> Math.min(count + increment, maxCount));
+            crashCounts.merge(
+                    Suspect.of(instance, delivery), 1, (count, increment) -> Math.min(count + increment, maxCount));
         }
     }
 

@@ -99,10 +99,12 @@ public final class DirectSender implements AutoCloseable {
     }
 
     /** Tries to send the kanban. Returns {@code false} while the route to the instance is still being created. */
-    private boolean trySend(PublishTarget target, OutboundKanban kanban, Trail trail, long startNanos) throws InterruptedException {
+    private boolean trySend(PublishTarget target, OutboundKanban kanban, Trail trail, long startNanos)
+            throws InterruptedException {
         try {
             requireBinding(target);
-            long deadline = Math.min(System.nanoTime() + CONFIRM_TIMEOUT.toNanos(), startNanos + TOTAL_TIMEOUT.toNanos());
+            long deadline =
+                    Math.min(System.nanoTime() + CONFIRM_TIMEOUT.toNanos(), startNanos + TOTAL_TIMEOUT.toNanos());
             connections.sendAndWait(sender, target, kanban, trail, deadline);
             return true;
         } catch (KanbanRefused e) {
@@ -136,7 +138,8 @@ public final class DirectSender implements AutoCloseable {
      * confirm.
      */
     private void copyToLog(String service, Kanban kanban, Trail trail) throws InterruptedException {
-        AMQP.BasicProperties properties = DirectCopy.withTarget(TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), Names.beforeExchange(service));
+        AMQP.BasicProperties properties = DirectCopy.withTarget(
+                TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), Names.beforeExchange(service));
         if (!sender.tryForward(PublishTarget.forQueue(Names.LOG_STREAM), properties, sender.encode(kanban))) {
             LOG.debug("the log was not told of kanban {}", trail.id());
         }

@@ -112,7 +112,8 @@ public final class GatewayConnections implements AutoCloseable {
      *
      * @param deadlineNanos a {@link System#nanoTime()} value
      */
-    void sendAndWait(KanbanSender sender, PublishTarget target, OutboundKanban outbound, Trail trail, long deadlineNanos)
+    void sendAndWait(
+            KanbanSender sender, PublishTarget target, OutboundKanban outbound, Trail trail, long deadlineNanos)
             throws InterruptedException {
         try {
             send(sender, target, outbound, trail, deadlineNanos).get();
@@ -135,7 +136,8 @@ public final class GatewayConnections implements AutoCloseable {
                 sender.trySend(target, outbound.kanban(), outbound.unknownFields(), trail, remaining);
         if (maybeConfirm.isEmpty()) {
             throw new KanbanRejectedException("RabbitMQ takes nothing more for " + target.exchange() + " now ("
-                    + connectionErrorOr("a full queue or too many unconfirmed kanban before this one") + "); not sent, try again");
+                    + connectionErrorOr("a full queue or too many unconfirmed kanban before this one")
+                    + "); not sent, try again");
         }
         CompletableFuture<Void> confirm = maybeConfirm.get();
         // Scheduling this timeout is cheap. It does not wake the scheduler's thread, because the periodic tick of

@@ -70,7 +70,10 @@ public final class GatewayInstances implements AutoCloseable {
      * @param needsStartKanban whether the gateway creates a first kanban, for a microservice that starts without an input
      */
     void openReceiveStream(
-            Instance instance, InetAddress clientAddress, boolean needsStartKanban, ServerCallStreamObserver<StatusKanban> observer) {
+            Instance instance,
+            InetAddress clientAddress,
+            boolean needsStartKanban,
+            ServerCallStreamObserver<StatusKanban> observer) {
         Receiver receiver = new Receiver(instance, clientAddress, new CompletableFuture<>());
         synchronized (receivers) {
             if (receivers.size() >= settings.maxReceivers()) {
@@ -88,7 +91,9 @@ public final class GatewayInstances implements AutoCloseable {
                 receiver.whenOpen(stream -> session.endStream(stream, null));
             });
             LOG.info("{} receives", Names.instanceName(instance.service(), instance.number()));
-            receiver.stream().complete(session.openStream(lastStreamId.incrementAndGet(), observer, deviceName.get(), needsStartKanban));
+            receiver.stream()
+                    .complete(session.openStream(
+                            lastStreamId.incrementAndGet(), observer, deviceName.get(), needsStartKanban));
         } catch (RuntimeException e) {
             receivers.remove(receiver);
             throw e;

@@ -35,7 +35,8 @@ public final class GrpcServer implements AutoCloseable {
      * Loggers to silence. They print a stack trace for every client that disconnects or sends too much, although the
      * gRPC status already reports it.
      */
-    private static final List<java.util.logging.Logger> SILENCED_LOGGERS = Stream.of("NettyServerStream", "NettyServerHandler")
+    private static final List<java.util.logging.Logger> SILENCED_LOGGERS = Stream.of(
+                    "NettyServerStream", "NettyServerHandler")
             .map(name -> java.util.logging.Logger.getLogger("io.grpc.netty.shaded.io.grpc.netty." + name))
             .toList();
 

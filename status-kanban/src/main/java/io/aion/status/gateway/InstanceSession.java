@@ -13,9 +13,9 @@ import io.aion.status.gateway.ReceiveStream.QueuedDelivery;
 import io.aion.status.window.DeliveryLedger;
 import io.aion.status.window.OutstandingKanban;
 import io.aion.status.window.PendingOutput;
-import io.aion.topology.OutputRoutingKey;
 import io.aion.topology.Names;
 import io.aion.topology.Names.Instance;
+import io.aion.topology.OutputRoutingKey;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.ArrayList;
@@ -63,7 +63,8 @@ final class InstanceSession {
     private final RoundingWarning roundingWarning;
     private volatile long lastUsedNanos = System.nanoTime();
 
-    InstanceSession(Instance instance, GatewayConnections connections, GatewaySettings settings, KanbanOutcomes outcomes) {
+    InstanceSession(
+            Instance instance, GatewayConnections connections, GatewaySettings settings, KanbanOutcomes outcomes) {
         this.instance = instance;
         roundingWarning = new RoundingWarning(instance);
         this.connections = connections;
@@ -77,7 +78,8 @@ final class InstanceSession {
      *
      * @param needsStartKanban whether to deliver a start kanban
      */
-    ReceiveStream openStream(long id, ServerCallStreamObserver<StatusKanban> observer, String deviceName, boolean needsStartKanban) {
+    ReceiveStream openStream(
+            long id, ServerCallStreamObserver<StatusKanban> observer, String deviceName, boolean needsStartKanban) {
         ReceiveStream stream = new ReceiveStream(id, observer);
         // With a threshold of one byte, "ready" means that everything written has been sent.
         observer.setOnReadyThreshold(1);
@@ -161,7 +163,11 @@ final class InstanceSession {
         CompletableFuture<Void> confirm;
         try {
             confirm = connections.send(
-                    currentSender, target, outbound, connections.monotonicClock().withWallTimes(output.trail()), deadlineNanos);
+                    currentSender,
+                    target,
+                    outbound,
+                    connections.monotonicClock().withWallTimes(output.trail()),
+                    deadlineNanos);
         } catch (RuntimeException | InterruptedException e) {
             // Record the output as unconfirmed.
             onConfirm(output, false, false);
@@ -198,7 +204,8 @@ final class InstanceSession {
 
     /** Returns whether the instance has no stream and has been unused for longer than the given time. */
     boolean isIdle(long timeoutNanos) {
-        return System.nanoTime() - lastUsedNanos > timeoutNanos && copyOfStreams().isEmpty();
+        return System.nanoTime() - lastUsedNanos > timeoutNanos
+                && copyOfStreams().isEmpty();
     }
 
     void close() {
@@ -298,7 +305,8 @@ final class InstanceSession {
                 deliver(stream, next);
             } else {
                 // If the microservice does not answer every kanban, the oldest ones count as handled to make room.
-                List<OutstandingKanban<Optional<Delivery>>> evicted = ledger.makeRoom(stream.id, next.sizeBytes(), nowMicros());
+                List<OutstandingKanban<Optional<Delivery>>> evicted =
+                        ledger.makeRoom(stream.id, next.sizeBytes(), nowMicros());
                 if (evicted.isEmpty()) {
                     return;
                 }
@@ -309,7 +317,8 @@ final class InstanceSession {
 
     private void deliver(ReceiveStream stream, QueuedDelivery next) {
         Delivery delivery = next.delivery();
-        ledger.recordDelivery(stream.id, Optional.of(delivery), next.sizeBytes(), delivery.trail(), next.isSuspect(), nowMicros());
+        ledger.recordDelivery(
+                stream.id, Optional.of(delivery), next.sizeBytes(), delivery.trail(), next.isSuspect(), nowMicros());
         stream.write(next.message());
     }
 

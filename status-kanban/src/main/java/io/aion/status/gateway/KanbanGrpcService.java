@@ -43,7 +43,11 @@ public final class KanbanGrpcService extends KanbanGrpc.KanbanImplBase implement
     private final StaticTopics staticTopics;
     private final ExecutorService executor = CallThreads.create();
 
-    public KanbanGrpcService(GatewayInstances instances, OutputDispatcher dispatcher, StaticStore staticStore, StaticTopics staticTopics) {
+    public KanbanGrpcService(
+            GatewayInstances instances,
+            OutputDispatcher dispatcher,
+            StaticStore staticStore,
+            StaticTopics staticTopics) {
         this.instances = instances;
         this.dispatcher = dispatcher;
         this.staticStore = staticStore;
@@ -61,7 +65,9 @@ public final class KanbanGrpcService extends KanbanGrpc.KanbanImplBase implement
             // A microservice that starts without an input asks the gateway to create a first kanban for it.
             boolean needsStartKanban = request.getInitType() == InitializeType.START_SERVICE_WITHOUT_KANBAN;
             instances.openReceiveStream(
-                    instance, ClientAddressInterceptor.currentAddress(), needsStartKanban, (ServerCallStreamObserver<StatusKanban>) observer);
+                    instance, ClientAddressInterceptor.currentAddress(), needsStartKanban, (ServerCallStreamObserver<
+                                    StatusKanban>)
+                            observer);
         } catch (RuntimeException e) {
             observer.onError(GrpcStatuses.of(e));
         }
@@ -76,7 +82,8 @@ public final class KanbanGrpcService extends KanbanGrpc.KanbanImplBase implement
                     throw GrpcStatuses.invalidArgument("the request has no message: nothing to send");
                 }
                 // Respond from the confirm's callback, so that no thread has to wait for it.
-                dispatcher.send(request.getMicroserviceName(), request.getMessage(), clientAddress)
+                dispatcher
+                        .send(request.getMicroserviceName(), request.getMessage(), clientAddress)
                         .whenComplete((_, failure) ->
                                 respond(observer, failure == null ? null : GatewayConnections.toException(failure)));
             } catch (InterruptedException e) {
@@ -92,8 +99,9 @@ public final class KanbanGrpcService extends KanbanGrpc.KanbanImplBase implement
     public void receiveStaticKanban(Topic request, StreamObserver<StaticKanban> observer) {
         try {
             String topic = requireValidName(request);
-            new StaticStream(staticTopics.subscribe(topic, StaticStore.START_ID), (ServerCallStreamObserver<StaticKanban>)
-                            observer)
+            new StaticStream(
+                            staticTopics.subscribe(topic, StaticStore.START_ID),
+                            (ServerCallStreamObserver<StaticKanban>) observer)
                     .start(topic);
         } catch (RuntimeException e) {
             observer.onError(GrpcStatuses.of(e));

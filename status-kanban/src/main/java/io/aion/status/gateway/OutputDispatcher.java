@@ -29,7 +29,10 @@ public final class OutputDispatcher {
     private final GatewaySettings settings;
 
     public OutputDispatcher(
-            GatewayInstances instances, UnlistedSenders unlistedSenders, ServicesView services, GatewaySettings settings) {
+            GatewayInstances instances,
+            UnlistedSenders unlistedSenders,
+            ServicesView services,
+            GatewaySettings settings) {
         this.instances = instances;
         this.unlistedSenders = unlistedSenders;
         this.services = services;
@@ -43,12 +46,15 @@ public final class OutputDispatcher {
      * @return a future that completes on a thread that must not be blocked; pass a failure to
      *     {@link GatewayConnections#toException}
      */
-    CompletableFuture<Void> send(String service, StatusKanban message, InetAddress clientAddress) throws InterruptedException {
+    CompletableFuture<Void> send(String service, StatusKanban message, InetAddress clientAddress)
+            throws InterruptedException {
         long deadlineNanos = System.nanoTime() + settings.confirmTimeout().toNanos();
         Instance sender = toInstance(service, message.getProcessNumber());
         Kanban kanban = KanbanCodec.fromProto(message, KanbanLimits.GRPC);
         if (TerminateKanban.isForBroker(kanban)) {
-            instances.findSession(TerminateKanban.instanceToTerminate(kanban, sender)).ifPresent(InstanceSession::terminate);
+            instances
+                    .findSession(TerminateKanban.instanceToTerminate(kanban, sender))
+                    .ifPresent(InstanceSession::terminate);
             return COMPLETED;
         }
         // The client reports an exception in its handler, and now waits for its stream to end.
@@ -74,7 +80,8 @@ public final class OutputDispatcher {
      */
     static Instance toInstance(String service, int instanceNumber) {
         if (service.isBlank()) {
-            throw GrpcStatuses.invalidArgument("the call names no microservice (microserviceName); is SERVICE_NAME set?");
+            throw GrpcStatuses.invalidArgument(
+                    "the call names no microservice (microserviceName); is SERVICE_NAME set?");
         }
         if (instanceNumber < 0) {
             throw GrpcStatuses.invalidArgument("the process number is " + instanceNumber + "; it counts from 1");
@@ -106,7 +113,10 @@ public final class OutputDispatcher {
      */
     private boolean isKnownSender(Instance sender) {
         // An instance that gets kanban from its queue is known, even if services.yml no longer lists it.
-        if (instances.findSession(sender).filter(InstanceSession::hasReceivedKanban).isPresent()) {
+        if (instances
+                .findSession(sender)
+                .filter(InstanceSession::hasReceivedKanban)
+                .isPresent()) {
             return true;
         }
         Optional<Microservice> service = services.current().microservice(sender.service());

@@ -35,7 +35,8 @@ final class ParseErrorInterceptor implements ServerInterceptor {
     /** Wraps a service so that its messages are parsed inside this interceptor. */
     static ServerServiceDefinition wrap(ServerServiceDefinition service) {
         return ServerInterceptors.intercept(
-                ServerInterceptors.useMarshalledMessages(service, PASS_THROUGH_MARSHALLER), new ParseErrorInterceptor());
+                ServerInterceptors.useMarshalledMessages(service, PASS_THROUGH_MARSHALLER),
+                new ParseErrorInterceptor());
     }
 
     @Override

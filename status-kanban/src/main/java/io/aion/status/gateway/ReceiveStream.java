@@ -23,7 +23,8 @@ final class ReceiveStream {
      * @param cachedMessage the gRPC message. The reference is weak to save memory: the object takes many times its serialized
      *     size, and all prefetched kanban may be waiting at once
      */
-    record QueuedDelivery(Delivery delivery, WeakReference<StatusKanban> cachedMessage, int sizeBytes, boolean isSuspect) {
+    record QueuedDelivery(
+            Delivery delivery, WeakReference<StatusKanban> cachedMessage, int sizeBytes, boolean isSuspect) {
         StatusKanban message() {
             StatusKanban message = cachedMessage.get();
             return message == null ? messageOf(delivery) : message;

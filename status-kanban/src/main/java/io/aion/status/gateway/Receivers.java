@@ -32,7 +32,8 @@ final class Receivers {
         byService.merge(
                 receiver.instance().service(),
                 List.of(receiver),
-                (existing, added) -> Stream.concat(existing.stream(), added.stream()).toList());
+                (existing, added) ->
+                        Stream.concat(existing.stream(), added.stream()).toList());
     }
 
     int size() {
@@ -75,7 +76,8 @@ final class Receivers {
                 .map(Receiver::instance)
                 .distinct()
                 .toList();
-        boolean claimedReceivesElsewhere = !instancesAtAddress.contains(claimed) && !receiversOf(claimed).isEmpty();
+        boolean claimedReceivesElsewhere =
+                !instancesAtAddress.contains(claimed) && !receiversOf(claimed).isEmpty();
         return claimedReceivesElsewhere && instancesAtAddress.size() == 1 ? instancesAtAddress.getFirst() : claimed;
     }
 

@@ -25,8 +25,9 @@ final class UnknownFields {
         UnknownFieldSet unknownFields = message.getUnknownFields();
         int bytes = unknownFields.getSerializedSize();
         if (bytes > MAX_BYTES) {
-            throw GrpcStatuses.invalidArgument("the kanban has " + bytes + " bytes in fields that this AION does not know; "
-                    + MAX_BYTES + " are kept at most. Is the client of a newer version?");
+            throw GrpcStatuses.invalidArgument(
+                    "the kanban has " + bytes + " bytes in fields that this AION does not know; " + MAX_BYTES
+                            + " are kept at most. Is the client of a newer version?");
         }
         return bytes == 0 ? NONE : unknownFields.toByteArray();
     }

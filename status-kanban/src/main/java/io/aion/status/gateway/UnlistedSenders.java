@@ -40,7 +40,8 @@ public final class UnlistedSenders implements AutoCloseable {
         unroutedSender = connections.openSender();
     }
 
-    void send(Instance sender, PublishTarget target, OutboundKanban outbound, long deadlineNanos) throws InterruptedException {
+    void send(Instance sender, PublishTarget target, OutboundKanban outbound, long deadlineNanos)
+            throws InterruptedException {
         // The last argument is the time of sending, where 0 means "absent".
         Trail trail = Trail.first(KanbanId.newFlowId(connections.clock()), sender.service(), sender.number(), 0);
         if (!isExchangeMissing(sender.service())) {
@@ -55,7 +56,8 @@ public final class UnlistedSenders implements AutoCloseable {
                         Names.UNROUTED);
             }
         }
-        connections.sendAndWait(unroutedSender, new PublishTarget(Names.UNROUTED, target.routingKey()), outbound, trail, deadlineNanos);
+        connections.sendAndWait(
+                unroutedSender, new PublishTarget(Names.UNROUTED, target.routingKey()), outbound, trail, deadlineNanos);
     }
 
     @Override

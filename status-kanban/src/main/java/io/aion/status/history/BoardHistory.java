@@ -62,7 +62,10 @@ public final class BoardHistory implements AutoCloseable {
      */
     public void start() {
         timer.scheduleWithFixedDelay(
-                () -> sample(System.nanoTime()), SAMPLE_INTERVAL.toMillis(), SAMPLE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                () -> sample(System.nanoTime()),
+                SAMPLE_INTERVAL.toMillis(),
+                SAMPLE_INTERVAL.toMillis(),
+                TimeUnit.MILLISECONDS);
     }
 
     /**

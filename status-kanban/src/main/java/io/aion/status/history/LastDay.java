@@ -47,7 +47,8 @@ public record LastDay(String from, int periodSeconds, List<Boolean> watched, Lis
             for (Map.Entry<String, Activity> entry : period.services().entrySet()) {
                 if (serviceFilter.test(entry.getKey())) {
                     ServiceDay day = services.computeIfAbsent(
-                            entry.getKey(), name -> new ServiceDay(name, dayFilledWith(0.0), dayFilledWith(0.0), dayFilledWith(0L)));
+                            entry.getKey(),
+                            name -> new ServiceDay(name, dayFilledWith(0.0), dayFilledWith(0.0), dayFilledWith(0L)));
                     day.handled().set(slot, ratePerSecond(entry.getValue().handled(), period));
                     day.finished().set(slot, ratePerSecond(entry.getValue().finished(), period));
                     day.waiting().set(slot, entry.getValue().waiting());

@@ -87,14 +87,17 @@ public final class CoverageWatch {
      */
     public synchronized List<StuckQueue> withCoverageProblems(List<StuckQueue> stuckQueues) {
         List<StuckQueue> all = new ArrayList<>(stuckQueues);
-        Set<String> stuckServices = stuckQueues.stream().map(StuckQueue::service).collect(Collectors.toSet());
+        Set<String> stuckServices =
+                stuckQueues.stream().map(StuckQueue::service).collect(Collectors.toSet());
         long nowMillis = System.nanoTime() / 1_000_000;
         current().forEach((rule, coverage) -> {
             boolean hasUpstreamOutage = !stuckServices.isEmpty()
-                    && RuleGroupPlanner.upstreamOf(services.current(), rule).stream().anyMatch(stuckServices::contains);
+                    && RuleGroupPlanner.upstreamOf(services.current(), rule).stream()
+                            .anyMatch(stuckServices::contains);
             String summary = coverage.blind().stream()
                     // A gap is a "trouble" if it deserves a health alert. Name at most three such gaps.
-                    .filter(gap -> gap.trouble() && !(hasUpstreamOutage && gap.tag().isEmpty()))
+                    .filter(gap ->
+                            gap.trouble() && !(hasUpstreamOutage && gap.tag().isEmpty()))
                     .limit(3)
                     .map(Coverage.BlindSpot::text)
                     .collect(Collectors.joining(". "));
@@ -106,16 +109,26 @@ public final class CoverageWatch {
                 // instance 1 with no queue figures.
                 String text = "%d of %d limits are checked. %s. See: aionctl get alarms"
                         .formatted(coverage.checkedCount(), coverage.limits(), summary);
-                all.add(new StuckQueue(rule, 1, uncheckedMillis, 0, 0, 0, "", "", StuckQueue.CANNOT_JUDGE_PREFIX + text));
+                all.add(new StuckQueue(
+                        rule, 1, uncheckedMillis, 0, 0, 0, "", "", StuckQueue.CANNOT_JUDGE_PREFIX + text));
             }
         });
         // The setting 'by' names the field that tells machines apart. Only a rule without it can mix their values.
         Set<String> reportedServices = all.stream().map(StuckQueue::service).collect(Collectors.toSet());
         services.current().microservices().values().stream()
-                .filter(rule -> rule.isRule() && rule.setting("by").isEmpty() && !reportedServices.contains(rule.name()))
+                .filter(rule ->
+                        rule.isRule() && rule.setting("by").isEmpty() && !reportedServices.contains(rule.name()))
                 .forEach(rule -> findMixingAlert(rule)
                         .ifPresent(text -> all.add(new StuckQueue(
-                                rule.name(), 1, REPORT_AFTER_MILLIS, 0, 0, 0, "", "", StuckQueue.CANNOT_JUDGE_PREFIX + text))));
+                                rule.name(),
+                                1,
+                                REPORT_AFTER_MILLIS,
+                                0,
+                                0,
+                                0,
+                                "",
+                                "",
+                                StuckQueue.CANNOT_JUDGE_PREFIX + text))));
         return all;
     }
 
@@ -125,7 +138,9 @@ public final class CoverageWatch {
                 .boxed()
                 .flatMap(
                         number -> ruleHost
-                                .readState(new Instance(rule.name(), number), (logic, _) -> logic.mixingAlert(clock.millis()))
+                                .readState(
+                                        new Instance(rule.name(), number),
+                                        (logic, _) -> logic.mixingAlert(clock.millis()))
                                 .stream())
                 .flatMap(Optional::stream)
                 .findFirst();
@@ -138,20 +153,27 @@ public final class CoverageWatch {
                 .toList();
         List<String> expectedMachines = new SourceGraph(services.current())
                 .expectedMachines(rule, reader -> LimitsReader.readMachineNames(ruleHost.servicesDir(), reader));
-        return Coverage.of(ruleHost.limits(rule.name()), readings, expectedMachines, tagRanges(rule)::unreachableSides, computedAtMillis);
+        return Coverage.of(
+                ruleHost.limits(rule.name()),
+                readings,
+                expectedMachines,
+                tagRanges(rule)::unreachableSides,
+                computedAtMillis);
     }
 
     private TagRanges tagRanges(Microservice rule) {
         List<Microservice> senders = new SourceGraph(services.current()).senders(rule);
         List<Object> version = new ArrayList<>(senders);
         senders.forEach(sender -> NamedFiles.ofSettings(sender)
-                .forEach(tagFile ->
-                        version.add(ruleHost.servicesDir().resolve(tagFile).toFile().lastModified())));
-        return rangesByRule.compute(
+                .forEach(tagFile -> version.add(
+                        ruleHost.servicesDir().resolve(tagFile).toFile().lastModified())));
+        return rangesByRule
+                .compute(
                         rule.name(),
                         (_, cached) -> cached != null && cached.version().equals(version)
                                 ? cached
-                                : new CachedRanges(version, TagRanges.of(ruleHost.servicesDir(), services.current(), rule)))
+                                : new CachedRanges(
+                                        version, TagRanges.of(ruleHost.servicesDir(), services.current(), rule)))
                 .ranges();
     }
 }

@@ -1,8 +1,8 @@
 package io.aion.status.rules;
 
 import io.aion.rules.Limit;
-import io.aion.rules.LimitTerms;
 import io.aion.rules.LimitTable;
+import io.aion.rules.LimitTerms;
 import io.aion.spring.AionHome;
 import io.aion.spring.AtomicFile;
 import io.aion.spring.audit.AuditEntry;
@@ -103,8 +103,10 @@ final class LimitAudit {
         // A limit that depends on other tags, or tests for a single value, is shown as its condition instead of as low
         // and high.
         String condition = terms.referencedTags().findAny().isPresent() || terms.isDiscrete()
-                ? ", " + limit.triggerText() + (terms.hysteresis().signum() > 0 ? ", hysteresis " + terms.hysteresis() : "")
-                : describeBound("low", limit.low(), limit.lowClear()) + describeBound("high", limit.high(), limit.highClear());
+                ? ", " + limit.triggerText()
+                        + (terms.hysteresis().signum() > 0 ? ", hysteresis " + terms.hysteresis() : "")
+                : describeBound("low", limit.low(), limit.lowClear())
+                        + describeBound("high", limit.high(), limit.highClear());
         return condition.isEmpty()
                 ? "off"
                 : condition.substring(2)

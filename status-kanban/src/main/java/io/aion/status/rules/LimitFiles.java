@@ -97,11 +97,13 @@ final class LimitFiles {
             return new LoadedLimits(fingerprint, file.limits(), file.completeLineCount(), "");
         }
         // Use the valid rows of a faulty file only if there is no earlier version without errors.
-        boolean shouldKeepPrevious = previous.isComplete() || file.limits().byMachine().isEmpty();
+        boolean shouldKeepPrevious =
+                previous.isComplete() || file.limits().byMachine().isEmpty();
         String error = file.errors().getFirst() + "; "
                 + (previous.isComplete() ? "the limits from before stay in effect" : "only rows that are right count");
         LOG.error("{}", error);
-        return new LoadedLimits(fingerprint, shouldKeepPrevious ? previous : file.limits(), previousCompleteLines, error);
+        return new LoadedLimits(
+                fingerprint, shouldKeepPrevious ? previous : file.limits(), previousCompleteLines, error);
     }
 
     /** Returns a string that changes whenever the file does, or an empty string if the file can't be accessed. */
@@ -109,7 +111,8 @@ final class LimitFiles {
         try {
             Path path = servicesDir.resolve(fileName);
             BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
-            return attributes.fileKey() + " " + attributes.lastModifiedTime() + " " + attributes.size() + " " + Files.isReadable(path);
+            return attributes.fileKey() + " " + attributes.lastModifiedTime() + " " + attributes.size() + " "
+                    + Files.isReadable(path);
         } catch (IOException | InvalidPathException e) {
             return "";
         }

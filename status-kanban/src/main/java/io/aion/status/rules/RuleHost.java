@@ -11,8 +11,8 @@ import io.aion.services.ServicesFile;
 import io.aion.spring.AionHome;
 import io.aion.spring.ServicesView;
 import io.aion.spring.SpillFile;
-import io.aion.spring.erase.ErasureResponse;
 import io.aion.spring.erase.ErasureCriteria;
+import io.aion.spring.erase.ErasureResponse;
 import io.aion.status.rules.group.GroupContext;
 import io.aion.status.rules.group.ResentOutputs;
 import io.aion.status.rules.group.RuleConnections;
@@ -131,7 +131,8 @@ public final class RuleHost implements AutoCloseable {
         limitFiles = new LimitFiles(settings.servicesDir());
         limitAudit = new LimitAudit(settings.home(), clock);
         cache = Cache.at(settings.cache());
-        leftovers = new LeftoverWatch(services.revisionsFolder(), () -> context().connections().queueProber);
+        leftovers =
+                new LeftoverWatch(services.revisionsFolder(), () -> context().connections().queueProber);
     }
 
     /** Starts the rules in the background. services.yml must have been loaded already. */
@@ -145,7 +146,8 @@ public final class RuleHost implements AutoCloseable {
         });
         executor.scheduleWithFixedDelay(withErrorLogging(this::pollLeftovers), 1, 1, TimeUnit.SECONDS);
         executor.scheduleWithFixedDelay(withErrorLogging(this::reloadLimits), 1, 1, TimeUnit.SECONDS);
-        executor.scheduleWithFixedDelay(withErrorLogging(() -> ageUnusedStates(runningInstances(), 1)), 1, 1, TimeUnit.HOURS);
+        executor.scheduleWithFixedDelay(
+                withErrorLogging(() -> ageUnusedStates(runningInstances(), 1)), 1, 1, TimeUnit.HOURS);
     }
 
     /**
@@ -211,9 +213,13 @@ public final class RuleHost implements AutoCloseable {
     public synchronized RuleTroubles troubles(List<StuckQueue> stuckQueues) {
         List<RuleTrouble> ownTroubles = Stream.concat(
                         groups.values().stream().flatMap(group -> group.troubles().stream()),
-                        rules.stream().flatMap(rule -> limitFiles.findTrouble(rule).or(() -> leftovers.findTrouble(rule)).stream()))
+                        rules.stream()
+                                .flatMap(rule ->
+                                        limitFiles.findTrouble(rule).or(() -> leftovers.findTrouble(rule)).stream()))
                 .toList();
-        troubleSinceNanos.keySet().retainAll(ownTroubles.stream().map(RuleTrouble::instance).toList());
+        troubleSinceNanos
+                .keySet()
+                .retainAll(ownTroubles.stream().map(RuleTrouble::instance).toList());
         ownTroubles.forEach(trouble -> troubleSinceNanos.putIfAbsent(trouble.instance(), System.nanoTime()));
         return new RuleTroubles(rules, ownTroubles, Map.copyOf(troubleSinceNanos), stuckQueues);
     }
@@ -288,8 +294,8 @@ public final class RuleHost implements AutoCloseable {
      * still draining its queue.
      */
     private void regroup(ServicesFile appliedFile) {
-        Set<List<RuleDefinition>> desiredGroups =
-                RuleGroupPlanner.plan(leftovers.file(), leftovers.leavingRules(), limitFiles::limitsOf, settings.deviceName());
+        Set<List<RuleDefinition>> desiredGroups = RuleGroupPlanner.plan(
+                leftovers.file(), leftovers.leavingRules(), limitFiles::limitsOf, settings.deviceName());
         rules = desiredGroups.stream()
                 .flatMap(List::stream)
                 .filter(rule -> !rule.isLeaving())
@@ -297,7 +303,8 @@ public final class RuleHost implements AutoCloseable {
         List<List<RuleDefinition>> outdatedGroups = groups.keySet().stream()
                 .filter(group -> !desiredGroups.contains(group))
                 .toList();
-        outdatedGroups.forEach(group -> Objects.requireNonNull(groups.get(group)).stopForReplacement());
+        outdatedGroups.forEach(
+                group -> Objects.requireNonNull(groups.get(group)).stopForReplacement());
         groupedFile = appliedFile;
         stopGroups(outdatedGroups);
         groups.keySet().retainAll(desiredGroups);

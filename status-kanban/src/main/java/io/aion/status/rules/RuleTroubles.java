@@ -23,7 +23,10 @@ import java.util.stream.Stream;
  * @param stuckQueues the stuck queues reported by the live status
  */
 public record RuleTroubles(
-        List<RuleDefinition> rules, List<RuleTrouble> ownTroubles, Map<Instance, Long> sinceNanos, List<StuckQueue> stuckQueues) {
+        List<RuleDefinition> rules,
+        List<RuleTrouble> ownTroubles,
+        Map<Instance, Long> sinceNanos,
+        List<StuckQueue> stuckQueues) {
 
     /**
      * Returns all problems, including those of rules that get no input because an upstream microservice has a problem.

@@ -4,9 +4,9 @@ import io.aion.rules.ErasureFilter;
 import io.aion.services.Microservice;
 import io.aion.services.PersonalData;
 import io.aion.services.ServicesFile;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.spring.erase.Person;
 import io.aion.spring.erase.ServiceTimeRange;
-import io.aion.spring.erase.ErasureCriteria;
 import io.aion.status.rules.plan.RuleGroupPlanner;
 import java.time.Instant;
 import java.util.List;
@@ -33,7 +33,8 @@ public final class StateErasure {
         if (span == null) {
             // The request names a person.
             ErasureCriteria.ItemMatcher matcher = request.new ItemMatcher();
-            return (metadata, timeMillis) -> matcher.matchesKanban(metadata, ruleName, Instant.ofEpochMilli(timeMillis));
+            return (metadata, timeMillis) ->
+                    matcher.matchesKanban(metadata, ruleName, Instant.ofEpochMilli(timeMillis));
         }
         // The state does not record which microservice sent a value. So erase a value only if it has one of the fields
         // that the span's microservice lists under personalData. Other values in the time range, such as a recipe,

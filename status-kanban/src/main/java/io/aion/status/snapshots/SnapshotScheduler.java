@@ -61,7 +61,8 @@ public final class SnapshotScheduler implements AutoCloseable {
             LOG.debug("it is not known whether the rules have a past: {}", e.toString());
         }
         services.onChange(_ -> timer.schedule(this::takeSnapshot, STARTUP_DELAY.toMillis(), TimeUnit.MILLISECONDS));
-        timer.scheduleWithFixedDelay(this::takeSnapshot, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(
+                this::takeSnapshot, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -93,7 +94,9 @@ public final class SnapshotScheduler implements AutoCloseable {
         for (SnapshotSummary snapshot : store.list()) {
             List<RuleSnapshot> before = store.read(snapshot).orElse(List.of());
             List<RuleSnapshot> after = before.stream()
-                    .map(rule -> rule.entries().isEmpty() ? rule : withoutErasedData(rule, snapshot.at(), currentFile, erasure))
+                    .map(rule -> rule.entries().isEmpty()
+                            ? rule
+                            : withoutErasedData(rule, snapshot.at(), currentFile, erasure))
                     .toList();
             if (!after.equals(before)) {
                 store.write(snapshot.at(), after);
@@ -111,10 +114,12 @@ public final class SnapshotScheduler implements AutoCloseable {
      * has been removed or has changed its kind, all entries are dropped. Otherwise the rule is started on the stored
      * entries, which drops those that no longer fit its settings, and then erases the data.
      */
-    private static RuleSnapshot withoutErasedData(RuleSnapshot stored, long takenAt, ServicesFile currentFile, StateErasure erasure) {
+    private static RuleSnapshot withoutErasedData(
+            RuleSnapshot stored, long takenAt, ServicesFile currentFile, StateErasure erasure) {
         String name = stored.instance().service();
         RuleState state = new RuleState();
-        currentFile.microservice(name)
+        currentFile
+                .microservice(name)
                 .filter(service -> service.readyMade()
                         .filter(readyMade -> readyMade.name().equals(stored.kind()))
                         .isPresent())

@@ -106,7 +106,8 @@ public final class SnapshotStore {
             return;
         }
         redis.put(key, field, compressed);
-        SnapshotSummary.selectForDeletion(list(), summary -> Objects.requireNonNull(redis.lengthOfValue(key, fieldName(summary))))
+        SnapshotSummary.selectForDeletion(
+                        list(), summary -> Objects.requireNonNull(redis.lengthOfValue(key, fieldName(summary))))
                 .forEach(summary -> redis.delete(key, fieldName(summary)));
     }
 

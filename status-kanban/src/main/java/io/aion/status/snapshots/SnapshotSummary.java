@@ -42,7 +42,8 @@ public record SnapshotSummary(long at, boolean blank, boolean idle) {
      *
      * @param snapshots all snapshots, oldest first
      */
-    static List<SnapshotSummary> selectForDeletion(List<SnapshotSummary> snapshots, ToLongFunction<SnapshotSummary> sizeOf) {
+    static List<SnapshotSummary> selectForDeletion(
+            List<SnapshotSummary> snapshots, ToLongFunction<SnapshotSummary> sizeOf) {
         List<SnapshotSummary> toDelete = new ArrayList<>();
         int keptCount = 0;
         long keptBytes = 0;

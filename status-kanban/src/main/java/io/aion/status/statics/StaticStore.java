@@ -146,7 +146,8 @@ public final class StaticStore {
 
     /** Deletes an entry and returns whether it existed. May throw {@link StaticsUnavailableException}. */
     public boolean delete(String topic, String id) {
-        return isId(id) && DELETED_REPLY.equals(execute(() -> redis.execute(DELETE_SCRIPT, scriptKeys(topic), topic, id)));
+        return isId(id)
+                && DELETED_REPLY.equals(execute(() -> redis.execute(DELETE_SCRIPT, scriptKeys(topic), topic, id)));
     }
 
     /**
@@ -170,7 +171,9 @@ public final class StaticStore {
     String lastId(String topic) {
         return execute(() -> redis.opsForStream()
                         .reverseRange(
-                                streamKey(topic), Range.unbounded(), Limit.limit().count(1)))
+                                streamKey(topic),
+                                Range.unbounded(),
+                                Limit.limit().count(1)))
                 .stream()
                 .map(entry -> entry.getId().getValue())
                 .findFirst()
@@ -184,7 +187,8 @@ public final class StaticStore {
     Set<String> awaitNewEntries(Map<String, String> lastIdByTopic, Duration timeout) {
         @SuppressWarnings("unchecked") // Java has no arrays of generic types.
         StreamOffset<String>[] streams = lastIdByTopic.entrySet().stream()
-                .map(topicEntry -> StreamOffset.create(streamKey(topicEntry.getKey()), ReadOffset.from(topicEntry.getValue())))
+                .map(topicEntry ->
+                        StreamOffset.create(streamKey(topicEntry.getKey()), ReadOffset.from(topicEntry.getValue())))
                 .toArray(StreamOffset[]::new);
         StreamReadOptions options =
                 StreamReadOptions.empty().count(1).block(Duration.ofMillis(Math.max(1, timeout.toMillis())));
@@ -206,8 +210,8 @@ public final class StaticStore {
     /** Returns the memory usage of Redis, or empty if it is unavailable. */
     public Optional<CacheUsage> memoryUsage() {
         try {
-            return Optional.ofNullable(redis.execute(
-                            (RedisConnection connection) -> connection.serverCommands().info()))
+            return Optional.ofNullable(redis.execute((RedisConnection connection) ->
+                            connection.serverCommands().info()))
                     .map(CacheUsage::of);
         } catch (DataAccessException e) {
             return Optional.empty();
@@ -230,7 +234,8 @@ public final class StaticStore {
     private static Kanban decode(String topic, MapRecord<String, Object, Object> entry) {
         try {
             String body = entry.getValue().getOrDefault(BODY_FIELD, "").toString();
-            Kanban kanban = KanbanCodec.decode(KanbanCodec.JSON_CONTENT_TYPE, body.getBytes(StandardCharsets.UTF_8), BODY_LIMITS)
+            Kanban kanban = KanbanCodec.decode(
+                            KanbanCodec.JSON_CONTENT_TYPE, body.getBytes(StandardCharsets.UTF_8), BODY_LIMITS)
                     .kanban();
             KanbanCodec.checkGrpcNesting(kanban);
             return kanban;

@@ -59,8 +59,9 @@ public final class StaticTopics implements AutoCloseable {
             throw new StaticsUnavailableException("status-kanban is stopping; try again");
         }
         if (subscriberCount >= maxSubscribers) {
-            throw new StaticsFullException("there are " + subscriberCount + " subscriptions to static kanban, as many as"
-                    + " aion.status-kanban.static-kanban.max-subscribers allows; end one");
+            throw new StaticsFullException(
+                    "there are " + subscriberCount + " subscriptions to static kanban, as many as"
+                            + " aion.status-kanban.static-kanban.max-subscribers allows; end one");
         }
         subscriberCount++;
         TopicState state = topics.computeIfAbsent(topic, name -> new TopicState());

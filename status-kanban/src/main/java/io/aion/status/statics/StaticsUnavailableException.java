@@ -6,7 +6,9 @@ import org.springframework.core.NestedExceptionUtils;
 public final class StaticsUnavailableException extends RuntimeException {
 
     StaticsUnavailableException(Throwable cause) {
-        super("static kanban are kept in Redis, which does not answer now (" + rootMessage(cause) + "); try again", cause);
+        super(
+                "static kanban are kept in Redis, which does not answer now (" + rootMessage(cause) + "); try again",
+                cause);
     }
 
     StaticsUnavailableException(String reason) {

@@ -59,7 +59,8 @@ public final class CyclePrecedence {
         Set<String> currentThreads = new HashSet<>();
         cyclePids.forEach(pid -> setSlices(pid, CYCLE_SLICE_NANOS, _ -> true, currentThreads));
         setSlices(OWN_PID, BACKGROUND_SLICE_NANOS, thread -> !carriesKanban(ProcFs.threadName(thread)), currentThreads);
-        readLivePid(databasePidFile).ifPresent(pid -> setSlices(pid, BACKGROUND_SLICE_NANOS, _ -> true, currentThreads));
+        readLivePid(databasePidFile)
+                .ifPresent(pid -> setSlices(pid, BACKGROUND_SLICE_NANOS, _ -> true, currentThreads));
         restoreAllExcept(currentThreads);
         prioritizeRabbitmq(cyclePids.stream().anyMatch(pid -> ProcFs.realTimePriority(pid) > 0));
     }

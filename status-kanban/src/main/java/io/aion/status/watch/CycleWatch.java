@@ -107,11 +107,17 @@ public final class CycleWatch implements AutoCloseable {
             long elapsedMicros = now.monotonicMicros() - previous.monotonicMicros();
             long jumpMicros = now.wallMicros() - previous.wallMicros() - elapsedMicros;
             if (Math.abs(jumpMicros) > MAX_DRIFT_MICROS + now.uncertaintyMicros() + previous.uncertaintyMicros()) {
-                LOG.warn("the clock jumped by {} ms; the cycles of the last seconds are not counted", jumpMicros / 1_000);
+                LOG.warn(
+                        "the clock jumped by {} ms; the cycles of the last seconds are not counted",
+                        jumpMicros / 1_000);
                 board.recordClockJump();
             }
             boolean shouldFindCompetitor = states.stream().anyMatch(this::isShortOfCpu);
-            board.tick(now.wallMicros(), elapsedMicros, isReadingLog.getAsBoolean(), processes.sample(instances, shouldFindCompetitor));
+            board.tick(
+                    now.wallMicros(),
+                    elapsedMicros,
+                    isReadingLog.getAsBoolean(),
+                    processes.sample(instances, shouldFindCompetitor));
             if (!shortCycleServices.isEmpty()) {
                 precedence.apply(processes.pidsOf(shortCycleServices));
             }

@@ -171,7 +171,10 @@ public final class DepthWatch implements AutoCloseable {
                         .mapToLong(SpillFile.Spill::totalKanban)
                         .sum();
                 waitingCounts.put(instance, readyCounts.getOrDefault(instance, queue.ready()) + unacked + spilledCount);
-                polledCounts.put(instance, new ReportedDepths.ApiCounts(queue.ready() + unacked + spilledCount, unacked, queue.consumed()));
+                polledCounts.put(
+                        instance,
+                        new ReportedDepths.ApiCounts(
+                                queue.ready() + unacked + spilledCount, unacked, queue.consumed()));
             }
         });
         return namedDepths.addTo(waitingCounts, polledCounts, depthOf(Names.DEAD), depthOf(Names.UNROUTED));
@@ -195,7 +198,8 @@ public final class DepthWatch implements AutoCloseable {
      */
     private Map<Instance, Long> queryReadyCounts() {
         List<Instance> instances = new ArrayList<>(board.queuedInstances());
-        instances.removeIf(instance -> !queueStats.containsKey(Names.beforeQueue(instance.service(), instance.number())));
+        instances.removeIf(
+                instance -> !queueStats.containsKey(Names.beforeQueue(instance.service(), instance.number())));
         Map<Instance, Long> readyCounts = new HashMap<>();
         int queryCount = Math.min(maxQueuesPerTick, instances.size());
         // The shared connection delays its reads to batch log entries, which would slow down every query.
@@ -224,7 +228,9 @@ public final class DepthWatch implements AutoCloseable {
     private Optional<Channel> getOrOpenChannel() throws IOException {
         Channel openChannel = channel;
         if (openChannel == null || !openChannel.isOpen()) {
-            openChannel = logReader.connection().isPresent() ? logReader.connection().get().createChannel() : null;
+            openChannel = logReader.connection().isPresent()
+                    ? logReader.connection().get().createChannel()
+                    : null;
             channel = openChannel;
         }
         return Optional.ofNullable(openChannel);

@@ -18,7 +18,8 @@ final class GcPauses {
     /** The directory of the counter files. HotSpot on Linux ignores {@code java.io.tmpdir} for them. */
     private static final Path PERF_DATA_DIR = Path.of("/tmp", "hsperfdata_" + System.getProperty("user.name"));
     /** Matches the names of the pause time counters, whose values are in nanoseconds. */
-    private static final Pattern PAUSE_COUNTER_NAME = Pattern.compile("sun\\.gc\\.collector\\.\\d\\.time\0.*", Pattern.DOTALL);
+    private static final Pattern PAUSE_COUNTER_NAME =
+            Pattern.compile("sun\\.gc\\.collector\\.\\d\\.time\0.*", Pattern.DOTALL);
 
     private static final int MAGIC_NUMBER = 0xcafec0c0;
     private static final int MAX_FILE_BYTES = 64 << 10;
@@ -53,10 +54,13 @@ final class GcPauses {
         file.order(file.get(BYTE_ORDER_OFFSET) == 0 ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN);
         long sum = 0;
         int entryStart = file.getInt(FIRST_ENTRY_OFFSET);
-        for (int remaining = file.getInt(ENTRY_COUNT_OFFSET); remaining > 0 && file.getInt(entryStart) > 0; remaining--) {
+        for (int remaining = file.getInt(ENTRY_COUNT_OFFSET);
+                remaining > 0 && file.getInt(entryStart) > 0;
+                remaining--) {
             int nameStart = entryStart + file.getInt(entryStart + NAME_OFFSET);
             int valueStart = entryStart + file.getInt(entryStart + VALUE_OFFSET);
-            if (PAUSE_COUNTER_NAME.matcher(new String(file.array(), nameStart, valueStart - nameStart, StandardCharsets.ISO_8859_1))
+            if (PAUSE_COUNTER_NAME
+                    .matcher(new String(file.array(), nameStart, valueStart - nameStart, StandardCharsets.ISO_8859_1))
                     .matches()) {
                 sum += file.getLong(valueStart);
             }

@@ -104,7 +104,8 @@ public final class InstanceProcesses {
     /** Returns the waits between two samples. The CPU wait is that of the thread that waited longest. */
     private static ProcessWaits delta(WaitCounters before, WaitCounters after, String competitor) {
         long cpuWaitMicros = after.cpuWaitMicrosByThread().entrySet().stream()
-                .mapToLong(thread -> thread.getValue() - before.cpuWaitMicrosByThread().getOrDefault(thread.getKey(), 0L))
+                .mapToLong(thread ->
+                        thread.getValue() - before.cpuWaitMicrosByThread().getOrDefault(thread.getKey(), 0L))
                 .max()
                 .orElse(0);
         return new ProcessWaits(cpuWaitMicros, Math.max(0, after.gcPauseMicros() - before.gcPauseMicros()), competitor);

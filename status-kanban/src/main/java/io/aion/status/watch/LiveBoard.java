@@ -2,15 +2,15 @@ package io.aion.status.watch;
 
 import io.aion.kanban.Trail;
 import io.aion.log.DirectCopy;
-import io.aion.log.PurgeNotice;
 import io.aion.log.LogEntry;
+import io.aion.log.PurgeNotice;
 import io.aion.messaging.message.ManualAction;
 import io.aion.messaging.message.Micros;
 import io.aion.services.ServicesFile;
 import io.aion.status.board.Board;
 import io.aion.status.board.BoardState;
-import io.aion.status.board.ReportedDepths;
 import io.aion.status.board.FinishedKanban;
+import io.aion.status.board.ReportedDepths;
 import io.aion.status.cycle.CycleState;
 import io.aion.status.cycle.ProcessWaits;
 import io.aion.topology.Names;
@@ -111,10 +111,11 @@ public final class LiveBoard {
             // parent.
             LogEntryMapper.instanceOfOperatorAction(entry, ManualAction.SENT_AGAIN)
                     .filter(_ -> entry.hasId())
-                    .ifPresent(instance -> board.recordResend(instance, trail.parents().getFirst(), trail.flow(), trail.sent()));
+                    .ifPresent(instance ->
+                            board.recordResend(instance, trail.parents().getFirst(), trail.flow(), trail.sent()));
             LogEntryMapper.instanceOfOperatorAction(entry, ManualAction.DROPPED)
-                    .ifPresent(
-                            instance -> board.recordDropped(instance, trail.parents().getFirst()));
+                    .ifPresent(instance ->
+                            board.recordDropped(instance, trail.parents().getFirst()));
             String receiver = DirectCopy.targetOf(entry);
             if (!receiver.isEmpty()) {
                 board.recordDirectSend(receiver, entry.id());
@@ -134,7 +135,8 @@ public final class LiveBoard {
 
     synchronized void updateDepths(Optional<ReportedDepths> depths) {
         depths.ifPresentOrElse(
-                current -> board.updateDepths(current.withoutProcessed(unprocessedCounter), nowMicros()), board::markDepthsUnknown);
+                current -> board.updateDepths(current.withoutProcessed(unprocessedCounter), nowMicros()),
+                board::markDepthsUnknown);
     }
 
     /**
@@ -148,7 +150,8 @@ public final class LiveBoard {
      * Updates the cycle statistics. Must be called once a second. Times are in microseconds. {@code isReadingLog} says
      * whether the kanban log is being read; if not, absent kanban don't count as missed cycles.
      */
-    synchronized void tick(long nowMicros, long elapsedMicros, boolean isReadingLog, Map<Instance, ProcessWaits> waits) {
+    synchronized void tick(
+            long nowMicros, long elapsedMicros, boolean isReadingLog, Map<Instance, ProcessWaits> waits) {
         board.cycles().tick(nowMicros, elapsedMicros, isReadingLog, waits);
     }
 

@@ -10,9 +10,9 @@ import io.aion.messaging.message.ManualAction;
 import io.aion.messaging.message.Micros;
 import io.aion.status.board.FinishedKanban;
 import io.aion.status.board.ProgressReport;
-import io.aion.topology.OutputRoutingKey;
 import io.aion.topology.Names;
 import io.aion.topology.Names.Instance;
+import io.aion.topology.OutputRoutingKey;
 import io.aion.topology.TracedRoute;
 import java.time.Clock;
 import java.util.List;
@@ -89,7 +89,9 @@ final class LogEntryMapper {
         try {
             Progress progress = Progress.read(entry.body());
             String service = Names.unescape(exchange.substring(Names.AFTER_PREFIX.length()));
-            int instanceNumber = OutputRoutingKey.parse(routingKey).map(OutputRoutingKey::number).orElse(0);
+            int instanceNumber = OutputRoutingKey.parse(routingKey)
+                    .map(OutputRoutingKey::number)
+                    .orElse(0);
             Instance instance = new Instance(service, instanceNumber);
             return Optional.of(new ProgressReport(
                     instance, progress.kanban(), progress.flow(), progress.done(), progress.text(), Micros.now(clock)));

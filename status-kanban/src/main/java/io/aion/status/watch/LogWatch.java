@@ -3,12 +3,12 @@ package io.aion.status.watch;
 import io.aion.log.LogEntry;
 import io.aion.log.LogFollower;
 import io.aion.log.LogHandler;
+import io.aion.log.LogPosition;
 import io.aion.log.LogReader;
 import io.aion.log.LogReaderFactory;
 import io.aion.log.LogReaderSettings;
-import io.aion.log.LogState;
-import io.aion.log.LogPosition;
 import io.aion.log.LogStart;
+import io.aion.log.LogState;
 import io.aion.topology.Names;
 import java.time.Clock;
 import java.time.Duration;
@@ -43,13 +43,22 @@ public final class LogWatch implements AutoCloseable {
      * @param lookBack how far in the past to start reading, so that the board isn't empty
      * @param retryDelay the delay before retrying after a failure
      */
-    public LogWatch(LogReaderFactory readerFactory, LiveBoard board, Duration lookBack, Duration retryDelay, Clock clock) {
+    public LogWatch(
+            LogReaderFactory readerFactory, LiveBoard board, Duration lookBack, Duration retryDelay, Clock clock) {
         this.board = board;
         this.lookBack = lookBack;
         this.clock = clock;
         // A batch holds up to one prefetch of entries, and does not wait to fill. The retry delay is constant.
         LogReaderSettings settings = new LogReaderSettings(
-                Names.LOG_STREAM, PREFETCH, READ_DELAY, PREFETCH, MAX_BATCH_BYTES, Duration.ZERO, RESUME_TIMEOUT, retryDelay, retryDelay);
+                Names.LOG_STREAM,
+                PREFETCH,
+                READ_DELAY,
+                PREFETCH,
+                MAX_BATCH_BYTES,
+                Duration.ZERO,
+                RESUME_TIMEOUT,
+                retryDelay,
+                retryDelay);
         reader = readerFactory.createReader("status-kanban board", settings);
         follower = new LogFollower(reader, new BoardHandler(), clock);
     }

@@ -53,10 +53,15 @@ record NamedQueueDepths(Map<QueueReader, QueueStats> queues, Optional<Instant> l
      * Adds the named queues to the given counts of AION's own queues, which it modifies, and returns the combined
      * depths.
      */
-    ReportedDepths addTo(Map<Instance, Long> waitingCounts, Map<Instance, ApiCounts> polledCounts, long deadLetterCount, long unroutedCount) {
+    ReportedDepths addTo(
+            Map<Instance, Long> waitingCounts,
+            Map<Instance, ApiCounts> polledCounts,
+            long deadLetterCount,
+            long unroutedCount) {
         Map<Instance, Double> consumeRates = new HashMap<>();
         queues.forEach((reader, queue) -> {
-            ApiCounts namedCounts = new ApiCounts(queue.ready() + queue.unacknowledged(), queue.unacknowledged(), queue.consumed());
+            ApiCounts namedCounts =
+                    new ApiCounts(queue.ready() + queue.unacknowledged(), queue.unacknowledged(), queue.consumed());
             waitingCounts.merge(reader.instance(), namedCounts.waiting(), Long::sum);
             consumeRates.put(reader.instance(), queue.consumeRate());
             // If the instance does not read its input queue, AION forwards those kanban to the named queue. Then only
@@ -69,8 +74,12 @@ record NamedQueueDepths(Map<QueueReader, QueueStats> queues, Optional<Instant> l
                                     inputCounts.waiting() + namedCounts.waiting(),
                                     inputCounts.unacknowledged() + namedCounts.unacknowledged(),
                                     inputCounts.dequeued() + namedCounts.dequeued())
-                            : new ApiCounts(inputCounts.waiting() + namedCounts.waiting(), namedCounts.unacknowledged(), namedCounts.dequeued()));
+                            : new ApiCounts(
+                                    inputCounts.waiting() + namedCounts.waiting(),
+                                    namedCounts.unacknowledged(),
+                                    namedCounts.dequeued()));
         });
-        return new ReportedDepths(waitingCounts, polledCounts, deadLetterCount, unroutedCount, consumeRates, lossUnknownSince);
+        return new ReportedDepths(
+                waitingCounts, polledCounts, deadLetterCount, unroutedCount, consumeRates, lossUnknownSince);
     }
 }

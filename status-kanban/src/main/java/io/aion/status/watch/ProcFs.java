@@ -50,12 +50,15 @@ final class ProcFs {
         // The file holds the process ID and the start time, separated by a space.
         String[] parts = readOrEmpty(file).strip().split(" ", -1);
         String stat = parts.length == 2 ? readOrEmpty(PROC.resolve(parts[0], "stat")) : "";
-        return stat.isEmpty() || !statFields(stat)[START_TIME_INDEX].equals(parts[1]) ? Optional.empty() : Optional.of(parts[0]);
+        return stat.isEmpty() || !statFields(stat)[START_TIME_INDEX].equals(parts[1])
+                ? Optional.empty()
+                : Optional.of(parts[0]);
     }
 
     /** Returns the child processes of a process's main thread. */
     static List<String> children(String pid) {
-        String children = readOrEmpty(PROC.resolve(pid, "task", pid, "children")).strip();
+        String children =
+                readOrEmpty(PROC.resolve(pid, "task", pid, "children")).strip();
         return children.isEmpty() ? List.of() : List.of(children.split(" ", -1));
     }
 

@@ -114,8 +114,8 @@ final class TimeSlices {
 
     private static void syscall(long syscallNumber, String threadId, MemorySegment attributes, long thirdArgument) {
         try {
-            long unused = (long)
-                    SystemCall.HANDLE.invokeExact(syscallNumber, Long.parseLong(threadId), attributes.address(), thirdArgument, 0L);
+            long unused = (long) SystemCall.HANDLE.invokeExact(
+                    syscallNumber, Long.parseLong(threadId), attributes.address(), thirdArgument, 0L);
         } catch (Throwable e) {
             throw new IllegalStateException("a call of Linux threw", e);
         }

@@ -88,7 +88,8 @@ public final class DeliveryLedger<T> {
      *
      * @param bytes the size of the gRPC message
      */
-    public OutstandingKanban<T> recordDelivery(long streamId, T attachment, int bytes, Trail trail, boolean isSuspect, long now) {
+    public OutstandingKanban<T> recordDelivery(
+            long streamId, T attachment, int bytes, Trail trail, boolean isSuspect, long now) {
         return add(new OutstandingKanban<>(streamId, attachment, bytes, trail, isSuspect, false, now));
     }
 
@@ -161,7 +162,8 @@ public final class DeliveryLedger<T> {
      * @param newFlowId generates the ID for a new flow
      */
     public PendingOutput<T> recordOutput(String contentHash, Supplier<String> newFlowId, long now) {
-        PendingOutput<T> output = takeRetriedOutput(contentHash, now).orElseGet(() -> newOutput(contentHash, newFlowId, now));
+        PendingOutput<T> output =
+                takeRetriedOutput(contentHash, now).orElseGet(() -> newOutput(contentHash, newFlowId, now));
         if (output.parent() != null) {
             output.parent().pendingOutputCount++;
         }
@@ -227,8 +229,9 @@ public final class DeliveryLedger<T> {
 
     /** Records that a stream has ended. Returns the kanban to requeue, oldest first. */
     public List<OutstandingKanban<T>> recordStreamEnd(long streamId) {
-        List<OutstandingKanban<T>> requeued =
-                outstanding.stream().filter(kanban -> kanban.streamId == streamId).toList();
+        List<OutstandingKanban<T>> requeued = outstanding.stream()
+                .filter(kanban -> kanban.streamId == streamId)
+                .toList();
         outstanding.removeAll(requeued);
         unconfirmedByHash.values().removeIf(output -> output.parent() != null && requeued.contains(output.parent()));
         return requeued;
@@ -262,7 +265,8 @@ public final class DeliveryLedger<T> {
         // The output continues the flow of its parent, or else that of the last handled kanban.
         OutstandingKanban<T> origin = parent == null ? lastHandled : parent;
         if (origin == null || origin.outputCount >= limits.maxOutputsPerKanban()) {
-            return new PendingOutput<>(Trail.first(newFlowId.get(), service, instanceNumber, 0), parent, contentHash, now);
+            return new PendingOutput<>(
+                    Trail.first(newFlowId.get(), service, instanceNumber, 0), parent, contentHash, now);
         }
         String id = KanbanId.derive(origin.trail.id(), service, instanceNumber, origin.outputCount++);
         // The handler's start is estimated as the delivery or the previous output, whichever is later.
@@ -290,7 +294,9 @@ public final class DeliveryLedger<T> {
     }
 
     private Optional<OutstandingKanban<T>> findOldest(long streamId) {
-        return outstanding.stream().filter(kanban -> kanban.streamId == streamId).findFirst();
+        return outstanding.stream()
+                .filter(kanban -> kanban.streamId == streamId)
+                .findFirst();
     }
 
     private long lastWrittenAt(long streamId) {

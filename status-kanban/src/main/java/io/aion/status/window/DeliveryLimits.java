@@ -17,4 +17,9 @@ import java.time.Duration;
  * @param retryWindow how long a retry of an unconfirmed output is recognized by its content
  */
 public record DeliveryLimits(
-        int maxKanban, long maxBytes, Duration outputTimeout, Duration handledTimeout, int maxOutputsPerKanban, Duration retryWindow) {}
+        int maxKanban,
+        long maxBytes,
+        Duration outputTimeout,
+        Duration handledTimeout,
+        int maxOutputsPerKanban,
+        Duration retryWindow) {}

@@ -39,7 +39,14 @@ public final class OutstandingKanban<T> {
     /** The number of outputs attributed to this kanban so far. Each output's ID is derived from this count. */
     int outputCount;
 
-    OutstandingKanban(long streamId, T attachment, int sizeBytes, Trail trail, boolean isSuspect, boolean isStartKanban, long writtenAt) {
+    OutstandingKanban(
+            long streamId,
+            T attachment,
+            int sizeBytes,
+            Trail trail,
+            boolean isSuspect,
+            boolean isStartKanban,
+            long writtenAt) {
         this.streamId = streamId;
         this.attachment = attachment;
         this.sizeBytes = sizeBytes;

@@ -11,4 +11,5 @@ import org.jspecify.annotations.Nullable;
  * @param contentHash the hash of the message, used to recognize retries
  * @param firstSentAt when it was first sent, in microseconds on the caller's clock
  */
-public record PendingOutput<T>(Trail trail, @Nullable OutstandingKanban<T> parent, String contentHash, long firstSentAt) {}
+public record PendingOutput<T>(
+        Trail trail, @Nullable OutstandingKanban<T> parent, String contentHash, long firstSentAt) {}

@@ -50,8 +50,8 @@ abstract class BoardFixture {
 
     ReportedDepths counts(long dead) {
         Map<Instance, ReportedDepths.ApiCounts> counted = new HashMap<>();
-        waiting.forEach(
-                (instance, length) -> counted.put(instance, new ReportedDepths.ApiCounts(length, Math.min(1, length), left)));
+        waiting.forEach((instance, length) ->
+                counted.put(instance, new ReportedDepths.ApiCounts(length, Math.min(1, length), left)));
         return new ReportedDepths(waiting, counted, dead, 0, Map.of(), Optional.empty());
     }
 

@@ -81,7 +81,8 @@ class BoardTest extends BoardFixture {
     @Test
     void linesOfUnknownInstancesHaveALimit() {
         for (int number = 1; number < 1_000; number++) {
-            board.recordFinished(new FinishedKanban("", "", List.of(), "stranger", number, "default", START, 0, 0), START);
+            board.recordFinished(
+                    new FinishedKanban("", "", List.of(), "stranger", number, "default", START, 0, 0), START);
         }
         assertThat(board.snapshot(START).services()).hasSizeLessThanOrEqualTo(16);
     }

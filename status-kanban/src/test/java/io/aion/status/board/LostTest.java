@@ -15,7 +15,8 @@ class LostTest extends BoardFixture {
     @Test
     void aFullNamedQueueMakesTheLossUnknownAlsoWhileRabbitMqIsDown() {
         String since = "2026-03-02T08:00:00Z";
-        board.updateDepths(new ReportedDepths(Map.of(), Map.of(), 0, 0, Map.of(), Optional.of(Instant.parse(since))), START);
+        board.updateDepths(
+                new ReportedDepths(Map.of(), Map.of(), 0, 0, Map.of(), Optional.of(Instant.parse(since))), START);
         board.markDepthsUnknown();
         assertThat(board.snapshot(START).totals().lossUnknownSince()).isEqualTo(since);
     }
@@ -32,7 +33,8 @@ class LostTest extends BoardFixture {
     @Test
     void whatLeftForAnotherDeviceIsExpectedNowhere() {
         handle("b", send("a", START), START, START);
-        board.recordFinished(new FinishedKanban("x", "x", List.of(), "a", 1, "default", "edge-2", false, START, 0, 0), START);
+        board.recordFinished(
+                new FinishedKanban("x", "x", List.of(), "a", 1, "default", "edge-2", false, START, 0, 0), START);
         depths(0);
         assertThat(lost(START + 16 * SECOND)).isZero();
         assertThat(line(board.snapshot(START), "a").out()).isEqualTo(2);
@@ -174,7 +176,8 @@ class LostTest extends BoardFixture {
                 .isEqualTo(first);
         send("a", START);
         depths(0, START + 30 * SECOND);
-        assertThat(board.snapshot(START + 90 * SECOND).totals().lostAt()).isEqualTo(IsoTimes.formatMicros(START + 30 * SECOND));
+        assertThat(board.snapshot(START + 90 * SECOND).totals().lostAt())
+                .isEqualTo(IsoTimes.formatMicros(START + 30 * SECOND));
     }
 
     @Test
@@ -188,7 +191,8 @@ class LostTest extends BoardFixture {
         }
         assertThat(lost(START + 18 * SECOND)).isZero();
         send("a", START + 20 * SECOND);
-        assertThat(board.snapshot(START + 40 * SECOND).totals().lostAt()).isEqualTo(IsoTimes.formatMicros(START + 40 * SECOND));
+        assertThat(board.snapshot(START + 40 * SECOND).totals().lostAt())
+                .isEqualTo(IsoTimes.formatMicros(START + 40 * SECOND));
     }
 
     @Test
@@ -196,7 +200,13 @@ class LostTest extends BoardFixture {
         handle("b", send("a", START), START, START);
         send("a", START);
         board.updateDepths(
-                new ReportedDepths(Map.of(B, 0L), Map.of(B, new ReportedDepths.ApiCounts(1, 0, 0)), 3, 0, Map.of(), Optional.empty()),
+                new ReportedDepths(
+                        Map.of(B, 0L),
+                        Map.of(B, new ReportedDepths.ApiCounts(1, 0, 0)),
+                        3,
+                        0,
+                        Map.of(),
+                        Optional.empty()),
                 START + 16 * SECOND);
         assertThat(lost(START + 16 * SECOND)).isZero();
     }
@@ -334,7 +344,8 @@ class LostTest extends BoardFixture {
         handle("b", k, START + 1, START + 1);
         depths(0);
         assertThat(lost(START + 60 * SECOND)).isZero();
-        board.recordFinished(new FinishedKanban("n", "n", List.of(), "a", 1, "default", START, 0, 0), START + 16 * SECOND);
+        board.recordFinished(
+                new FinishedKanban("n", "n", List.of(), "a", 1, "default", START, 0, 0), START + 16 * SECOND);
         handle("b", "n", START + 1, START + 1);
         assertThat(lost(START + 60 * SECOND)).isEqualTo(1);
     }

@@ -114,7 +114,8 @@ class QueueHealthTest extends BoardFixture {
         assertThat(board.stuckQueues(now)).isEmpty();
 
         reportOutage("refused", 19);
-        assertThat(board.stuckQueues(now)).containsExactly(new StuckQueue("b", 1, 100_000, 10_000, 0, 0, "", "", "refused"));
+        assertThat(board.stuckQueues(now))
+                .containsExactly(new StuckQueue("b", 1, 100_000, 10_000, 0, 0, "", "", "refused"));
         assertThat(b().progress()).isNull();
         reportOutage("", 1);
         assertThat(board.stuckQueues(now)).isEmpty();

@@ -114,7 +114,8 @@ final class Gateway implements AutoCloseable {
                         pings.permitEvery(),
                         pings.after(),
                         pings.timeout()),
-                new KanbanGrpcService(instances, new OutputDispatcher(instances, strangers, view, settings), store, topics),
+                new KanbanGrpcService(
+                        instances, new OutputDispatcher(instances, strangers, view, settings), store, topics),
                 List.of());
         topics.start();
         server.start();

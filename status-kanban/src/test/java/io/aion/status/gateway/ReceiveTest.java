@@ -153,8 +153,9 @@ class ReceiveTest {
 
     @Test
     void poisonIsParkedAndTheNextGoodOneArrives() throws Exception {
-        AMQP.BasicProperties json =
-                new AMQP.BasicProperties.Builder().contentType(KanbanCodec.JSON_CONTENT_TYPE).build();
+        AMQP.BasicProperties json = new AMQP.BasicProperties.Builder()
+                .contentType(KanbanCodec.JSON_CONTENT_TYPE)
+                .build();
         wires.put("b", 0, 1);
         wires.raw("b", json, "{\"metadata\": {\"n\": ".getBytes(StandardCharsets.UTF_8));
         wires.raw(
@@ -204,8 +205,9 @@ class ReceiveTest {
 
     @Test
     void soIsOneWithoutAnId() throws Exception {
-        AMQP.BasicProperties json =
-                new AMQP.BasicProperties.Builder().contentType(KanbanCodec.JSON_CONTENT_TYPE).build();
+        AMQP.BasicProperties json = new AMQP.BasicProperties.Builder()
+                .contentType(KanbanCodec.JSON_CONTENT_TYPE)
+                .build();
         wires.raw("b", json, "{\"metadata\":{\"n\":0}}".getBytes(StandardCharsets.UTF_8));
         wires.raw("b", json, "{\"metadata\":{\"n\":1}}".getBytes(StandardCharsets.UTF_8));
         for (int attempt = 0; attempt < 5; attempt++) {

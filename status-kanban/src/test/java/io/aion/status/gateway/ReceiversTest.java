@@ -22,7 +22,9 @@ class ReceiversTest {
         add(TWO, 2);
         assertThat(receivers.resolveSender(ONE, pod(2))).isEqualTo(TWO);
         assertThat(receivers.resolveSender(ONE, pod(1))).isEqualTo(ONE);
-        assertThat(receivers.resolveSender(TWO, pod(1))).as("told by the client").isEqualTo(TWO);
+        assertThat(receivers.resolveSender(TWO, pod(1)))
+                .as("told by the client")
+                .isEqualTo(TWO);
     }
 
     @Test
@@ -33,7 +35,9 @@ class ReceiversTest {
         add(TWO, 2);
         add(new Instance("a", 3), 2);
         assertThat(receivers.resolveSender(ONE, pod(2))).as("two instances").isEqualTo(ONE);
-        assertThat(receivers.resolveSender(ONE, pod(3))).as("nobody receives there").isEqualTo(ONE);
+        assertThat(receivers.resolveSender(ONE, pod(3)))
+                .as("nobody receives there")
+                .isEqualTo(ONE);
     }
 
     @Test

@@ -52,7 +52,8 @@ class StaticCallsTest {
     @Test
     void aLimitIsResourceExhausted() throws Exception {
         try (Wires wires = new Wires();
-                Gateway gateway = new Gateway(wires, YML, TestRedis.get().url(), new StaticStore.StorageLimits(1, 1, 1_000))) {
+                Gateway gateway =
+                        new Gateway(wires, YML, TestRedis.get().url(), new StaticStore.StorageLimits(1, 1, 1_000))) {
             keep(gateway, 1);
             assertThatThrownBy(() -> keep(gateway, 2))
                     .isInstanceOfSatisfying(
@@ -64,7 +65,8 @@ class StaticCallsTest {
     @Test
     void withoutRedisTheRestGoesOn() throws Exception {
         try (Wires wires = new Wires("b");
-                Gateway gateway = new Gateway(wires, YML, "redis://127.0.0.1:1", new StaticStore.StorageLimits(1, 1, 1_000))) {
+                Gateway gateway =
+                        new Gateway(wires, YML, "redis://127.0.0.1:1", new StaticStore.StorageLimits(1, 1, 1_000))) {
             assertThatThrownBy(() -> keep(gateway, 1))
                     .isInstanceOfSatisfying(
                             StatusRuntimeException.class,

@@ -106,7 +106,10 @@ public final class Wires implements AutoCloseable {
     }
 
     public void put(String service, Kanban kanban, Trail trail) throws Exception {
-        raw(service, TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), KanbanCodec.toJson(kanban, KanbanLimits.GRPC));
+        raw(
+                service,
+                TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE),
+                KanbanCodec.toJson(kanban, KanbanLimits.GRPC));
     }
 
     public void publish(String exchange, String key, AMQP.BasicProperties properties, byte[] body) throws Exception {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.services.parser.ServicesParser;
 import io.aion.status.board.Board;
-import io.aion.status.board.ReportedDepths;
 import io.aion.status.board.FinishedKanban;
+import io.aion.status.board.ReportedDepths;
 import io.aion.status.cache.TestTemplates;
 import io.aion.status.history.LastDay.ServiceDay;
 import io.aion.testing.OnServers;

@@ -23,7 +23,8 @@ class LimitAuditTest {
         for (String rows : List.of(",heat,80\n炉,bar,8", ",heat,80\n炉,bar,8", ",heat,wrong", ",heat,800")) {
             byte[] list = ("machine,tag,high\n" + rows + "\n").getBytes(StandardCharsets.UTF_8);
             new LimitAudit(home, Clock.systemUTC())
-                    .recordChanges("limits.csv", LimitsFile.of("limits.csv", list).limits());
+                    .recordChanges(
+                            "limits.csv", LimitsFile.of("limits.csv", list).limits());
         }
         List<String> subjects = new ArrayList<>();
         new AuditLog(home, Clock.systemUTC()).read(Instant.EPOCH, entry -> subjects.add(entry.subject()));

@@ -66,7 +66,10 @@ class OddKanbanTest extends HostedRules {
             String raised = wires.tap("high", "raised.1");
             Map<String, Object> reading = Map.of("bar", 200, "samples", "x".repeat(100_000));
             byte[] cut = Arrays.copyOf(KanbanCodec.toJson(Kanban.of(reading)), 90_000);
-            wires.raw("high", TrailHeaders.toProperties(Trail.first("cut", "test", 1, 0), KanbanCodec.JSON_CONTENT_TYPE), cut);
+            wires.raw(
+                    "high",
+                    TrailHeaders.toProperties(Trail.first("cut", "test", 1, 0), KanbanCodec.JSON_CONTENT_TYPE),
+                    cut);
             put(wires, "high", 0, reading);
             host.follow("  high: {readyMade: {alarm: {when: bar > 100}}}\n");
 

@@ -9,9 +9,9 @@ import com.rabbitmq.client.Connection;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.spring.erase.ErasureResponse;
 import io.aion.spring.erase.Person;
-import io.aion.spring.erase.ErasureCriteria;
 import io.aion.status.gateway.Wires;
 import io.aion.status.rules.group.RuleStore;
 import io.aion.testing.OnRabbitMq;
@@ -72,8 +72,8 @@ class RuleChangeTest extends HostedRules {
             host.awaitAlarms("warm", RAISED, RAISED);
             remove(wires, host);
 
-            ErasureCriteria person =
-                    new ErasureCriteria(Person.of("key", "B-erased", List.of("badge")), null, Instant.now(), List.of(), false);
+            ErasureCriteria person = new ErasureCriteria(
+                    Person.of("key", "B-erased", List.of("badge")), null, Instant.now(), List.of(), false);
             assertThat(host.host.erase(person)).isEqualTo(new ErasureResponse(1, ""));
             RuleStore store = new RuleStore(host.redis, host.address.virtualHost());
             store.ageUnused(List.of(), 7 * 24);

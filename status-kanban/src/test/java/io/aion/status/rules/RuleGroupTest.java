@@ -54,12 +54,14 @@ class RuleGroupTest extends HostedRules {
             }
             host.follow(SUM);
             await().atMost(SOON)
-                    .untilAsserted(
-                            () -> assertThat(watch.withCoverageProblems(List.of()).toString()).contains("it mixes 'n' of p1 and p2"));
+                    .untilAsserted(() -> assertThat(
+                                    watch.withCoverageProblems(List.of()).toString())
+                            .contains("it mixes 'n' of p1 and p2"));
 
             host.follow(SUM.replace("every", "combine: yes, every"));
 
-            await().atMost(SOON).until(() -> watch.withCoverageProblems(List.of()).isEmpty());
+            await().atMost(SOON)
+                    .until(() -> watch.withCoverageProblems(List.of()).isEmpty());
         }
     }
 

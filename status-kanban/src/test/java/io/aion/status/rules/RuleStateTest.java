@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.Connection;
 import io.aion.kanban.KanbanId;
+import io.aion.spring.erase.ErasureCriteria;
 import io.aion.spring.erase.ErasureResponse;
 import io.aion.spring.erase.Person;
 import io.aion.spring.erase.ServiceTimeRange;
-import io.aion.spring.erase.ErasureCriteria;
 import io.aion.status.gateway.Wires;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestRedis;
@@ -45,13 +45,14 @@ class RuleStateTest extends HostedRules {
                     .until(() -> stored(host, "lone").contains("B-stays")
                             && stored(host, "recipes").contains("oats"));
 
-            ErasureCriteria person =
-                    new ErasureCriteria(Person.of("key", "B-erased", List.of("badge")), null, Instant.now(), List.of(), false);
+            ErasureCriteria person = new ErasureCriteria(
+                    Person.of("key", "B-erased", List.of("badge")), null, Instant.now(), List.of(), false);
             assertThat(host.host.erase(person.asDryRun())).isEqualTo(new ErasureResponse(1, ""));
             assertThat(host.host.erase(person)).isEqualTo(new ErasureResponse(1, ""));
             assertThat(stored(host, "lone")).contains("B-old").doesNotContain("B-erased");
 
-            ServiceTimeRange old = new ServiceTimeRange("door", Instant.EPOCH, at(1_000).instant());
+            ServiceTimeRange old =
+                    new ServiceTimeRange("door", Instant.EPOCH, at(1_000).instant());
             host.host.erase(new ErasureCriteria(null, old, old.to(), List.of(), false));
             assertThat(stored(host, "lone")).contains("B-stays").doesNotContain("B-old");
             assertThat(stored(host, "recipes")).contains("oats");
@@ -87,7 +88,9 @@ class RuleStateTest extends HostedRules {
         try (Wires wires = new Wires("meters", "building");
                 Running host = new Running(wires, TestRedis.get());
                 Connection connection = wires.host().connect()) {
-            connection.createChannel().queueBind(Names.beforeQueue("building", 1), Names.afterExchange("meters"), "default.1");
+            connection
+                    .createChannel()
+                    .queueBind(Names.beforeQueue("building", 1), Names.afterExchange("meters"), "default.1");
             String rows = wires.tap("building", "default.1");
             put(wires, "meters", 3_000, Map.of("meter", "b", "kw", 20));
             for (int second : List.of(9, 19, 29)) {

@@ -209,8 +209,8 @@ class StaticTopicsTest {
             assertThatThrownBy(() -> mine.add("t", kanban(2)))
                     .isInstanceOf(StaticsUnavailableException.class)
                     .hasMessageContaining("Redis");
-            assertThatThrownBy(() ->
-                            listening.subscribe("t", StaticStore.START_ID).poll(WAIT))
+            assertThatThrownBy(
+                            () -> listening.subscribe("t", StaticStore.START_ID).poll(WAIT))
                     .isInstanceOf(StaticsUnavailableException.class);
             assertThat(subscription.poll(Duration.ofMillis(100)))
                     .as("one that is established waits")

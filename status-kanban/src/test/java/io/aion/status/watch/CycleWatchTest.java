@@ -87,7 +87,8 @@ class CycleWatchTest {
             await().atMost(Duration.ofSeconds(60))
                     .untilAsserted(() -> assertThat(pids)
                             .map(TimeSlices::getSlice)
-                            .containsExactly(CyclePrecedence.CYCLE_SLICE_NANOS, usual, CyclePrecedence.BACKGROUND_SLICE_NANOS));
+                            .containsExactly(
+                                    CyclePrecedence.CYCLE_SLICE_NANOS, usual, CyclePrecedence.BACKGROUND_SLICE_NANOS));
             watch.tick();
             assertThat(TimeSlices.getSlice(own)).isEqualTo(CyclePrecedence.BACKGROUND_SLICE_NANOS);
             Process child = start(home, "child");

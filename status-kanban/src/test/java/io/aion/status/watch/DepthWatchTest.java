@@ -92,8 +92,8 @@ class DepthWatchTest {
         counts = "[" + counted(Names.beforeQueue("b", 1), 1) + "]";
         depths.start();
         await().atMost(SOON)
-                .until(() ->
-                        Long.valueOf(0).equals(board.snapshotForViewer().services().getLast().waiting()));
+                .until(() -> Long.valueOf(0)
+                        .equals(board.snapshotForViewer().services().getLast().waiting()));
         finish("k1", "a", "k0");
         finish("k2", "b", "k1");
         finish("k3", "a", "k0");
@@ -108,7 +108,8 @@ class DepthWatchTest {
         counts = "[" + counted(Names.DEAD, 3) + "]";
         depths.start();
         await().atMost(SOON)
-                .until(() -> Long.valueOf(3).equals(board.snapshotForViewer().totals().dead()));
+                .until(() -> Long.valueOf(3)
+                        .equals(board.snapshotForViewer().totals().dead()));
         counts = "[{\"name\": \"" + Names.DEAD + "\"}]";
         awaitCounts();
         assertThat(board.snapshotForViewer().totals().dead()).isEqualTo(3);

@@ -30,6 +30,7 @@ class LogEntryMapperTest {
     }
 
     private static List<FinishedKanban> read(String exchange, String key) {
-        return LogEntryMapper.toFinishedKanban(new LogEntry(0, 1, new AMQP.BasicProperties(), exchange, key, new byte[0]));
+        return LogEntryMapper.toFinishedKanban(
+                new LogEntry(0, 1, new AMQP.BasicProperties(), exchange, key, new byte[0]));
     }
 }

@@ -100,7 +100,8 @@ class WatchTest {
                 .build();
         String handled = "[{\"id\":\"x1\",\"flow\":\"f\",\"parent\":\"k1\",\"entered\":1,\"left\":2},"
                 + "{\"id\":\"x2\",\"flow\":\"f\",\"parent\":\"k2\",\"entered\":3,\"left\":4}]";
-        wires.publish(Names.afterExchange("a.x"), Names.receiptKey(1), properties, handled.getBytes(StandardCharsets.UTF_8));
+        wires.publish(
+                Names.afterExchange("a.x"), Names.receiptKey(1), properties, handled.getBytes(StandardCharsets.UTF_8));
         wires.publish(Names.afterExchange("a.x"), Names.receiptKey(1), properties, new byte[0]);
         finish(1);
         await().atMost(SOON).until(() -> board.snapshotForViewer().totals().kanban() == 3);
@@ -118,8 +119,10 @@ class WatchTest {
                 .build();
         String half = "{\"parent\":\"k1\",\"flow\":\"f\",\"done\":0.5,\"text\":\"tile 4 of 8\"}";
         wires.publish(Names.afterExchange("a.x"), Names.progressKey(1), properties, new byte[0]);
-        wires.publish(Names.afterExchange("a.x"), Names.progressKey(1), properties, half.getBytes(StandardCharsets.UTF_8));
-        await().atMost(SOON).until(() -> board.snapshotForViewer().services().getFirst().progress() != null);
+        wires.publish(
+                Names.afterExchange("a.x"), Names.progressKey(1), properties, half.getBytes(StandardCharsets.UTF_8));
+        await().atMost(SOON)
+                .until(() -> board.snapshotForViewer().services().getFirst().progress() != null);
         BoardState.Line line = board.snapshotForViewer().services().getFirst();
         BoardState.Progress progress = Objects.requireNonNull(line.progress());
         assertThat(progress.id()).isEqualTo("k1");
@@ -131,8 +134,10 @@ class WatchTest {
                 .contentType(Receipt.CONTENT_TYPE)
                 .build();
         String handled = "[{\"id\":\"x1\",\"flow\":\"f\",\"parent\":\"k1\",\"entered\":1,\"left\":2}]";
-        wires.publish(Names.afterExchange("a.x"), Names.receiptKey(1), receipt, handled.getBytes(StandardCharsets.UTF_8));
-        wires.publish(Names.afterExchange("a.x"), Names.progressKey(1), properties, half.getBytes(StandardCharsets.UTF_8));
+        wires.publish(
+                Names.afterExchange("a.x"), Names.receiptKey(1), receipt, handled.getBytes(StandardCharsets.UTF_8));
+        wires.publish(
+                Names.afterExchange("a.x"), Names.progressKey(1), properties, half.getBytes(StandardCharsets.UTF_8));
         finish(1);
         await().atMost(SOON).until(() -> board.snapshotForViewer().totals().kanban() == 2);
         assertThat(board.snapshotForViewer().services().getFirst().progress()).isNull();
@@ -156,8 +161,8 @@ class WatchTest {
         wires.purge(Names.beforeQueue("b", 1));
         wires.put("b", 0, 2);
         await().atMost(SOON)
-                .until(() ->
-                        Long.valueOf(2).equals(board.snapshotForViewer().services().getLast().waiting()));
+                .until(() -> Long.valueOf(2)
+                        .equals(board.snapshotForViewer().services().getLast().waiting()));
     }
 
     @Test
@@ -167,7 +172,11 @@ class WatchTest {
         await().during(Duration.ofMillis(300)).until(() -> !log.isReading());
         wires.makeLog("b");
         await().atMost(SOON).until(log::isReading);
-        wires.publish(Names.afterExchange("b"), "default.1", new AMQP.BasicProperties(), "{}".getBytes(StandardCharsets.UTF_8));
+        wires.publish(
+                Names.afterExchange("b"),
+                "default.1",
+                new AMQP.BasicProperties(),
+                "{}".getBytes(StandardCharsets.UTF_8));
         wires.publish(Names.afterExchange("b"), "no number", new AMQP.BasicProperties(), new byte[] {1, 2, 3});
         finishAs("b", 1);
         await().atMost(SOON).until(() -> board.snapshotForViewer().totals().kanban() == 2);

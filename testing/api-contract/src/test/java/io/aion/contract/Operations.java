@@ -2,8 +2,8 @@ package io.aion.contract;
 
 import io.aion.contract.SourceComments.Comment;
 import io.aion.spring.AionService;
-import io.aion.spring.ResponseType;
 import io.aion.spring.QueryParameterNames;
+import io.aion.spring.ResponseType;
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.Operation;
 import io.swagger.v3.oas.models.SpecVersion;

@@ -12,8 +12,8 @@ import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.SenderSettings;
 import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.sending.KanbanSender;
-import io.aion.rules.RuleOutput;
 import io.aion.rules.RuleInput;
+import io.aion.rules.RuleOutput;
 import io.aion.rules.RuleRunner;
 import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
@@ -112,7 +112,8 @@ class RuleKillTest {
             time += STEP;
             Kanban reading = Kanban.of(Map.of("raw", random.nextInt(4_000)));
             String id = KanbanId.newFlowId(Clock.fixed(Instant.ofEpochMilli(time), ZoneOffset.UTC));
-            var unused = press.send(PublishTarget.onAfterExchange("press", "default", 1), reading, Trail.first(id, "press", 1, 0));
+            var unused = press.send(
+                    PublishTarget.onAfterExchange("press", "default", 1), reading, Trail.first(id, "press", 1, 0));
             Kanban computed = toBar.receive(new RuleInput(reading, "", time, time), time)
                     .getFirst()
                     .kanban();

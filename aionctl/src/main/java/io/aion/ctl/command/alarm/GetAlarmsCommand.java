@@ -1,12 +1,12 @@
 package io.aion.ctl.command.alarm;
 
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.command.FleetResponses;
 import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.command.FleetResponses;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
-import io.aion.ctl.output.TimeText;
 import io.aion.ctl.output.Table;
+import io.aion.ctl.output.TimeText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -44,7 +44,9 @@ public final class GetAlarmsCommand extends ShowCommand {
     @Override
     protected Json fetch(AionApi api) {
         fleetResponses = deviceOption.queryFleet(api, ALARMS_PATH);
-        Stream<Json> alarms = fleetResponses.isEmpty() ? deviceOption.targetApi(api).get(ALARMS_PATH).items().stream() : fleetResponses.items();
+        Stream<Json> alarms = fleetResponses.isEmpty()
+                ? deviceOption.targetApi(api).get(ALARMS_PATH).items().stream()
+                : fleetResponses.items();
         // Older versions of AION do not have this endpoint.
         coverage = fleetResponses.isEmpty()
                 ? deviceOption.targetApi(api).getOrNull(COVERAGE_PATH).items()
@@ -71,8 +73,8 @@ public final class GetAlarmsCommand extends ShowCommand {
                     acknowledgedBy(alarm.at("seen")),
                     alarm.text("text") + shelvingNote(alarm.at("shelved")));
         }
-        List<String> lines =
-                new ArrayList<>(table.keepColumnsIf(!fleetResponses.isEmpty(), "DEVICE").linesOr("none is listed", width));
+        List<String> lines = new ArrayList<>(
+                table.keepColumnsIf(!fleetResponses.isEmpty(), "DEVICE").linesOr("none is listed", width));
         coverage.forEach(rule -> lines.addAll(coverageLines(rule, width)));
         return lines;
     }

@@ -68,7 +68,8 @@ record BackupSource(Env env, boolean withLog) {
                 preferStdin || folders.cluster().isPresent() || !Files.exists(passphraseFile()) ? readPassphrase() : "";
         // Under sudo, run the backup as the user who owns the home.
         if (System.getProperty("user.name").equals("root") && (int) Files.getAttribute(home(), "unix:uid") != 0) {
-            return out -> SubprocessResult.run(commandAsOwner(arguments), new ByteArrayInputStream(typedPassphrase.getBytes(UTF_8)), out)
+            return out -> SubprocessResult.run(
+                            commandAsOwner(arguments), new ByteArrayInputStream(typedPassphrase.getBytes(UTF_8)), out)
                     .stderrOrThrow();
         }
         String passphrase = typedPassphrase.isEmpty() ? storedPassphrase() : typedPassphrase;

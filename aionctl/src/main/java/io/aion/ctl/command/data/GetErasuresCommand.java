@@ -3,8 +3,8 @@ package io.aion.ctl.command.data;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
-import io.aion.ctl.output.TimeText;
 import io.aion.ctl.output.Table;
+import io.aion.ctl.output.TimeText;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -33,8 +33,8 @@ public final class GetErasuresCommand extends ShowCommand {
         }
         // "terms" lists the retention periods of services.yml. AION erases their expired data continuously.
         for (Json retention : response.items("terms")) {
-            String period =
-                    TimeText.duration(Duration.ofSeconds((long) retention.at("keepSeconds").number(0)));
+            String period = TimeText.duration(
+                    Duration.ofSeconds((long) retention.at("keepSeconds").number(0)));
             table.addRow(
                     "services.yml",
                     "service " + retention.text("service") + " after " + period,

@@ -40,7 +40,8 @@ public final class KeepCommand extends AionCommand {
             return ExitCode.OK;
         }
         for (String file : files) {
-            Json response = api.send(release ? "DELETE" : "PUT", "/api/sweeps/kept?path=" + AionApi.urlEncode(toAbsoluteIfExists(file)));
+            Json response = api.send(
+                    release ? "DELETE" : "PUT", "/api/sweeps/kept?path=" + AionApi.urlEncode(toAbsoluteIfExists(file)));
             env().println((release ? "released " : "kept ") + response.text("path"));
         }
         return ExitCode.OK;

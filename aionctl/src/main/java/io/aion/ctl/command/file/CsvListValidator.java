@@ -56,9 +56,11 @@ final class CsvListValidator {
                         messages.addAll(list instanceof LimitsFile limits ? limits.notes() : List.of());
                         // One file may be both a tag list and a list of limits. Warn only about columns that every use
                         // ignores.
-                        ignoredColumns.computeIfAbsent(name, _ -> new ArrayList<>(list.ignoredColumns()))
+                        ignoredColumns
+                                .computeIfAbsent(name, _ -> new ArrayList<>(list.ignoredColumns()))
                                 .retainAll(list.ignoredColumns());
-                        firstInvalidList = firstInvalidList.isEmpty() && !list.errors().isEmpty() ? name : firstInvalidList;
+                        firstInvalidList =
+                                firstInvalidList.isEmpty() && !list.errors().isEmpty() ? name : firstInvalidList;
                     }
                 } catch (IOException e) {
                     messages.add(name + ": warning: it can't be read here, so it is not checked");
@@ -69,7 +71,10 @@ final class CsvListValidator {
         ignoredColumns.forEach((name, columns) ->
                 messages.add(name + ": warning: AION ignores these columns: " + String.join(", ", columns)));
         splitFile.masterFile().ifPresent(masterFile -> messages.addAll(new ScreenWarnings(folder, masterFile).list()));
-        splitFile.workerParts().values().forEach(part -> messages.addAll(new ScreenWarnings(folder, part.file()).list()));
+        splitFile
+                .workerParts()
+                .values()
+                .forEach(part -> messages.addAll(new ScreenWarnings(folder, part.file()).list()));
         messages.forEach(message -> env.printErr(Table.printable(message)));
         if (!firstInvalidList.isEmpty()) {
             throw new CommandFailedException(ExitCode.WRONG_FILE, firstInvalidList + " has errors");
@@ -121,7 +126,8 @@ final class CsvListValidator {
             });
             for (String listName : NamedFiles.ofSettings(sender)) {
                 try {
-                    ListFile.allCells(Files.readAllBytes(folder.resolve(listName))).forEach(names::add);
+                    ListFile.allCells(Files.readAllBytes(folder.resolve(listName)))
+                            .forEach(names::add);
                 } catch (IOException e) {
                     return Optional.empty();
                 }

@@ -51,9 +51,10 @@ final class CycleGoalWarnings {
             boolean isReceiver = InstanceRoutes.of(file).hasLocalSender(service);
             service.cycle()
                     .flatMap(cycle -> warning(cycle, !isReceiver, bestResults.items())
-                            .map(warning -> isReceiver && !service.inMemory() && cycle.micros() < IN_MEMORY_THRESHOLD_MICROS
-                                    ? warning + IN_MEMORY_HINT
-                                    : warning))
+                            .map(warning ->
+                                    isReceiver && !service.inMemory() && cycle.micros() < IN_MEMORY_THRESHOLD_MICROS
+                                            ? warning + IN_MEMORY_HINT
+                                            : warning))
                     .ifPresent(warning -> lines.add(Table.printable(
                             fileName + ":" + service.line() + ": warning: '" + service.name() + "' " + warning)));
         }

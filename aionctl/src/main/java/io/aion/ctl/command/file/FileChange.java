@@ -68,10 +68,14 @@ public final class FileChange {
     public FileResponse submit(AionApi api, String method, String path) {
         String query = upload.map(files -> (path.contains("?") ? "&" : "?") + "upload=" + files.manifestId())
                 .orElse("");
-        ApiResponse httpResponse = api.withWaitNote(WAIT_NOTE).exchange(method, path + query, "application/yaml", yamlText);
+        ApiResponse httpResponse =
+                api.withWaitNote(WAIT_NOTE).exchange(method, path + query, "application/yaml", yamlText);
         // A file with errors gets the status 422, with the errors in the body. That is a result, not a failure.
         return new FileResponse(
-                httpResponse.status() == HTTP_UNPROCESSABLE && hasFaults(httpResponse) ? JsonReader.read(httpResponse.body()) : api.parseJson(httpResponse), fileName);
+                httpResponse.status() == HTTP_UNPROCESSABLE && hasFaults(httpResponse)
+                        ? JsonReader.read(httpResponse.body())
+                        : api.parseJson(httpResponse),
+                fileName);
     }
 
     /**
@@ -99,7 +103,8 @@ public final class FileChange {
         folder().flatMap(response::folderWarning).ifPresent(env::printErr);
         CycleGoalWarnings.warnings(api, fileName, yamlText).forEach(env::printErr);
         if (response.stopsAllServices()) {
-            env.printErr("\nWARNING: " + fileName + " ENDS EVERY MICROSERVICE THAT RUNS: " + response.previousServiceNames() + "\n");
+            env.printErr("\nWARNING: " + fileName + " ENDS EVERY MICROSERVICE THAT RUNS: "
+                    + response.previousServiceNames() + "\n");
         } else {
             response.fullyStoppedWorkers()
                     .ifPresent(names -> env.printErr("warning: " + fileName + " ends every microservice on " + names));

@@ -55,11 +55,14 @@ final class FileReplacement {
                 .flatMap(preview::missingProgramsWarning)
                 .ifPresent(reason -> confirm(env, "A program would not be found: " + reason, "Apply it anyway?"));
         if (preview.stopsAllServices()) {
-            confirm(env, change.fileName() + " ends every microservice that runs: " + preview.previousServiceNames(), "End them all?");
+            confirm(
+                    env,
+                    change.fileName() + " ends every microservice that runs: " + preview.previousServiceNames(),
+                    "End them all?");
         } else {
             preview.fullyStoppedWorkers()
-                    .ifPresent(
-                            names -> confirm(env, change.fileName() + " ends every microservice on " + names, "End them?"));
+                    .ifPresent(names ->
+                            confirm(env, change.fileName() + " ends every microservice on " + names, "End them?"));
         }
     }
 

@@ -143,9 +143,7 @@ public final class FileResponse {
 
     /** Returns the names of the workers whose configuration changes. */
     List<String> changedWorkers() {
-        return body.items("workers").stream()
-                .map(worker -> worker.text("name"))
-                .toList();
+        return body.items("workers").stream().map(worker -> worker.text("name")).toList();
     }
 
     /**
@@ -159,8 +157,8 @@ public final class FileResponse {
         }
         Map<List<String>, String> namesByChanges = new LinkedHashMap<>();
         body.items("workers")
-                .forEach(worker ->
-                        namesByChanges.merge(formatChanges(worker), worker.text("name"), (names, name) -> names + ", " + name));
+                .forEach(worker -> namesByChanges.merge(
+                        formatChanges(worker), worker.text("name"), (names, name) -> names + ", " + name));
         List<String> lines = new ArrayList<>(ownChanges.isEmpty() ? List.of() : section("this device", ownChanges));
         namesByChanges.forEach((changes, names) -> lines.addAll(section(names, changes)));
         return lines;

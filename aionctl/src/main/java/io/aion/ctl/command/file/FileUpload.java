@@ -71,9 +71,12 @@ record FileUpload(Path folder, String manifestId, List<ProgramFile> missingFiles
             return Optional.empty();
         }
         // AION responds with the hashes of the files that it lacks.
-        Set<String> missingHashes = Set.copyOf(
-                api.send("POST", "/api/file/uploads", "text/plain", new String(manifest.toBytes(), StandardCharsets.UTF_8))
-                        .texts());
+        Set<String> missingHashes = Set.copyOf(api.send(
+                        "POST",
+                        "/api/file/uploads",
+                        "text/plain",
+                        new String(manifest.toBytes(), StandardCharsets.UTF_8))
+                .texts());
         return Optional.of(new FileUpload(
                 folder,
                 manifest.id(),

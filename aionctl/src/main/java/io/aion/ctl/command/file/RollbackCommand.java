@@ -37,7 +37,9 @@ public final class RollbackCommand extends AionCommand {
         List<String> ids = api.get("/api/file/revisions").items().stream()
                 .map(entry -> entry.text("id"))
                 .toList();
-        String id = revision.isEmpty() ? revisionBeforeRollout(api, ids).orElseGet(() -> selectRevision(ids)) : selectRevision(ids);
+        String id = revision.isEmpty()
+                ? revisionBeforeRollout(api, ids).orElseGet(() -> selectRevision(ids))
+                : selectRevision(ids);
         String text = api.getText("/api/file/revisions/" + id, true);
         FileChange change = new FileChange(env(), output, "revision " + id, text, Optional.empty());
         fileReplacement.run(env(), api, change, true, "applied revision " + id);

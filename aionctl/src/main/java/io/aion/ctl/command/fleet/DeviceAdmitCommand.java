@@ -45,8 +45,12 @@ public final class DeviceAdmitCommand extends AionCommand {
             return;
         }
         Table table = new Table("ID", "HOST", "ADDRESS", "ASKED", "ADMITTED AS");
-        applicants.forEach(applicant ->
-                table.addRow(applicant.text("id"), applicant.text("host"), applicant.text("address"), applicant.text("asked"), applicant.text("name")));
+        applicants.forEach(applicant -> table.addRow(
+                applicant.text("id"),
+                applicant.text("host"),
+                applicant.text("address"),
+                applicant.text("asked"),
+                applicant.text("name")));
         table.lines(Integer.MAX_VALUE).forEach(env()::println);
     }
 }

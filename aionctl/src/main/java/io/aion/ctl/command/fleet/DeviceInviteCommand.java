@@ -55,7 +55,8 @@ public final class DeviceInviteCommand extends AionCommand {
                 api.send("POST", "/api/trust/invitations", new Json.Obj(body)).text("code");
         env().println(code);
         if (maxDevices != null) {
-            env().printErr("Put this line into /etc/aion/environment of the image: AION_SEND_ANYTHING_INVITATION=" + code);
+            env().printErr("Put this line into /etc/aion/environment of the image: AION_SEND_ANYTHING_INVITATION="
+                    + code);
             env().printErr("'aionctl device admit' lists the clones that wait.");
             return ExitCode.OK;
         }

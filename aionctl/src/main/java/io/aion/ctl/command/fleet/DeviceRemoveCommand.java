@@ -20,8 +20,9 @@ public final class DeviceRemoveCommand extends AionCommand {
         api.send("DELETE", "/api/trust/" + AionApi.urlEncode(name));
         env().println("removed " + name);
         env().printErr("If " + name + " still runs, remove this device there too.");
-        env().printErr("Kanban that wait for it stay here. Once services.yml no longer sends to it, 'aionctl drain SERVICE'"
-                + " with the name of their next service moves them to dead.");
+        env().printErr(
+                        "Kanban that wait for it stay here. Once services.yml no longer sends to it, 'aionctl drain SERVICE'"
+                                + " with the name of their next service moves them to dead.");
         return ExitCode.OK;
     }
 }

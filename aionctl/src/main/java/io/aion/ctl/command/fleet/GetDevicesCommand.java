@@ -6,9 +6,9 @@ import io.aion.ctl.command.NameFilter;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.command.rollout.WorkerPartDelivery;
 import io.aion.ctl.json.Json;
-import io.aion.ctl.output.TimeText;
 import io.aion.ctl.output.HealthText;
 import io.aion.ctl.output.Table;
+import io.aion.ctl.output.TimeText;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,7 +56,9 @@ public final class GetDevicesCommand extends ShowCommand {
         ApiResponse workers = api.getResponse("/api/workers");
         // The list of workers is optional: an older AION and a standby service broker do not provide it.
         return nameFilter.filter(
-                workers.status() == OK ? withWorkers(withTransfers, api.parseJson(workers)) : withTransfers, "name", "get devices");
+                workers.status() == OK ? withWorkers(withTransfers, api.parseJson(workers)) : withTransfers,
+                "name",
+                "get devices");
     }
 
     /** Queries send-anything. Returns empty if it is unavailable, so that the configured devices are still shown. */
@@ -72,7 +74,9 @@ public final class GetDevicesCommand extends ShowCommand {
 
     @Override
     public String note(Json response) {
-        return sendAnythingError.isEmpty() ? "" : "who has joined and whether kanban cross is not known: " + sendAnythingError;
+        return sendAnythingError.isEmpty()
+                ? ""
+                : "who has joined and whether kanban cross is not known: " + sendAnythingError;
     }
 
     /** Adds to each device the state of sending to it, such as "paused", and the reason for that state. */
@@ -81,7 +85,8 @@ public final class GetDevicesCommand extends ShowCommand {
                 .<Json>map(device -> {
                     Map<String, Json> fields = new LinkedHashMap<>(device.fields());
                     transferStates.items().stream()
-                            .filter(transferState -> transferState.text("device").equals(device.text("name")))
+                            .filter(transferState ->
+                                    transferState.text("device").equals(device.text("name")))
                             .forEach(transferState -> {
                                 fields.put("sending", transferState.at("state"));
                                 fields.put("why", transferState.at("why"));
@@ -165,10 +170,10 @@ public final class GetDevicesCommand extends ShowCommand {
                     device.text("sending"),
                     device.text("why"));
         }
-        boolean hasSendingState =
-                response.items().stream().anyMatch(device -> !device.at("sending").isNull());
-        boolean hasWorkers =
-                response.items().stream().anyMatch(device -> !device.at("worker").isNull());
+        boolean hasSendingState = response.items().stream()
+                .anyMatch(device -> !device.at("sending").isNull());
+        boolean hasWorkers = response.items().stream()
+                .anyMatch(device -> !device.at("worker").isNull());
         table.keepColumnsIf(hasSendingState, "SENDING", "WHY");
         table.keepColumnsIf(hasWorkers, "HEALTH!", "AGE>", "WAITING>", "PARKED>", "PART", "REVISION!", "AION");
         // Hide the SSH columns to make space for the worker columns.
@@ -197,7 +202,9 @@ public final class GetDevicesCommand extends ShowCommand {
                                 : name + ": " + WorkerPartDelivery.describeState(device.at("worker")),
                         device.at("manages").isTrue()
                                 ? name + " manages this device"
-                                        + (connectionError.isEmpty() ? "" : ", but is not connected: " + connectionError)
+                                        + (connectionError.isEmpty()
+                                                ? ""
+                                                : ", but is not connected: " + connectionError)
                                 : "")
                 .filter(line -> !line.isEmpty());
     }
@@ -217,6 +224,8 @@ public final class GetDevicesCommand extends ShowCommand {
         String lastSeen = device.text("seen");
         return device.at("connected").isTrue()
                 ? "now"
-                : lastSeen.isEmpty() ? "never" : TimeText.age(lastSeen, env().clock().instant()) + " ago";
+                : lastSeen.isEmpty()
+                        ? "never"
+                        : TimeText.age(lastSeen, env().clock().instant()) + " ago";
     }
 }

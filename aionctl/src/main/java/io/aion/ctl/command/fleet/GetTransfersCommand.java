@@ -4,9 +4,9 @@ import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.NameFilter;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
-import io.aion.ctl.output.TimeText;
 import io.aion.ctl.output.Sizes;
 import io.aion.ctl.output.Table;
+import io.aion.ctl.output.TimeText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,11 +84,12 @@ public final class GetTransfersCommand extends ShowCommand {
                     + (device.at("queued").isNull() ? "" : ", waiting " + device.text("queued"))
                     + reasonSuffix(device)));
             for (Json transfer : device.items("transfers")) {
-                lines.add(Table.printable(name + " kanban " + transfer.text("kanban") + " " + directionAndInstance(transfer) + ", "
-                        + progress(transfer) + " of "
-                        + Sizes.format(transfer.at("bytes").number(0)) + ", " + rate(transfer)
-                        + (timeLeft(transfer).isEmpty() ? "" : ", " + timeLeft(transfer) + " left")
-                        + reasonSuffix(transfer)));
+                lines.add(Table.printable(
+                        name + " kanban " + transfer.text("kanban") + " " + directionAndInstance(transfer) + ", "
+                                + progress(transfer) + " of "
+                                + Sizes.format(transfer.at("bytes").number(0)) + ", " + rate(transfer)
+                                + (timeLeft(transfer).isEmpty() ? "" : ", " + timeLeft(transfer) + " left")
+                                + reasonSuffix(transfer)));
             }
         }
         return lines;
@@ -117,6 +118,7 @@ public final class GetTransfersCommand extends ShowCommand {
     private static String timeLeft(Json transfer) {
         return transfer.at("left").isNull()
                 ? ""
-                : TimeText.duration(Duration.ofSeconds((long) transfer.at("left").number(0)));
+                : TimeText.duration(
+                        Duration.ofSeconds((long) transfer.at("left").number(0)));
     }
 }

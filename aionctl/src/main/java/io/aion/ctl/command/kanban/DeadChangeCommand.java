@@ -4,8 +4,8 @@ import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.AionCommand;
-import io.aion.ctl.command.FleetResponses;
 import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.command.FleetResponses;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -66,7 +66,9 @@ abstract class DeadChangeCommand extends AionCommand {
     private ExitCode processAll(AionApi api) {
         Set<String> seenIds = new HashSet<>();
         int refusedCount = 0;
-        for (List<String> batch = fetchUnseenIds(api, seenIds); !batch.isEmpty(); batch = fetchUnseenIds(api, seenIds)) {
+        for (List<String> batch = fetchUnseenIds(api, seenIds);
+                !batch.isEmpty();
+                batch = fetchUnseenIds(api, seenIds)) {
             for (String id : batch) {
                 try {
                     env().println(id + " " + process(api, pathOf(id)));

@@ -1,8 +1,8 @@
 package io.aion.ctl.command.kanban;
 
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.command.FleetResponses;
 import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.command.FleetResponses;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Table;

@@ -8,9 +8,9 @@ import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.command.TimeArguments;
 import io.aion.ctl.json.Json;
-import io.aion.ctl.output.TimeText;
 import io.aion.ctl.output.RouteText;
 import io.aion.ctl.output.Table;
+import io.aion.ctl.output.TimeText;
 import io.aion.ctl.trial.compare.FindingsCollector;
 import io.aion.ctl.trial.recording.LogRangeReader;
 import io.aion.ctl.trial.recording.RecordingWriter;
@@ -113,7 +113,8 @@ public final class GetKanbanCommand extends ShowCommand {
         writer.write();
         env().printErr("saved " + FindingsCollector.formatCount(writer.writtenCount()) + " kanban to " + file);
         if (writer.skippedCount() > 0) {
-            env().printErr(FindingsCollector.formatCount(writer.skippedCount()) + " more are left out, because their files are gone");
+            env().printErr(FindingsCollector.formatCount(writer.skippedCount())
+                    + " more are left out, because their files are gone");
         }
         PersonalDataNote.print(
                 env(),

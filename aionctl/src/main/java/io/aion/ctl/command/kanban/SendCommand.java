@@ -60,7 +60,8 @@ public final class SendCommand extends AionCommand {
             kanban.put("dataPath", Json.of(dataPath));
         }
         kanban.put("metadata", parseMetadata());
-        String path = "/api/services/" + AionApi.urlEncode(CommandAliases.serviceName(service)) + "/" + instanceNumber + "/kanban";
+        String path = "/api/services/" + AionApi.urlEncode(CommandAliases.serviceName(service)) + "/" + instanceNumber
+                + "/kanban";
         Json response = api.send("POST", path, new Json.Obj(kanban));
         output.show(env(), response, width -> {
             Table table = new Table("ID", "FLOW");

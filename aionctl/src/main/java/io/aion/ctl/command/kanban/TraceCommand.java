@@ -3,13 +3,13 @@ package io.aion.ctl.command.kanban;
 import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.api.ApiResponse;
-import io.aion.ctl.command.FleetResponses;
 import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.command.FleetResponses;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
-import io.aion.ctl.output.TimeText;
 import io.aion.ctl.output.RouteText;
 import io.aion.ctl.output.Table;
+import io.aion.ctl.output.TimeText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -76,8 +76,8 @@ public final class TraceCommand extends ShowCommand {
         try {
             return new Json.Arr(Stream.of("dead", "unrouted")
                     .flatMap(queue -> api.get("/api/dead?queue=" + queue).items().stream())
-                    .filter(deadLetter ->
-                            deadLetter.text("trail", "flow").equals(flow) || ids.contains(deadLetter.text("trail", "id")))
+                    .filter(deadLetter -> deadLetter.text("trail", "flow").equals(flow)
+                            || ids.contains(deadLetter.text("trail", "id")))
                     .toList());
         } catch (CommandFailedException e) {
             env().printErr("aionctl: whether a kanban of this flow was given up is not known: " + e.getMessage());
@@ -125,8 +125,9 @@ public final class TraceCommand extends ShowCommand {
         }
         boolean hasDevices = response.items("hops").stream()
                 .anyMatch(hop -> !hop.text("device").isEmpty());
-        List<String> lines = new ArrayList<>(
-                table.keepColumnsIf(hasDevices, "DEVICE").keepColumnsIf(isWide, "ID!").lines(width));
+        List<String> lines = new ArrayList<>(table.keepColumnsIf(hasDevices, "DEVICE")
+                .keepColumnsIf(isWide, "ID!")
+                .lines(width));
         for (Json deadLetter : response.items("parked")) {
             boolean isDead = deadLetter.text("queue").equals("dead");
             String service = deadLetter.text(deadLetter.at("service").text().isEmpty() ? "from" : "service");

@@ -5,8 +5,8 @@ import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.CommandAliases;
-import io.aion.ctl.command.FleetResponses;
 import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.command.FleetResponses;
 import io.aion.ctl.command.PollDelay;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.InterleavedOutput;
@@ -37,6 +37,7 @@ public final class LogsCommand extends AionCommand {
 
     /** The maximum number of lines that the server returns. */
     private static final int MAX_LINES = 10_000;
+
     private static final Duration RECONNECT_DELAY = Duration.ofSeconds(1);
 
     private static final int DEFAULT_LINES = 100;
@@ -128,8 +129,10 @@ public final class LogsCommand extends AionCommand {
     private boolean printFromWorkers(AionApi master, InterleavedOutput output) {
         FleetResponses fleet = deviceOption.queryFleet(master, "/api/services");
         // The first response is the master's.
-        Set<String> masterServices = WorkerLogs.serviceNames(fleet.responses().stream().limit(1));
-        Set<String> workerServices = WorkerLogs.serviceNames(fleet.responses().stream().skip(1));
+        Set<String> masterServices =
+                WorkerLogs.serviceNames(fleet.responses().stream().limit(1));
+        Set<String> workerServices =
+                WorkerLogs.serviceNames(fleet.responses().stream().skip(1));
         Matcher nameMatcher = INSTANCE_NAME.matcher(serviceName);
         // The stored logs are needed in three cases: --device is combined with --follow, the name is an instance on a
         // worker, or the name is a microservice on a worker. The last branch handles all other cases.
@@ -154,8 +157,12 @@ public final class LogsCommand extends AionCommand {
                     "'" + serviceName + "' runs on workers; with --previous, choose one: --device NAME");
         }
         // The instance number 0 selects all instances.
-        WorkerLogs logs =
-                new WorkerLogs(env(), master, deviceOption, StoredLogs.requestPath(serviceName, instanceNumber == null ? 0 : instanceNumber), output);
+        WorkerLogs logs = new WorkerLogs(
+                env(),
+                master,
+                deviceOption,
+                StoredLogs.requestPath(serviceName, instanceNumber == null ? 0 : instanceNumber),
+                output);
         int defaultLines = since == null ? DEFAULT_LINES : MAX_LINES;
         // A negative --lines means the maximum.
         logs.printLast(
@@ -183,7 +190,8 @@ public final class LogsCommand extends AionCommand {
             notFound = Optional.of(e);
         }
         int limit = lineCount == null || lineCount < 0 ? MAX_LINES : lineCount;
-        List<Json> storedLines = StoredLogs.fetchSince(api, serviceName, instanceNumber == null ? 0 : instanceNumber, from, limit);
+        List<Json> storedLines =
+                StoredLogs.fetchSince(api, serviceName, instanceNumber == null ? 0 : instanceNumber, from, limit);
         if (storedLines.isEmpty() && notFound.isPresent()) {
             throw notFound.get();
         }

@@ -47,7 +47,8 @@ final class StoredLogs {
 
     /** Returns the request path for an instance's lines. The number 0 selects all instances. */
     static String requestPath(String service, int instanceNumber) {
-        return "/api/logs?service=" + AionApi.urlEncode(service) + (instanceNumber == 0 ? "" : "&number=" + instanceNumber);
+        return "/api/logs?service=" + AionApi.urlEncode(service)
+                + (instanceNumber == 0 ? "" : "&number=" + instanceNumber);
     }
 
     /** Validates and returns the value of {@code --since}. */

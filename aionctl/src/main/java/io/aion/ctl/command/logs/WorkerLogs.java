@@ -4,8 +4,8 @@ import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.command.FleetResponses;
 import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.command.FleetResponses;
 import io.aion.ctl.command.PollDelay;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.InterleavedOutput;
@@ -62,7 +62,8 @@ final class WorkerLogs {
      * reports.
      */
     static Set<String> serviceNames(Stream<Json> responses) {
-        return responses.flatMap(response -> Stream.of(response.at("body"), response.at("health", "services")))
+        return responses
+                .flatMap(response -> Stream.of(response.at("body"), response.at("health", "services")))
                 .flatMap(services -> services.items().stream())
                 .map(service -> service.text("name"))
                 .collect(Collectors.toSet());
@@ -86,7 +87,8 @@ final class WorkerLogs {
     void follow() {
         while (!env.out().checkError() && PollDelay.sleep(Long.MAX_VALUE, POLL_INTERVAL)) {
             try {
-                print(fetchNewLines(POLL_LOOKBACK, deviceOption.name().isPresent() ? StoredLogs.PAGE_SIZE : LINES_PER_POLL, true));
+                print(fetchNewLines(
+                        POLL_LOOKBACK, deviceOption.name().isPresent() ? StoredLogs.PAGE_SIZE : LINES_PER_POLL, true));
                 unreachableDevices.remove("");
             } catch (CommandFailedException e) {
                 if (e.exitCode() != ExitCode.UNREACHABLE) {
@@ -115,8 +117,8 @@ final class WorkerLogs {
                 newestIds.put(deviceName, newLines.getFirst().text("id"));
             }
             if (warnIfTruncated && newLines.size() == limit) {
-                env.printErr("aionctl: " + deviceName + " has more than these " + limit + " lines; 'aionctl logs --device " + deviceName
-                        + " --since TIME' shows more");
+                env.printErr("aionctl: " + deviceName + " has more than these " + limit
+                        + " lines; 'aionctl logs --device " + deviceName + " --since TIME' shows more");
             }
             newLines.reversed().forEach(line -> lines.add(line.with("device", Json.of(deviceName))));
         }
@@ -128,8 +130,8 @@ final class WorkerLogs {
     private List<Json> fetch(String path) {
         if (deviceOption.name().isPresent()) {
             Json body = deviceOption.targetApi(api).get(path);
-            return List.of(
-                    new Json.Obj(Map.of("device", Json.of(deviceOption.name().get()), "status", Json.of(200), "body", body)));
+            return List.of(new Json.Obj(
+                    Map.of("device", Json.of(deviceOption.name().get()), "status", Json.of(200), "body", body)));
         }
         return api.get("/api/workers/*" + path).items();
     }

@@ -6,11 +6,11 @@ import io.aion.ctl.command.CommandAliases;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.json.JsonWriter;
-import io.aion.ctl.output.TimeText;
 import io.aion.ctl.output.CycleText;
 import io.aion.ctl.output.NamedQueueText;
 import io.aion.ctl.output.RouteText;
 import io.aion.ctl.output.Table;
+import io.aion.ctl.output.TimeText;
 import io.aion.ctl.output.UnreportedText;
 import io.aion.ctl.top.BoardView;
 import java.util.ArrayList;
@@ -176,7 +176,9 @@ public final class DescribeCommand extends ShowCommand {
                 ? "nothing: its kanban end here"
                 : String.join(
                         ", ",
-                        targets.items().stream().map(DescribeCommand::formatTarget).toList());
+                        targets.items().stream()
+                                .map(DescribeCommand::formatTarget)
+                                .toList());
     }
 
     private static String formatTarget(Json target) {
@@ -196,9 +198,12 @@ public final class DescribeCommand extends ShowCommand {
                 + ", restarts " + instance.text("restarts")
                 + (instance.at("waiting").isNull() ? "" : ", waiting " + instance.text("waiting")));
         addDetail("", instance.text("reason"), lines);
-        String lastExitAge = TimeText.age(instance.text("lastExit", "at"), env().clock().instant());
+        String lastExitAge =
+                TimeText.age(instance.text("lastExit", "at"), env().clock().instant());
         addDetail(
-                "last run: ", instance.text("lastExit", "how") + (lastExitAge.isEmpty() ? "" : ", " + lastExitAge + " ago"), lines);
+                "last run: ",
+                instance.text("lastExit", "how") + (lastExitAge.isEmpty() ? "" : ", " + lastExitAge + " ago"),
+                lines);
         addDetail("its flow: ", instance.text("stuck", "flow"), lines);
         addDetail("next try: ", instance.text("nextTry"), lines);
         CycleText.details(instance.at("cycle")).forEach(line -> addDetail("", line, lines));

@@ -60,11 +60,16 @@ public final class DrainCommand extends AionCommand {
                 }
             }
             List<Json> stoppingNow = response.items("stopping");
-            stoppingNow.stream().map(Json::text).filter(stoppingInstances::add).forEach(instance -> env().printErr("ending " + instance));
+            stoppingNow.stream()
+                    .map(Json::text)
+                    .filter(stoppingInstances::add)
+                    .forEach(instance -> env().printErr("ending " + instance));
             env().err().flush();
             // Only a round with errors is repeated. If it moved kanban, repeat it at once. Otherwise, if instances had
             // to stop, poll until the deadline, because RabbitMQ needs a moment to notice that they are gone.
-            shouldRetry = !errors.isEmpty() && (movedThisRound > 0 || (!stoppingInstances.isEmpty() && PollDelay.sleep(deadlineNanos, POLL_INTERVAL)));
+            shouldRetry = !errors.isEmpty()
+                    && (movedThisRound > 0
+                            || (!stoppingInstances.isEmpty() && PollDelay.sleep(deadlineNanos, POLL_INTERVAL)));
         }
         movedCounts.forEach((route, count) -> env().println(count + " moved from " + route));
         errors.forEach(env()::printErr);

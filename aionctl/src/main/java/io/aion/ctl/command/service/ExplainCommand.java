@@ -3,8 +3,8 @@ package io.aion.ctl.command.service;
 import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.CommandAliases;
-import io.aion.ctl.command.FleetResponses;
 import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.command.FleetResponses;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.CycleText;
@@ -64,11 +64,13 @@ public final class ExplainCommand extends ShowCommand {
         if (fleetResponses.isEmpty()) {
             Json response = deviceOption.targetApi(api).get(path);
             return withUnreportedInstances(
-                    deviceOption.targetApi(api), InstanceCycles.fetch(deviceOption.targetApi(api)).addTo(response));
+                    deviceOption.targetApi(api),
+                    InstanceCycles.fetch(deviceOption.targetApi(api)).addTo(response));
         }
         Json firstResponse = fleetResponses.successful().findFirst().orElseThrow(fleetResponses::notFoundFailure);
         FleetResponses cycles = FleetResponses.query(api, "/api/board/cycles");
-        List<Json> instances = fleetResponses.successful()
+        List<Json> instances = fleetResponses
+                .successful()
                 .flatMap(response ->
                         InstanceCycles.of(cycles, response.at("device"))
                                 .addTo(response.at("body"))

@@ -1,16 +1,16 @@
 package io.aion.ctl.command.service;
 
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.command.FleetResponses;
 import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.command.FleetResponses;
 import io.aion.ctl.command.NameFilter;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.command.file.FileFaultsNote;
 import io.aion.ctl.json.Json;
-import io.aion.ctl.output.TimeText;
 import io.aion.ctl.output.CycleText;
 import io.aion.ctl.output.HealthText;
 import io.aion.ctl.output.Table;
+import io.aion.ctl.output.TimeText;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;

@@ -25,7 +25,8 @@ final class InstanceCycles {
 
     /** Selects one device's statistics from the fleet's responses to {@code GET /api/board/cycles}. */
     static InstanceCycles of(FleetResponses responses, Json device) {
-        return new InstanceCycles(responses.successful()
+        return new InstanceCycles(responses
+                .successful()
                 .filter(response -> response.at("device").equals(device))
                 .flatMap(response -> response.items("body").stream())
                 .toList());

@@ -46,9 +46,11 @@ public final class RestartCommand extends AionCommand {
     protected ExitCode run(AionApi master) {
         AionApi api = deviceOption.targetApi(master);
         String path = "/api/services/" + AionApi.urlEncode(CommandAliases.serviceName(name));
-        Json service = api.send("POST", path + "/restart" + (instanceNumber == null ? "" : "?number=" + instanceNumber));
+        Json service =
+                api.send("POST", path + "/restart" + (instanceNumber == null ? "" : "?number=" + instanceNumber));
         long deadlineNanos = System.nanoTime() + MAX_WAIT.toNanos();
-        while (selectedInstances(service).anyMatch(RestartCommand::isRestarting) && PollDelay.sleep(deadlineNanos, POLL_INTERVAL)) {
+        while (selectedInstances(service).anyMatch(RestartCommand::isRestarting)
+                && PollDelay.sleep(deadlineNanos, POLL_INTERVAL)) {
             service = api.get(path);
         }
         for (Json instance : selectedInstances(service).toList()) {
@@ -56,14 +58,16 @@ public final class RestartCommand extends AionCommand {
             env().println(Table.printable(ExplainCommand.instanceName(service.text("name"), instance) + "  "
                     + instance.text("state") + (reason.isEmpty() ? "" : "  " + reason)));
         }
-        return selectedInstances(service).anyMatch(instance -> isRestarting(instance) || FAILED_STATES.contains(instance.text("state")))
+        return selectedInstances(service)
+                        .anyMatch(instance -> isRestarting(instance) || FAILED_STATES.contains(instance.text("state")))
                 ? ExitCode.REFUSED
                 : ExitCode.OK;
     }
 
     private Stream<Json> selectedInstances(Json service) {
         return service.items("instances").stream()
-                .filter(instance -> instanceNumber == null || instance.at("number").number(0) == instanceNumber);
+                .filter(instance ->
+                        instanceNumber == null || instance.at("number").number(0) == instanceNumber);
     }
 
     /** Returns whether the old process is still stopping, or the new one is still starting. */

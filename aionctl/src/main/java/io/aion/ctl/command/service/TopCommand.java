@@ -99,7 +99,8 @@ public final class TopCommand extends AionCommand {
             throw new CommandFailedException(
                     ExitCode.UNREACHABLE, lastError.isEmpty() ? "status-kanban sent no board" : lastError);
         }
-        List<String> startFailures = requireStarted ? StartingInstances.startFailures(board, api.get("/api/services")) : List.of();
+        List<String> startFailures =
+                requireStarted ? StartingInstances.startFailures(board, api.get("/api/services")) : List.of();
         if (!startFailures.isEmpty()) {
             startFailures.forEach(env()::printErr);
             throw CommandFailedException.failed("not all microservices could start; the causes are listed above");
@@ -132,10 +133,13 @@ public final class TopCommand extends AionCommand {
                 problems.stream()
                         .filter(line -> !reportedInstances.contains(instanceNameOf(line)))
                         .forEach(line -> env().printErr("  " + line));
-                reportedInstances = problems.stream().map(TopCommand::instanceNameOf).toList();
+                reportedInstances =
+                        problems.stream().map(TopCommand::instanceNameOf).toList();
                 List<String> previousLines = startingLines;
                 startingLines = describeStartingInstances(api, services);
-                startingLines.stream().filter(line -> !previousLines.contains(line)).forEach(line -> env().printErr("  " + line));
+                startingLines.stream()
+                        .filter(line -> !previousLines.contains(line))
+                        .forEach(line -> env().printErr("  " + line));
                 env().err().flush();
             }
             return;

@@ -33,8 +33,8 @@ final class ProgressBar implements AutoCloseable {
         } else if (env.errIsTerminal()) {
             int filledWidth = (int) (recording.progress() * BAR_WIDTH);
             env.err()
-                    .print(CLEAR_LINE + "█".repeat(filledWidth) + "░".repeat(BAR_WIDTH - filledWidth) + " " + FindingsCollector.formatCount(kanbanCount)
-                            + " kanban");
+                    .print(CLEAR_LINE + "█".repeat(filledWidth) + "░".repeat(BAR_WIDTH - filledWidth) + " "
+                            + FindingsCollector.formatCount(kanbanCount) + " kanban");
             env.err().flush();
         }
     }

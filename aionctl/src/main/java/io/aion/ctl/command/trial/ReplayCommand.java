@@ -83,7 +83,12 @@ public final class ReplayCommand extends AionCommand {
                 .max(Duration::compareTo)
                 .orElseThrow();
         SpanStart start = TrialSupport.findStart(
-                env(), api, wiring, servicesToRun, from, lookback.multipliedBy(2).plusSeconds(1));
+                env(),
+                api,
+                wiring,
+                servicesToRun,
+                from,
+                lookback.multipliedBy(2).plusSeconds(1));
         if (!start.isStateKnown()) {
             route.requireNoRememberedFields(wiring);
         }
@@ -93,18 +98,22 @@ public final class ReplayCommand extends AionCommand {
         Path servicesDir = Path.of(
                 api.send("POST", "/api/file/diff", "application/yaml", yamlText).text("servicesDir", "folder"));
         try (ProgramManager programs = waitOption.createProgramManager(env(), wiring, servicesDir.toAbsolutePath())) {
-            TargetForwarder forwarder = new TargetForwarder(api, wiring, servicesToRun, programs, from, start.isStateKnown());
+            TargetForwarder forwarder =
+                    new TargetForwarder(api, wiring, servicesToRun, programs, from, start.isStateKnown());
             Pipeline pipeline = new Pipeline(wiring, servicesToRun, start.state(), programs::createStage, forwarder);
             Playback playback = new Playback(wiring, servicesToRun, programs);
             try (ProgressBar bar = new ProgressBar(env(), recording, false)) {
                 pipeline.finish(playback.play(recording, from, pipeline, kanban -> {
-                    forwarder.firstKanbanTime = forwarder.firstKanbanTime == null ? kanban.eventTime() : forwarder.firstKanbanTime;
+                    forwarder.firstKanbanTime =
+                            forwarder.firstKanbanTime == null ? kanban.eventTime() : forwarder.firstKanbanTime;
                     bar.show(playback.deliveredCount());
                 }));
             } finally {
                 forwarder.printCounts(playback.skippedCount());
             }
-            timeRange.warnOfLateStart(env(), Optional.ofNullable(forwarder.firstKanbanTime).orElseThrow(TimeRangeOptions::noKanbanFailure));
+            timeRange.warnOfLateStart(
+                    env(),
+                    Optional.ofNullable(forwarder.firstKanbanTime).orElseThrow(TimeRangeOptions::noKanbanFailure));
         }
         return ExitCode.OK;
     }
@@ -112,12 +121,15 @@ public final class ReplayCommand extends AionCommand {
     private void confirm(ReplayRoute route, Wiring wiring, Instant from) {
         String names = String.join(", ", targets);
         env().printErr("The kanban of " + String.join(", ", route.sources()) + " since " + from + " go"
-                + (route.intermediates().isEmpty() ? "" : " through " + String.join(", ", route.intermediates())) + " to " + names
+                + (route.intermediates().isEmpty() ? "" : " through " + String.join(", ", route.intermediates()))
+                + " to " + names
                 + ", which handles them for real. They reach nothing else.");
         targets.forEach(name -> env().printErr(ReplayRoute.warningFor(
-                wiring.file().microservice(name).orElseThrow(), timeRange.to(env()).equals(Instant.MAX))));
+                wiring.file().microservice(name).orElseThrow(),
+                timeRange.to(env()).equals(Instant.MAX))));
         TrialSupport.warnOfPrograms(env(), wiring, new LinkedHashSet<>(route.intermediates()));
-        if (!skipConfirmation && !(env().inIsTerminal() && StandardInput.confirm(env(), "Send them to " + names + "?"))) {
+        if (!skipConfirmation
+                && !(env().inIsTerminal() && StandardInput.confirm(env(), "Send them to " + names + "?"))) {
             throw CommandFailedException.refused(
                     "nothing was sent" + (env().inIsTerminal() ? "" : "; in a script, add --yes"));
         }
@@ -139,7 +151,12 @@ public final class ReplayCommand extends AionCommand {
         private @Nullable Instant firstKanbanTime;
 
         TargetForwarder(
-                AionApi api, Wiring wiring, Set<String> servicesToRun, ProgramManager programs, Instant from, boolean hasState) {
+                AionApi api,
+                Wiring wiring,
+                Set<String> servicesToRun,
+                ProgramManager programs,
+                Instant from,
+                boolean hasState) {
             this.hasState = hasState;
             this.api = api;
             this.wiring = wiring;
@@ -188,8 +205,8 @@ public final class ReplayCommand extends AionCommand {
             if (skippedCount > 0) {
                 outcomeCounts.put("left out, because their files or payloads are gone", skippedCount);
             }
-            outcomeCounts.forEach(
-                    (outcome, count) -> env().println(FindingsCollector.formatCount(count) + " kanban " + Table.printable(outcome)));
+            outcomeCounts.forEach((outcome, count) ->
+                    env().println(FindingsCollector.formatCount(count) + " kanban " + Table.printable(outcome)));
         }
 
         private void count(String outcome) {

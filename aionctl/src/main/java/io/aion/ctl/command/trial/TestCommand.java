@@ -11,9 +11,9 @@ import io.aion.ctl.output.Table;
 import io.aion.ctl.trial.cases.JunitReport;
 import io.aion.ctl.trial.cases.JunitReport.Result;
 import io.aion.ctl.trial.cases.TestCase;
+import io.aion.ctl.trial.cases.TestEvaluator;
 import io.aion.ctl.trial.cases.TestFile;
 import io.aion.ctl.trial.cases.TestRun;
-import io.aion.ctl.trial.cases.TestEvaluator;
 import io.aion.ctl.trial.engine.Wiring;
 import io.aion.ctl.trial.programs.ProgramManager;
 import io.aion.services.Faults;
@@ -57,7 +57,8 @@ public final class TestCommand extends Subcommand {
         Wiring wiring = new Wiring(splitFile.overview(), splitFile.workerParts().keySet()).withLimits(file::folder);
         String testFileName = TestFile.pathFor(file.path()).toString();
         Faults faults = new Faults(testFileName);
-        byte[] content = InputFile.read(env(), testFileName, ExitCode.WRONG_FILE).getBytes(StandardCharsets.UTF_8);
+        byte[] content =
+                InputFile.read(env(), testFileName, ExitCode.WRONG_FILE).getBytes(StandardCharsets.UTF_8);
         List<TestCase> tests = TestFile.read(content, file.folder(), wiring, faults);
         LocalServicesFile.reportFaults(env(), testFileName, faults.sorted());
         List<Result> results = new ArrayList<>();

@@ -54,7 +54,8 @@ final class TimeRangeOptions {
     /** Prints a note if the first kanban is more than a minute after the start of the range. */
     void warnOfLateStart(Env env, Instant firstKanbanTime) {
         if (since != null && firstKanbanTime.isAfter(from(env).plusSeconds(60))) {
-            env.printErr("there are no kanban of this span before " + firstKanbanTime + "; the log keeps them only so long");
+            env.printErr(
+                    "there are no kanban of this span before " + firstKanbanTime + "; the log keeps them only so long");
         }
     }
 

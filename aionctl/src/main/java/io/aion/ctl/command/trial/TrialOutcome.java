@@ -4,12 +4,12 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.json.JsonWriter;
-import io.aion.ctl.output.TimeText;
 import io.aion.ctl.output.Table;
+import io.aion.ctl.output.TimeText;
 import io.aion.ctl.trial.compare.Findings;
+import io.aion.ctl.trial.compare.FindingsCollector;
 import io.aion.ctl.trial.compare.FindingsJson;
 import io.aion.ctl.trial.compare.FindingsText;
-import io.aion.ctl.trial.compare.FindingsCollector;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -23,16 +23,19 @@ import java.time.Instant;
  * @param to the time up to which the recording is complete
  * @param elapsed the real time that the dry run took
  */
-record TrialOutcome(long kanbanCount, long skippedCount, Instant from, Instant to, Duration elapsed, Findings findings) {
+record TrialOutcome(
+        long kanbanCount, long skippedCount, Instant from, Instant to, Duration elapsed, Findings findings) {
 
     void print(Env env, boolean asJson) {
         if (asJson) {
             env.println(JsonWriter.compact(Json.NULL.with("result", toJson())));
         } else {
-            env.println(FindingsCollector.formatCount(kanbanCount) + " kanban of " + TimeText.duration(Duration.between(from, to)) + ", tried in "
-                    + TimeText.duration(elapsed) + ". Nothing is applied.");
+            env.println(FindingsCollector.formatCount(kanbanCount) + " kanban of "
+                    + TimeText.duration(Duration.between(from, to)) + ", tried in " + TimeText.duration(elapsed)
+                    + ". Nothing is applied.");
             if (skippedCount > 0) {
-                env.println(FindingsCollector.formatCount(skippedCount) + " more are left out, because their files or payloads are gone.");
+                env.println(FindingsCollector.formatCount(skippedCount)
+                        + " more are left out, because their files or payloads are gone.");
             }
             FindingsText.lines(findings).forEach(line -> env.println(Table.printable(line)));
         }

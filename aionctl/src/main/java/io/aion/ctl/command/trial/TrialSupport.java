@@ -68,7 +68,8 @@ final class TrialSupport {
      * @param servicesToRun the names of the microservices that aionctl will run
      * @param leadTime how long before {@code from} the rules must start
      */
-    static SpanStart findStart(Env env, AionApi api, Wiring wiring, Set<String> servicesToRun, Instant from, Duration leadTime) {
+    static SpanStart findStart(
+            Env env, AionApi api, Wiring wiring, Set<String> servicesToRun, Instant from, Duration leadTime) {
         List<String> statefulRules =
                 servicesToRun.stream().filter(wiring::keepsState).sorted().toList();
         if (statefulRules.isEmpty()) {

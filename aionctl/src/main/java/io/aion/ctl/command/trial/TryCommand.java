@@ -10,8 +10,8 @@ import io.aion.ctl.command.kanban.PersonalDataNote;
 import io.aion.ctl.trial.cases.TestGenerator;
 import io.aion.ctl.trial.compare.Findings;
 import io.aion.ctl.trial.compare.FindingsCollector;
-import io.aion.ctl.trial.compare.TrialScope;
 import io.aion.ctl.trial.compare.Tolerance;
+import io.aion.ctl.trial.compare.TrialScope;
 import io.aion.ctl.trial.engine.Pipeline;
 import io.aion.ctl.trial.engine.Placeholders;
 import io.aion.ctl.trial.engine.Wiring;
@@ -126,11 +126,13 @@ public final class TryCommand extends AionCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        LocalServicesFile changedFile =
-                LocalServicesFile.load(env(), file, deviceOption.name().map(Set::of).orElse(Set.of()));
-        Wiring newWiring = TrialSupport.wiringOf(changedFile.parsed().splitFile(), deviceOption.name()).withLimits(changedFile::folder);
+        LocalServicesFile changedFile = LocalServicesFile.load(
+                env(), file, deviceOption.name().map(Set::of).orElse(Set.of()));
+        Wiring newWiring = TrialSupport.wiringOf(changedFile.parsed().splitFile(), deviceOption.name())
+                .withLimits(changedFile::folder);
         TrialSupport.requireKnown(requestedServices, newWiring);
-        Optional<Wiring> oldWiring = fetchBaseline(api).map(text -> TrialSupport.parseCurrent(text, deviceOption.name()));
+        Optional<Wiring> oldWiring =
+                fetchBaseline(api).map(text -> TrialSupport.parseCurrent(text, deviceOption.name()));
         TrialScope scope = selectScope(oldWiring, newWiring, changedFile.folder());
         if (scope.executed().isEmpty() && scope.observed().isEmpty()) {
             String message = runAll
@@ -144,15 +146,18 @@ public final class TryCommand extends AionCommand {
             return ExitCode.OK;
         }
         Instant from = timeRange.from(env());
-        Instant to = recordingFile == null ? timeRange.endInLog(env(), deviceOption.targetApi(api)) : timeRange.to(env());
+        Instant to =
+                recordingFile == null ? timeRange.endInLog(env(), deviceOption.targetApi(api)) : timeRange.to(env());
         // Rebuild the state that the rules had at `from`. With a recording file, they start empty.
         SpanStart start = recordingFile == null
-                ? TrialSupport.findStart(env(), deviceOption.targetApi(api), newWiring, scope.executed(), from, Duration.ZERO)
+                ? TrialSupport.findStart(
+                        env(), deviceOption.targetApi(api), newWiring, scope.executed(), from, Duration.ZERO)
                 : SpanStart.withoutState(from);
         Recording recording = recordingFile == null
                 ? new LogRangeReader(deviceOption.targetApi(api), "", start.readFrom(), to)
                 : new RecordingFile(recordingFile, newWiring.file().timeZone()).between(from, to);
-        FindingsCollector collector = new FindingsCollector(oldWiring, newWiring, scope, new Tolerance(ignoredFields, tolerance.abs()), start, from);
+        FindingsCollector collector = new FindingsCollector(
+                oldWiring, newWiring, scope, new Tolerance(ignoredFields, tolerance.abs()), start, from);
         try (ProgramManager programs = waitOption.createProgramManager(env(), newWiring, changedFile.folder())) {
             TrialOutcome outcome = compare(
                     recording,
@@ -164,7 +169,12 @@ public final class TryCommand extends AionCommand {
             outcome.print(env(), jsonEvents);
             programs.stop();
             if (testFile != null) {
-                saveTest(testFile, new TestGenerator(newWiring, programs, ignoredFields), recording, scope, outcome.findings());
+                saveTest(
+                        testFile,
+                        new TestGenerator(newWiring, programs, ignoredFields),
+                        recording,
+                        scope,
+                        outcome.findings());
             }
             return outcome.exitCode();
         }
@@ -200,7 +210,9 @@ public final class TryCommand extends AionCommand {
             // kanban fields. Only --all forces a user's program that has input.
             if (service.isRule()
                             || (hasInput
-                                    && !Placeholders.of(newWiring, name).requiredFields().isEmpty())
+                                    && !Placeholders.of(newWiring, name)
+                                            .requiredFields()
+                                            .isEmpty())
                     ? runAll || recordingFile != null
                     : runAll && hasInput && newWiring.isProgram(name)) {
                 forcedServices.add(name);
@@ -215,9 +227,15 @@ public final class TryCommand extends AionCommand {
                 editedServices.add(name);
             }
         });
-        TrialScope scope =
-                TrialScope.of(oldWiring.orElse(newWiring), newWiring, forcedServices, editedServices, name -> !noPrograms || requestedServices.contains(name));
-        boolean shouldAsk = TrialSupport.warnOfPrograms(env(), newWiring, scope.executed()) && env().inIsTerminal() && !skipConfirmation;
+        TrialScope scope = TrialScope.of(
+                oldWiring.orElse(newWiring),
+                newWiring,
+                forcedServices,
+                editedServices,
+                name -> !noPrograms || requestedServices.contains(name));
+        boolean shouldAsk = TrialSupport.warnOfPrograms(env(), newWiring, scope.executed())
+                && env().inIsTerminal()
+                && !skipConfirmation;
         return shouldAsk && !StandardInput.confirm(env(), "Start them? If not, only rules run.")
                 ? TrialScope.of(oldWiring.orElse(newWiring), newWiring, forcedServices, editedServices, _ -> false)
                 : scope;
@@ -247,14 +265,16 @@ public final class TryCommand extends AionCommand {
                         .mapToLong(Findings.ObservedService::simulatedInputs)
                         .sum()
                 : playback.deliveredCount();
-        return new TrialOutcome(kanbanCount, playback.skippedCount(), collector.firstTime().orElse(end), end, elapsed, findings);
+        return new TrialOutcome(
+                kanbanCount, playback.skippedCount(), collector.firstTime().orElse(end), end, elapsed, findings);
     }
 
     /**
      * Saves a test with the kanban around the first difference. The excerpt starts early enough to fill the rules'
      * windows.
      */
-    private void saveTest(Path targetFile, TestGenerator generator, Recording recording, TrialScope scope, Findings findings) {
+    private void saveTest(
+            Path targetFile, TestGenerator generator, Recording recording, TrialScope scope, Findings findings) {
         if (findings.firstDifferenceTime().orElse(null) instanceof Instant time) {
             Duration longestLookback = scope.executed().stream()
                     .map(name -> generator.wiring().lookback(name, scope.executed()))
@@ -264,7 +284,8 @@ public final class TryCommand extends AionCommand {
             Set<String> receivers = new LinkedHashSet<>(scope.observed());
             receivers.retainAll(generator.wiring().receiverNames());
             RecordingWriter writer = generator.save(excerpt, time, receivers, targetFile);
-            env().printErr("added a test with " + FindingsCollector.formatCount(writer.writtenCount()) + " recorded kanban to " + targetFile);
+            env().printErr("added a test with " + FindingsCollector.formatCount(writer.writtenCount())
+                    + " recorded kanban to " + targetFile);
             PersonalDataNote.print(env(), generator.wiring().file(), writer.senders());
         } else {
             env().printErr("the trial found no output that differs, so no test was saved");

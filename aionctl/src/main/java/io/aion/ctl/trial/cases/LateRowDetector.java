@@ -58,13 +58,17 @@ final class LateRowDetector {
         queryArrivals.forEach(
                 (queryService, queryTimes) -> rowArrivals.forEach(
                         (tableService, rowTimes) -> queryTimes.entrySet().stream()
-                                .filter(run -> rowTimes.lowerEntry(run.getKey()) instanceof Map.Entry<Instant, Instant> lastRow
-                                        && !lastRow.getValue().plus(WINDOW_CLOSE_DELAY).isBefore(run.getValue()))
+                                .filter(run ->
+                                        rowTimes.lowerEntry(run.getKey()) instanceof Map.Entry<Instant, Instant> lastRow
+                                                && !lastRow.getValue()
+                                                        .plus(WINDOW_CLOSE_DELAY)
+                                                        .isBefore(run.getValue()))
                                 .findFirst()
                                 .filter(_ -> readsTable(queryService, tableService))
                                 .ifPresent(
                                         run -> failures.add(
-                                                queryService + " runs its query for " + run.getKey() + " before " + tableService
+                                                queryService + " runs its query for " + run.getKey() + " before "
+                                                        + tableService
                                                         + " has the last window, which no report then has; give the schedule a 'wait' some seconds longer than the window's"))));
         return failures;
     }

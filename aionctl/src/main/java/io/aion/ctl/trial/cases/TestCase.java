@@ -1,8 +1,8 @@
 package io.aion.ctl.trial.cases;
 
 import io.aion.ctl.json.PlainValues;
-import io.aion.ctl.trial.engine.OutputKanban;
 import io.aion.ctl.trial.engine.MetadataValues;
+import io.aion.ctl.trial.engine.OutputKanban;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,7 +45,8 @@ public record TestCase(
      * @param interval the interval between kanban, or zero for a single one
      * @param duration how long to keep sending
      */
-    public record Send(String from, String to, int instanceNumber, KanbanSpec spec, Duration interval, Duration duration)
+    public record Send(
+            String from, String to, int instanceNumber, KanbanSpec spec, Duration interval, Duration duration)
             implements Step {}
 
     /** Advances the simulated time. */
@@ -82,7 +83,10 @@ public record TestCase(
 
         static KanbanSpec of(OutputKanban kanban) {
             return new KanbanSpec(
-                    kanban.sender().service(), kanban.connectionKey(), kanban.kanban().metadata(), List.of());
+                    kanban.sender().service(),
+                    kanban.connectionKey(),
+                    kanban.kanban().metadata(),
+                    List.of());
         }
 
         private static boolean isSubset(@Nullable Object expected, @Nullable Object actual) {
@@ -95,7 +99,8 @@ public record TestCase(
             if (expected instanceof List<?> expectedItems) {
                 return actual instanceof List<?> actualItems
                         && actualItems.size() == expectedItems.size()
-                        && IntStream.range(0, actualItems.size()).allMatch(i -> isSubset(expectedItems.get(i), actualItems.get(i)));
+                        && IntStream.range(0, actualItems.size())
+                                .allMatch(i -> isSubset(expectedItems.get(i), actualItems.get(i)));
             }
             return MetadataValues.areEqual(expected, actual, BigDecimal.ZERO);
         }

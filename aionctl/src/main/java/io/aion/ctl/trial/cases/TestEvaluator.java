@@ -92,7 +92,9 @@ public final class TestEvaluator implements Pipeline.Observer {
 
     @Override
     public void onParked(String service, OutputKanban kanban, String reason) {
-        deadLettersByService.computeIfAbsent(service, _ -> new Arrivals(List.of())).add(kanban, reason);
+        deadLettersByService
+                .computeIfAbsent(service, _ -> new Arrivals(List.of()))
+                .add(kanban, reason);
     }
 
     /** Returns the failure messages, or an empty list if the test has passed. */

@@ -50,7 +50,8 @@ public final class TestFile {
 
     /** Returns the path of the {@code services.test.yml} that belongs to a {@code services.yml}. */
     public static Path pathFor(Path servicesFile) {
-        return servicesFile.resolveSibling(servicesFile.getFileName().toString().replaceFirst("(?i)(\\.ya?ml)?$", ".test.yml"));
+        return servicesFile.resolveSibling(
+                servicesFile.getFileName().toString().replaceFirst("(?i)(\\.ya?ml)?$", ".test.yml"));
     }
 
     /**
@@ -93,7 +94,8 @@ public final class TestFile {
                                 "'" + answer.key() + "' is a rule, which answers by itself",
                                 "to stand in for it, use 'from'");
             }
-            answers.put(answer.key(), parseKanban(reader.fields(answer.value(), "an answer", List.of("key", "metadata"))));
+            answers.put(
+                    answer.key(), parseKanban(reader.fields(answer.value(), "an answer", List.of("key", "metadata"))));
         }
         Map<String, List<KanbanSpec>> expect = parseExpectations(fields.get("expect"), "'expect'");
         Map<String, List<KanbanSpec>> dead = parseExpectations(fields.get("dead"), "'dead'");
@@ -101,7 +103,14 @@ public final class TestFile {
         if (expect.isEmpty() && dead.isEmpty() && reader.faults().errorCount() == errorsBefore) {
             reader.faults().error(entry.position(), "the test expects nothing", "as in: expect: {foreman: []}");
         }
-        return new TestCase(entry.key(), entry.position().line(), parseStartTime(fields.get("start")), given, answers, expect, dead);
+        return new TestCase(
+                entry.key(),
+                entry.position().line(),
+                parseStartTime(fields.get("start")),
+                given,
+                answers,
+                expect,
+                dead);
     }
 
     private Step parseStep(Node node) {
@@ -130,7 +139,8 @@ public final class TestFile {
         Duration interval = reader.duration(fields.get("every"));
         Duration duration = reader.duration(fields.get("for"));
         if (!interval.isZero() && duration.dividedBy(interval) > MAX_KANBAN_PER_STEP) {
-            reader.reportError(node, "the step makes more than " + MAX_KANBAN_PER_STEP + " kanban", "make 'every' longer");
+            reader.reportError(
+                    node, "the step makes more than " + MAX_KANBAN_PER_STEP + " kanban", "make 'every' longer");
         }
         KanbanSpec spec = parseKanban(fields);
         return new TestCase.Send(
@@ -148,7 +158,8 @@ public final class TestFile {
             requireKnown(entry.key(), entry.position(), wiring.receiverNames());
             List<KanbanSpec> expectedKanban = new ArrayList<>();
             for (Node item : reader.items(entry.value(), "what '" + entry.key() + "' gets")) {
-                expectedKanban.add(parseKanban(reader.fields(item, "an expected kanban", List.of("from", "key", "metadata"))));
+                expectedKanban.add(
+                        parseKanban(reader.fields(item, "an expected kanban", List.of("from", "key", "metadata"))));
             }
             expectations.put(entry.key(), expectedKanban);
         }

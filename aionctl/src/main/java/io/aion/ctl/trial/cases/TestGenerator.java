@@ -61,7 +61,8 @@ public record TestGenerator(Wiring wiring, ProgramManager programs, List<String>
         kanbanByService.forEach((name, specs) -> {
             text.append("    " + name + ":" + (specs.isEmpty() ? " []" : "") + "\n");
             specs.forEach(spec -> text.append("      - "
-                    + new KanbanSpec(spec.from(), spec.key(), withoutIgnored("", spec.metadata()), List.of()).toLine() + "\n"));
+                    + new KanbanSpec(spec.from(), spec.key(), withoutIgnored("", spec.metadata()), List.of()).toLine()
+                    + "\n"));
         });
         return text.toString();
     }

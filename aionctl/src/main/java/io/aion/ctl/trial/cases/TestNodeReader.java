@@ -55,7 +55,9 @@ record TestNodeReader(Faults faults) {
                 fields.put(entry.key(), entry.value());
             } else {
                 faults.error(
-                        entry.position(), "unknown key '" + entry.key() + "' in " + label, suggestion(entry.key(), allowedKeys));
+                        entry.position(),
+                        "unknown key '" + entry.key() + "' in " + label,
+                        suggestion(entry.key(), allowedKeys));
             }
         }
         return fields;
@@ -83,7 +85,8 @@ record TestNodeReader(Faults faults) {
         }
         OptionalLong millis = Scalars.parseMillis(text(node));
         if (millis.orElse(0) == 0) {
-            reportError(node, "'" + text(node) + "' is not a length of time above 0", "as in: 100ms, 30s, 10m, 2h or 1d");
+            reportError(
+                    node, "'" + text(node) + "' is not a length of time above 0", "as in: 100ms, 30s, 10m, 2h or 1d");
         }
         return Duration.ofMillis(millis.orElse(0));
     }

@@ -142,8 +142,7 @@ public final class TestRun {
     /** Sends the kanban of a step, and returns the simulated time at its end. */
     private static Instant send(Send step, Instant start, Pipeline pipeline) {
         KanbanSpec spec = step.spec();
-        Kanban kanban =
-                Kanban.of(spec.metadata()).withConnectionKey(spec.key()).withFiles("", spec.files());
+        Kanban kanban = Kanban.of(spec.metadata()).withConnectionKey(spec.key()).withFiles("", spec.files());
         Instance sender = new Instance(step.from().isEmpty() ? "(given)" : step.from(), step.instanceNumber());
         Instant end = start.plus(step.duration());
         Instant now = start;

@@ -26,7 +26,8 @@ public record Findings(List<ExecutedService> executed, List<ObservedService> obs
      * @param deadLetteredBefore the number of recorded kanban that it dead-letters without the change, or 0 if unknown
      * @param lookback how long an input can influence later outputs
      */
-    public record ExecutedService(String name, long inputCount, OutputSummary outputs, long deadLetteredBefore, Duration lookback) {
+    public record ExecutedService(
+            String name, long inputCount, OutputSummary outputs, long deadLetteredBefore, Duration lookback) {
 
         /** Returns the number of kanban that the microservice would dead-letter. */
         public long deadLetteredCount() {
@@ -105,7 +106,12 @@ public record Findings(List<ExecutedService> executed, List<ObservedService> obs
      * @param deadLetteredBefore the number of such kanban without the change, or 0 if unknown
      */
     public record ObservedService(
-            String name, long recordedInputs, long simulatedInputs, boolean isBlockedProgram, List<Difference> deadLetters, long deadLetteredBefore) {
+            String name,
+            long recordedInputs,
+            long simulatedInputs,
+            boolean isBlockedProgram,
+            List<Difference> deadLetters,
+            long deadLetteredBefore) {
 
         boolean differs() {
             return recordedInputs != simulatedInputs

@@ -78,12 +78,15 @@ public final class FindingsCollector implements Pipeline.Observer {
         this.newWiring = newWiring;
         this.scope = scope;
         hasBaseline = baseline.isPresent();
-        newWiring.services()
+        newWiring
+                .services()
                 .forEach((name, service) ->
                         TrialScope.findOld(oldWiring, service).ifPresent(old -> oldNames.put(name, old.name())));
         for (String name : scope.observed()) {
-            Placeholders oldPlaceholders = hasBaseline ? Placeholders.of(oldWiring, oldName(name)) : new Placeholders(Map.of());
-            placeholderComparisons.put(oldName(name), new PlaceholderComparison(oldPlaceholders, Placeholders.of(newWiring, name)));
+            Placeholders oldPlaceholders =
+                    hasBaseline ? Placeholders.of(oldWiring, oldName(name)) : new Placeholders(Map.of());
+            placeholderComparisons.put(
+                    oldName(name), new PlaceholderComparison(oldPlaceholders, Placeholders.of(newWiring, name)));
         }
         for (String name : newWiring.topologicalOrder()) {
             if (scope.executed().contains(name)) {
@@ -100,7 +103,9 @@ public final class FindingsCollector implements Pipeline.Observer {
                                 kanban -> kanban.sentAt().isAfter(rangeEnd.minus(END_MARGIN)),
                                 this::subtractSkipped));
                 if (baseline.isPresent() && oldWiring.isRule(oldName(name))) {
-                    baselineRejections.put(oldName(name), new BaselineRejections(oldWiring, oldName(name), start.state(), compareFrom));
+                    baselineRejections.put(
+                            oldName(name),
+                            new BaselineRejections(oldWiring, oldName(name), start.state(), compareFrom));
                 }
             }
         }
@@ -109,8 +114,9 @@ public final class FindingsCollector implements Pipeline.Observer {
     /** Adds a recorded kanban. If its sender was renamed, the kanban must carry the new name. */
     public void addRecorded(OutputKanban kanban) {
         OutputKanban underOldName = withOldSender(kanban);
-        List<String> receivers =
-                oldWiring.receivers(underOldName).stream().map(Instance::service).toList();
+        List<String> receivers = oldWiring.receivers(underOldName).stream()
+                .map(Instance::service)
+                .toList();
         baselineRejections.forEach((name, rule) -> {
             if (receivers.contains(name)) {
                 rule.feed(underOldName);
@@ -146,7 +152,8 @@ public final class FindingsCollector implements Pipeline.Observer {
 
     @Override
     public void onOutput(OutputKanban kanban) {
-        if (kanban.isSince(compareFrom) && outputComparisons.get(kanban.sender().service()) instanceof OutputComparison comparison) {
+        if (kanban.isSince(compareFrom)
+                && outputComparisons.get(kanban.sender().service()) instanceof OutputComparison comparison) {
             comparison.add(kanban, false);
         }
     }
@@ -170,7 +177,8 @@ public final class FindingsCollector implements Pipeline.Observer {
         outputComparisons.forEach((name, comparison) -> summaries.put(name, comparison.finish()));
         List<ExecutedService> executed = new ArrayList<>();
         summaries.forEach((name, summary) -> {
-            long rejectedBefore = baselineRejections.get(oldName(name)) instanceof BaselineRejections rule ? rule.finish(time) : 0;
+            long rejectedBefore =
+                    baselineRejections.get(oldName(name)) instanceof BaselineRejections rule ? rule.finish(time) : 0;
             executed.add(new ExecutedService(
                     name, simulatedInputs.getOrDefault(name, 0L), summary, rejectedBefore, lookback(name)));
         });
@@ -178,8 +186,10 @@ public final class FindingsCollector implements Pipeline.Observer {
                 scope.observed().stream().map(this::toObservedService).toList();
         boolean allIdle = executed.stream().noneMatch(service -> service.inputCount() > 0 || service.hasResult());
         List<UntriedService> untried = new ArrayList<>();
-        executed.forEach(service -> untriedReason(service, allIdle).ifPresent(reason -> untried.add(new UntriedService(service.name(), reason))));
-        observed.forEach(service -> untriedReason(service).ifPresent(reason -> untried.add(new UntriedService(service.name(), reason))));
+        executed.forEach(service -> untriedReason(service, allIdle)
+                .ifPresent(reason -> untried.add(new UntriedService(service.name(), reason))));
+        observed.forEach(service ->
+                untriedReason(service).ifPresent(reason -> untried.add(new UntriedService(service.name(), reason))));
         if (!hasBaseline) {
             unknownSenders.forEach(name -> untried.add(new UntriedService(name, UntriedReason.UNKNOWN_SENDER)));
         }
@@ -209,7 +219,8 @@ public final class FindingsCollector implements Pipeline.Observer {
             return Optional.empty();
         }
         // If the rule's look-back period has changed, the skipped outputs may be exactly the effect of the change.
-        boolean lookbackChanged = !newWiring.lookback(name, Set.of()).equals(oldWiring.lookback(oldName(name), Set.of()));
+        boolean lookbackChanged =
+                !newWiring.lookback(name, Set.of()).equals(oldWiring.lookback(oldName(name), Set.of()));
         if (service.outputs().skippedCount() > 0 && (!service.hasResult() || lookbackChanged)) {
             return Optional.of(UntriedReason.SHORT_SPAN);
         }
@@ -231,13 +242,17 @@ public final class FindingsCollector implements Pipeline.Observer {
      */
     private Optional<UntriedReason> untriedReason(ObservedService service) {
         if (scope.changed().contains(service.name())) {
-            boolean isReadyMade = newWiring.file()
+            boolean isReadyMade = newWiring
+                    .file()
                     .microservice(service.name())
                     .flatMap(Microservice::readyMade)
                     .isPresent();
             // The reason is one of three: the user did not allow the program, it is a built-in connector, or it is a
             // source.
-            return Optional.of(service.isBlockedProgram() ? UntriedReason.PROGRAM : isReadyMade ? UntriedReason.READY_MADE : UntriedReason.SOURCE);
+            return Optional.of(
+                    service.isBlockedProgram()
+                            ? UntriedReason.PROGRAM
+                            : isReadyMade ? UntriedReason.READY_MADE : UntriedReason.SOURCE);
         }
         return scope.rewired().contains(service.name()) && service.recordedInputs() + service.simulatedInputs() == 0
                 ? Optional.of(UntriedReason.NO_KANBAN)

@@ -4,8 +4,8 @@ import static io.aion.ctl.trial.compare.FindingsCollector.formatCount;
 
 import io.aion.ctl.output.TimeText;
 import io.aion.ctl.trial.compare.Findings.Difference;
-import io.aion.ctl.trial.compare.Findings.ExecutedService;
 import io.aion.ctl.trial.compare.Findings.DifferenceKind;
+import io.aion.ctl.trial.compare.Findings.ExecutedService;
 import io.aion.ctl.trial.compare.Findings.ObservedService;
 import io.aion.ctl.trial.compare.Findings.OutputSummary;
 import java.time.Duration;
@@ -34,7 +34,8 @@ public final class FindingsText {
                         .computeIfAbsent(service.name(), _ -> new ArrayList<>())
                         .addFirst("not tried: " + service.reason().text()));
         // Three spaces separate the columns.
-        int nameWidth = byService.keySet().stream().mapToInt(String::length).max().orElse(0) + 3;
+        int nameWidth =
+                byService.keySet().stream().mapToInt(String::length).max().orElse(0) + 3;
         List<String> lines = new ArrayList<>();
         byService.forEach((name, details) -> {
             for (int i = 0; i < details.size(); i++) {
@@ -58,23 +59,28 @@ public final class FindingsText {
                         + (change.getValue() > 0 ? " more " : " fewer ")
                         + change.getKey())
                 .collect(Collectors.joining(", "));
-        return recordedText + ", would finish " + formatCount(outputs.simulatedCount()) + (changes.isEmpty() ? "" : ": " + changes);
+        return recordedText + ", would finish " + formatCount(outputs.simulatedCount())
+                + (changes.isEmpty() ? "" : ": " + changes);
     }
 
     private static List<String> lines(ExecutedService service) {
         OutputSummary outputs = service.outputs();
-        List<String> lines =
-                new ArrayList<>(List.of(service.inputCount() == 0 && !service.hasResult() ? "got no kanban" : summary(outputs)));
+        List<String> lines = new ArrayList<>(
+                List.of(service.inputCount() == 0 && !service.hasResult() ? "got no kanban" : summary(outputs)));
         for (Difference difference : outputs.differences()) {
-            lines.add("  " + formatCount(difference.count()) + " " + describe(difference.kind()) + ", " + formatExample(difference));
+            lines.add("  " + formatCount(difference.count()) + " " + describe(difference.kind()) + ", "
+                    + formatExample(difference));
         }
         lines.addAll(deadLetterLines(outputs.deadLetters(), service.deadLetteredBefore()));
         if (!outputs.recordedMeanTime().isZero() && !outputs.simulatedMeanTime().isZero()) {
-            lines.add("took " + formatMillis(outputs.recordedMeanTime()) + " for each kanban, would take " + formatMillis(outputs.simulatedMeanTime()));
+            lines.add("took " + formatMillis(outputs.recordedMeanTime()) + " for each kanban, would take "
+                    + formatMillis(outputs.simulatedMeanTime()));
         }
         if (outputs.skippedCount() > 0) {
             lines.add("  " + formatCount(outputs.skippedCount()) + " at the ends of the span not compared"
-                    + (service.lookback().isZero() ? "" : ": it needs the " + TimeText.duration(service.lookback()) + " before"));
+                    + (service.lookback().isZero()
+                            ? ""
+                            : ": it needs the " + TimeText.duration(service.lookback()) + " before"));
         }
         return lines;
     }
@@ -83,7 +89,9 @@ public final class FindingsText {
     private static List<String> lines(ObservedService service) {
         List<String> lines = deadLetterLines(service.deadLetters(), service.deadLetteredBefore());
         lines.addFirst("would get " + formatCount(service.simulatedInputs()) + " kanban"
-                + (service.recordedInputs() == service.simulatedInputs() ? ", as many as before" : " instead of " + formatCount(service.recordedInputs()))
+                + (service.recordedInputs() == service.simulatedInputs()
+                        ? ", as many as before"
+                        : " instead of " + formatCount(service.recordedInputs()))
                 + " (did not run)");
         return lines;
     }

@@ -4,10 +4,10 @@ import io.aion.ctl.json.PlainValues;
 import io.aion.ctl.output.Table;
 import io.aion.ctl.trial.compare.Findings.Difference;
 import io.aion.ctl.trial.compare.Findings.DifferenceKind;
-import io.aion.ctl.trial.compare.Findings.OutputSummary;
 import io.aion.ctl.trial.compare.Findings.DifferenceType;
-import io.aion.ctl.trial.engine.OutputKanban;
+import io.aion.ctl.trial.compare.Findings.OutputSummary;
 import io.aion.ctl.trial.engine.MetadataValues;
+import io.aion.ctl.trial.engine.OutputKanban;
 import io.aion.kanban.Kanban;
 import java.time.Duration;
 import java.time.Instant;
@@ -91,13 +91,15 @@ final class OutputComparison {
      * @param isRecorded true for a recorded output, and false for an output of the dry run
      */
     void add(OutputKanban kanban, boolean isRecorded) {
-        UnpairedOutputs unpaired =
-                pending.computeIfAbsent(kanban.eventTime(), _ -> new UnpairedOutputs(new ArrayList<>(), new ArrayList<>()));
+        UnpairedOutputs unpaired = pending.computeIfAbsent(
+                kanban.eventTime(), _ -> new UnpairedOutputs(new ArrayList<>(), new ArrayList<>()));
         List<OutputKanban> candidates = isRecorded ? unpaired.simulated() : unpaired.recorded();
         for (int i = 0; i < candidates.size(); i++) {
             OutputKanban candidate = candidates.get(i);
             if (candidate.connectionKey().equals(kanban.connectionKey())
-                    && tolerance.differingPaths(kanban.kanban(), candidate.kanban()).isEmpty()) {
+                    && tolerance
+                            .differingPaths(kanban.kanban(), candidate.kanban())
+                            .isEmpty()) {
                 candidates.remove(i);
                 pendingCount--;
                 recordedStats.add(isRecorded ? kanban : candidate);
@@ -148,7 +150,9 @@ final class OutputComparison {
     /** Pairs the remaining outputs of one event time by position. Any surplus counts as missing or new. */
     private void compare(UnpairedOutputs unpaired) {
         pendingCount -= unpaired.recorded().size() + unpaired.simulated().size();
-        for (int i = 0; i < Math.max(unpaired.recorded().size(), unpaired.simulated().size()); i++) {
+        for (int i = 0;
+                i < Math.max(unpaired.recorded().size(), unpaired.simulated().size());
+                i++) {
             OutputKanban recorded =
                     i < unpaired.recorded().size() ? unpaired.recorded().get(i) : null;
             OutputKanban simulated =
@@ -179,8 +183,10 @@ final class OutputComparison {
                     recorded.eventTime(),
                     preview(simulated.kanban().metadata()));
         }
-        Map<String, @Nullable Object> recordedValues = MetadataValues.flatten(recorded.kanban().metadata());
-        Map<String, @Nullable Object> simulatedValues = MetadataValues.flatten(simulated.kanban().metadata());
+        Map<String, @Nullable Object> recordedValues =
+                MetadataValues.flatten(recorded.kanban().metadata());
+        Map<String, @Nullable Object> simulatedValues =
+                MetadataValues.flatten(simulated.kanban().metadata());
         for (String path : tolerance.differingPaths(recorded.kanban(), simulated.kanban())) {
             String example = (recordedValues.containsKey(path) ? preview(recordedValues.get(path)) : "(none)") + " -> "
                     + (simulatedValues.containsKey(path) ? preview(simulatedValues.get(path)) : "(none)");
@@ -197,16 +203,24 @@ final class OutputComparison {
         stats.add(kanban);
         // The three counts are: unchanged, removed, added.
         timeline.add(kanban.eventTime(), 0, stats == recordedStats ? 1 : 0, stats == simulatedStats ? 1 : 0);
-        DifferenceKind kind = new DifferenceKind(type, kanban.connectionKey().equals(Kanban.DEFAULT_KEY) ? "" : kanban.connectionKey());
-        addToGroup(differenceGroups, kind, kanban.eventTime(), preview(kanban.kanban().metadata()));
+        DifferenceKind kind = new DifferenceKind(
+                type, kanban.connectionKey().equals(Kanban.DEFAULT_KEY) ? "" : kanban.connectionKey());
+        addToGroup(
+                differenceGroups,
+                kind,
+                kanban.eventTime(),
+                preview(kanban.kanban().metadata()));
     }
 
     /**
      * Counts a difference in the group for its kind. A group keeps its first example. Once there are
      * {@link #MAX_GROUPS} groups, new kinds count as {@code OTHER}.
      */
-    static void addToGroup(Map<DifferenceKind, Difference> groups, DifferenceKind actualKind, Instant time, String example) {
-        DifferenceKind kind = groups.size() < MAX_GROUPS || groups.containsKey(actualKind) ? actualKind : new DifferenceKind(DifferenceType.OTHER, "");
+    static void addToGroup(
+            Map<DifferenceKind, Difference> groups, DifferenceKind actualKind, Instant time, String example) {
+        DifferenceKind kind = groups.size() < MAX_GROUPS || groups.containsKey(actualKind)
+                ? actualKind
+                : new DifferenceKind(DifferenceType.OTHER, "");
         groups.merge(
                 kind,
                 new Difference(kind, 1, time, example),

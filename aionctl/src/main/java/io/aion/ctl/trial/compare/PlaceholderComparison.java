@@ -33,7 +33,8 @@ final class PlaceholderComparison {
     }
 
     void addSimulated(OutputKanban kanban) {
-        newPlaceholders.rejectionReason(kanban.kanban())
+        newPlaceholders
+                .rejectionReason(kanban.kanban())
                 .ifPresent(reason -> OutputComparison.addToGroup(
                         simulatedRejections,
                         new DifferenceKind(DifferenceType.GIVEN_UP, reason),

@@ -29,7 +29,8 @@ public record Tolerance(List<String> ignoredPaths, BigDecimal maxNumberDifferenc
         return paths.stream()
                 .filter(path -> firstValues.containsKey(path) != secondValues.containsKey(path)
                         || !MetadataValues.areEqual(firstValues.get(path), secondValues.get(path), maxNumberDifference))
-                .filter(path -> ignoredPaths.stream().noneMatch(field -> path.equals(field) || path.startsWith(field + ".")))
+                .filter(path ->
+                        ignoredPaths.stream().noneMatch(field -> path.equals(field) || path.startsWith(field + ".")))
                 .toList();
     }
 }

@@ -31,7 +31,11 @@ public record TrialScope(
      * @param isAllowed tests whether the program with a given name may run
      */
     public static TrialScope of(
-            Wiring oldWiring, Wiring newWiring, Set<String> requested, Set<String> edited, Predicate<String> isAllowed) {
+            Wiring oldWiring,
+            Wiring newWiring,
+            Set<String> requested,
+            Set<String> edited,
+            Predicate<String> isAllowed) {
         Set<String> blocked = new LinkedHashSet<>();
         Set<String> changed = new LinkedHashSet<>();
         Set<String> rewired = new LinkedHashSet<>();
@@ -41,7 +45,9 @@ public record TrialScope(
             Optional<Microservice> oldService = findOld(oldWiring, service);
             String name = service.name();
             if (edited.contains(name)
-                    || oldService.filter(previous -> outputSettings(oldWiring, previous).equals(outputSettings(newWiring, service)))
+                    || oldService
+                            .filter(previous ->
+                                    outputSettings(oldWiring, previous).equals(outputSettings(newWiring, service)))
                             .isEmpty()) {
                 changed.add(name);
             }
@@ -57,17 +63,23 @@ public record TrialScope(
             }
             // If the routes have changed, observe the old and the new receivers. "_ -> false" selects only direct
             // receivers.
-            if (oldService.filter(previous -> !previous.nextService().equals(service.nextService()))
+            if (oldService
+                    .filter(previous -> !previous.nextService().equals(service.nextService()))
                     .isPresent()) {
                 observed.addAll(newWiring.downstream(Set.of(service.name()), _ -> false));
                 observed.addAll(oldWiring.downstream(Set.of(oldService.get().name()), _ -> false));
                 newWiring.downstream(Set.of(name), _ -> false).stream()
-                        .filter(receiver -> !oldWiring.senders(receiver).contains(oldService.get().name()))
+                        .filter(receiver -> !oldWiring
+                                .senders(receiver)
+                                .contains(oldService.get().name()))
                         .forEach(rewired::add);
             }
         }
         Set<String> removed = new LinkedHashSet<>(oldWiring.services().keySet());
-        newWiring.services().values().forEach(service -> removed.removeAll(List.of(service.name(), service.renamedFrom())));
+        newWiring
+                .services()
+                .values()
+                .forEach(service -> removed.removeAll(List.of(service.name(), service.renamedFrom())));
         observed.addAll(oldWiring.downstream(removed, _ -> false));
         // Rules have no side effects, so every affected rule runs. Receivers that are not rules are only observed.
         observed.stream().filter(newWiring::isRule).forEach(executed::add);
@@ -82,7 +94,10 @@ public record TrialScope(
 
     /** Finds a microservice in the old pipeline, by its current or former name. */
     static Optional<Microservice> findOld(Wiring oldWiring, Microservice service) {
-        return oldWiring.file().microservice(service.name()).or(() -> oldWiring.file().microservice(service.renamedFrom()));
+        return oldWiring
+                .file()
+                .microservice(service.name())
+                .or(() -> oldWiring.file().microservice(service.renamedFrom()));
     }
 
     /** Returns the settings that can affect a microservice's output, for comparison with {@code equals}. */

@@ -45,19 +45,22 @@ public record OutputKanban(
 
     /** Returns a copy with different content. */
     public OutputKanban withKanban(Kanban newKanban) {
-        return new OutputKanban(sender, id, flow, eventTime, sentAt, newKanban, receiverOverride, processingTime, parent);
+        return new OutputKanban(
+                sender, id, flow, eventTime, sentAt, newKanban, receiverOverride, processingTime, parent);
     }
 
     /** Returns a copy with a different sender. */
     public OutputKanban withSender(Instance newSender) {
-        return new OutputKanban(newSender, id, flow, eventTime, sentAt, kanban, receiverOverride, processingTime, parent);
+        return new OutputKanban(
+                newSender, id, flow, eventTime, sentAt, kanban, receiverOverride, processingTime, parent);
     }
 
     /** Formats the route so far, such as {@code press -> too-high -(raised)->}. Connection keys are in parentheses. */
     public String formatRoute() {
         Deque<String> steps = new ArrayDeque<>();
         for (OutputKanban step = this; step != null; step = step.parent) {
-            String arrow = step.connectionKey().equals(Kanban.DEFAULT_KEY) ? " ->" : " -(" + step.connectionKey() + ")->";
+            String arrow =
+                    step.connectionKey().equals(Kanban.DEFAULT_KEY) ? " ->" : " -(" + step.connectionKey() + ")->";
             steps.addFirst(step.sender.service() + arrow);
         }
         return String.join(" ", steps).strip();

@@ -79,8 +79,8 @@ public final class Pipeline {
             }
         }
         hasLoop = runningServices.stream()
-                .anyMatch(
-                        name -> wiring.downstream(Set.of(name), runningServices::contains).contains(name));
+                .anyMatch(name -> wiring.downstream(Set.of(name), runningServices::contains)
+                        .contains(name));
     }
 
     /**
@@ -156,7 +156,8 @@ public final class Pipeline {
                 batch.sort(Comparator.comparing(OutputKanban::sentAt));
                 queue.stage().handle(batch, until, isLast, listenerFor(instance.service()));
             });
-        } while (stageQueues.values().stream().anyMatch(queue -> !queue.pending().isEmpty()));
+        } while (stageQueues.values().stream()
+                .anyMatch(queue -> !queue.pending().isEmpty()));
     }
 
     private Stage.OutputListener listenerFor(String service) {

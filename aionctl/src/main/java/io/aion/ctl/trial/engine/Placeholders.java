@@ -42,7 +42,10 @@ public record Placeholders(Map<String, String> requiredFields) {
                     connector.scalarValues().forEach((path, text) -> {
                         // The schema lists top-level settings, so compare the first segment of the path.
                         if (templatedSettings.contains(path.replaceFirst("\\..*", ""))) {
-                            REQUIRED_PLACEHOLDER.matcher(text).results().forEach(match -> fields.putIfAbsent(match.group(1), path));
+                            REQUIRED_PLACEHOLDER
+                                    .matcher(text)
+                                    .results()
+                                    .forEach(match -> fields.putIfAbsent(match.group(1), path));
                         }
                     });
                 });

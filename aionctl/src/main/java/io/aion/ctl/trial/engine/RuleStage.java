@@ -1,9 +1,9 @@
 package io.aion.ctl.trial.engine;
 
 import io.aion.kanban.KanbanId;
-import io.aion.rules.RuleOutput;
 import io.aion.rules.Rule;
 import io.aion.rules.RuleInput;
+import io.aion.rules.RuleOutput;
 import io.aion.rules.RuleRefusalException;
 import io.aion.rules.RuleRunner;
 import io.aion.rules.StateEntry;
@@ -108,7 +108,8 @@ final class RuleStage implements Stage {
 
     private void recordWindowEnds() {
         NavigableSet<Long> ends = Objects.requireNonNull(runner).windowEnds();
-        if (windowEndHistory.isEmpty() || !windowEndHistory.sequencedValues().getLast().equals(ends)) {
+        if (windowEndHistory.isEmpty()
+                || !windowEndHistory.sequencedValues().getLast().equals(ends)) {
             windowEndHistory.put(nowMillis, new TreeSet<>(ends));
         }
     }

@@ -21,7 +21,8 @@ public record StartState(Instant takenAt, Map<Instance, RuleInstanceState> rules
      *
      * @param lastSentAtBySender for each sender ({@code service.number}), the send time of the last kanban that the state includes
      */
-    public record RuleInstanceState(String kind, Map<String, StateEntry> entries, Map<String, Instant> lastSentAtBySender) {}
+    public record RuleInstanceState(
+            String kind, Map<String, StateEntry> entries, Map<String, Instant> lastSentAtBySender) {}
 
     /**
      * Finds an instance's state by its current or former name. The state is empty if the rule is new or its kind has

@@ -12,8 +12,8 @@ import io.aion.rules.LimitTable;
 import io.aion.rules.Rule;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
-import io.aion.topology.Names.Instance;
 import io.aion.topology.InstanceNumbers;
+import io.aion.topology.Names.Instance;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -63,8 +63,12 @@ public final class Wiring {
         routes = InstanceRoutes.of(file);
         for (Edge edge : routes.edges()) {
             String target = qualifiedName(edge.device(), edge.target());
-            receiversBySender.computeIfAbsent(edge.source(), _ -> new LinkedHashSet<>()).add(target);
-            sendersByReceiver.computeIfAbsent(target, _ -> new LinkedHashSet<>()).add(edge.source());
+            receiversBySender
+                    .computeIfAbsent(edge.source(), _ -> new LinkedHashSet<>())
+                    .add(target);
+            sendersByReceiver
+                    .computeIfAbsent(target, _ -> new LinkedHashSet<>())
+                    .add(edge.source());
         }
     }
 
@@ -144,7 +148,9 @@ public final class Wiring {
                         .mapToLong(sender -> lookbackMillis.getOrDefault(sender, 0L))
                         .max()
                         .orElse(0);
-                lookbackMillis.put(service, upstreamMillis + (isRule(service) ? rule(service).maxDelayMillis() : 0));
+                lookbackMillis.put(
+                        service,
+                        upstreamMillis + (isRule(service) ? rule(service).maxDelayMillis() : 0));
             }
         }
         return Duration.ofMillis(lookbackMillis.getOrDefault(name, 0L));
@@ -155,7 +161,9 @@ public final class Wiring {
         Microservice service = file.microservice(name).orElseThrow();
         return ruleCache.computeIfAbsent(
                 name,
-                _ -> file.createRule(service, LimitsFile.configuredPath(service).map(limitsLoader).orElse(LimitTable.NONE)));
+                _ -> file.createRule(
+                        service,
+                        LimitsFile.configuredPath(service).map(limitsLoader).orElse(LimitTable.NONE)));
     }
 
     /** Returns whether the microservice is a rule whose outputs depend on earlier kanban. */

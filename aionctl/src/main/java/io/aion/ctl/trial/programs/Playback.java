@@ -3,8 +3,8 @@ package io.aion.ctl.trial.programs;
 import io.aion.ctl.trial.engine.OutputKanban;
 import io.aion.ctl.trial.engine.Pipeline;
 import io.aion.ctl.trial.engine.Wiring;
-import io.aion.ctl.trial.recording.RecordingEntries;
 import io.aion.ctl.trial.recording.Recording;
+import io.aion.ctl.trial.recording.RecordingEntries;
 import io.aion.services.Microservice;
 import io.aion.topology.Names.Instance;
 import java.time.Instant;
@@ -98,7 +98,8 @@ public final class Playback {
                 skipFlow(kanban);
                 return;
             }
-            if (receivers.stream().anyMatch(runningServices::contains) && !kanban.sentAt().isBefore(countFrom)) {
+            if (receivers.stream().anyMatch(runningServices::contains)
+                    && !kanban.sentAt().isBefore(countFrom)) {
                 deliveredCount++;
             }
             onRecorded.accept(kanban);

@@ -2,11 +2,11 @@ package io.aion.ctl.trial.programs;
 
 import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.Env;
-import io.aion.services.VariableExpansion;
-import io.aion.services.Microservice;
 import io.aion.services.HostVariables;
+import io.aion.services.Microservice;
 import io.aion.services.ReadyMade;
 import io.aion.services.ServicesFile;
+import io.aion.services.VariableExpansion;
 import io.aion.topology.Names;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -77,7 +77,10 @@ record ProgramLaunch(Env env, ServicesFile servicesFile, Path servicesDir, Micro
         // A relative executable may be in the working directory, next to services.yml, or next to the working
         // directory.
         if (executable.contains("/")) {
-            Stream.of(workingDirectory.resolve(executable), servicesDir.resolve(executable), workingDirectory.resolveSibling(executable))
+            Stream.of(
+                            workingDirectory.resolve(executable),
+                            servicesDir.resolve(executable),
+                            workingDirectory.resolveSibling(executable))
                     .filter(Files::exists)
                     .findFirst()
                     .ifPresent(found -> command.set(0, found.normalize().toString()));
@@ -95,7 +98,9 @@ record ProgramLaunch(Env env, ServicesFile servicesFile, Path servicesDir, Micro
                     .keySet()
                     .removeIf(name -> name.startsWith("AION_") && !name.equals("AION_READY_MADE_HOME"));
         } else {
-            builder.environment().keySet().removeIf(INHERITED_VARIABLES.asMatchPredicate().negate());
+            builder.environment()
+                    .keySet()
+                    .removeIf(INHERITED_VARIABLES.asMatchPredicate().negate());
         }
         // As on a device, Java programs use AION's own Java runtime.
         Path javaHome = Path.of(System.getProperty("java.home"));
@@ -146,7 +151,8 @@ record ProgramLaunch(Env env, ServicesFile servicesFile, Path servicesDir, Micro
     }
 
     private String expand(String text, Map<String, String> variables) {
-        return SECRET_REFERENCE.matcher(VariableExpansion.expand(text, variables))
+        return SECRET_REFERENCE
+                .matcher(VariableExpansion.expand(text, variables))
                 .replaceAll(match -> Matcher.quoteReplacement(readSecret(match.group(1))));
     }
 

@@ -5,8 +5,8 @@ import io.aion.ctl.Env;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.trial.engine.OutputKanban;
 import io.aion.ctl.trial.engine.Stage;
-import io.aion.ctl.trial.recording.RecordingEntries;
 import io.aion.ctl.trial.recording.Recording;
+import io.aion.ctl.trial.recording.RecordingEntries;
 import io.aion.kanban.Kanban;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
@@ -59,8 +59,8 @@ public final class ProgramManager implements AutoCloseable {
      * first kanban arrives.
      */
     public Stage createStage(Microservice service, int instanceNumber) {
-        ProgramStage stage =
-                new ProgramStage(new ProgramLaunch(env, servicesFile, servicesDir, service, instanceNumber), this::sandbox, timeout);
+        ProgramStage stage = new ProgramStage(
+                new ProgramLaunch(env, servicesFile, servicesDir, service, instanceNumber), this::sandbox, timeout);
         stages.add(stage);
         return stage;
     }

@@ -6,8 +6,8 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Delivery;
 import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.ExitCode;
-import io.aion.ctl.output.TimeText;
 import io.aion.ctl.output.Table;
+import io.aion.ctl.output.TimeText;
 import io.aion.ctl.trial.engine.OutputKanban;
 import io.aion.ctl.trial.engine.Stage;
 import io.aion.kanban.Kanban;
@@ -20,8 +20,8 @@ import io.aion.messaging.message.Micros;
 import io.aion.messaging.message.Receipt;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.services.Secrets;
-import io.aion.topology.OutputRoutingKey;
 import io.aion.topology.Names;
+import io.aion.topology.OutputRoutingKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -66,6 +66,7 @@ final class ProgramStage implements Stage {
 
     /** The type of the message that {@link #stop} publishes to mark the end of the program's outputs. */
     private static final String END_MARKER = "end";
+
     private static final int LOG_TAIL_LINES = 10;
 
     private final ProgramLaunch launch;
@@ -202,7 +203,8 @@ final class ProgramStage implements Stage {
      * Stops the program, and collects its last outputs. The program exits only after RabbitMQ has confirmed its
      * outputs. An end marker that is published after the exit therefore arrives last.
      */
-    private void stop(Process runningProcess, Instant until, OutputListener listener) throws IOException, InterruptedException {
+    private void stop(Process runningProcess, Instant until, OutputListener listener)
+            throws IOException, InterruptedException {
         runningProcess.descendants().forEach(ProcessHandle::destroy);
         runningProcess.destroy();
         runningProcess.waitFor(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);

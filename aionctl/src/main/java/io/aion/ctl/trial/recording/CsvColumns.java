@@ -40,7 +40,8 @@ final class CsvColumns {
         Map<String, Json> values = new LinkedHashMap<>();
         // Omit a trailing column whose value is empty or false.
         Stream.concat(LEADING_COLUMNS.stream(), TRAILING_COLUMNS.stream())
-                .filter(name -> !List.of("", "[]", "false").contains(entry.text(name)) || LEADING_COLUMNS.contains(name))
+                .filter(name ->
+                        !List.of("", "[]", "false").contains(entry.text(name)) || LEADING_COLUMNS.contains(name))
                 .forEach(name -> values.put(name, entry.at(name)));
         entry.at(METADATA).fields().forEach((name, value) -> {
             boolean isReserved = isEntryField(name) || name.equals(METADATA);
@@ -60,8 +61,9 @@ final class CsvColumns {
         boolean hasEscape = false;
         for (int i = 0; i <= metadataPath.length(); i++) {
             if (i == metadataPath.length() || metadataPath.charAt(i) == '.') {
-                boolean isIndex =
-                        !hasEscape && path.size() > 1 && LIST_INDEX.matcher(segment).matches();
+                boolean isIndex = !hasEscape
+                        && path.size() > 1
+                        && LIST_INDEX.matcher(segment).matches();
                 path.add(isIndex ? (Object) Integer.valueOf(segment.toString()) : segment.toString());
                 segment.setLength(0);
                 hasEscape = false;

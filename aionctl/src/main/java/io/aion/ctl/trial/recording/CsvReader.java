@@ -87,7 +87,8 @@ final class CsvReader {
             if (!matcher.find() || (matcher.group(1) == null && matcher.group(2) == null)) {
                 return;
             }
-            rowParser = new CsvRows(matcher.group(matcher.group(1) == null ? 2 : 1).charAt(0));
+            rowParser =
+                    new CsvRows(matcher.group(matcher.group(1) == null ? 2 : 1).charAt(0));
         }
         List<String> header = rowParser.parseLine(line);
         isNativeFormat = rowParser.delimiter == ',' && header.containsAll(CsvColumns.LEADING_COLUMNS);
@@ -114,14 +115,18 @@ final class CsvReader {
     /** Converts a row to an entry, and supplies a missing connection key, id and flow. */
     private Json toEntry(List<String> row) {
         if (row.stream().skip(columnPaths.size()).anyMatch(cell -> !cell.isEmpty())) {
-            throw new IllegalArgumentException("this row has " + row.size() + " cells, the first has " + columnPaths.size());
+            throw new IllegalArgumentException(
+                    "this row has " + row.size() + " cells, the first has " + columnPaths.size());
         }
         Map<List<Object>, Json> values = new LinkedHashMap<>();
         for (int i = 0; i < Math.min(row.size(), columnPaths.size()); i++) {
             List<Object> path = columnPaths.get(i);
             String cell = row.get(i);
             if (!path.isEmpty()) {
-                CsvValues.parse(isNativeFormat ? cell : SpreadsheetCells.normalize(cell, () -> guessDecimalSeparator(cell)))
+                CsvValues.parse(
+                                isNativeFormat
+                                        ? cell
+                                        : SpreadsheetCells.normalize(cell, () -> guessDecimalSeparator(cell)))
                         .ifPresent(value -> values.put(path, value));
             }
         }
@@ -131,7 +136,8 @@ final class CsvReader {
             throw new IllegalArgumentException("service is empty");
         }
         Instant sentAt = SpreadsheetCells.parseTime(entry.text("at"), zone);
-        if (lastTimeByService.put(entry.text("service"), sentAt) instanceof Instant previous && sentAt.isBefore(previous)) {
+        if (lastTimeByService.put(entry.text("service"), sentAt) instanceof Instant previous
+                && sentAt.isBefore(previous)) {
             throw new IllegalArgumentException(
                     "this row is older than one above it; sort the rows by at, oldest first");
         }

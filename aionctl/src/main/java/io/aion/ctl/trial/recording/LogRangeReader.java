@@ -89,8 +89,8 @@ public final class LogRangeReader implements Recording {
     public Optional<List<String>> copyFiles(Json entry, Path folder) throws IOException {
         List<String> names = RecordingEntries.fileNames(entry);
         try {
-            List<Json> files =
-                    api.get("/api/kanban/" + AionApi.urlEncode(entry.text("id"))).items("files");
+            List<Json> files = api.get("/api/kanban/" + AionApi.urlEncode(entry.text("id")))
+                    .items("files");
             if (files.size() != names.size()) {
                 return Optional.empty();
             }
@@ -113,7 +113,9 @@ public final class LogRangeReader implements Recording {
      * the target size, the duration doubles.
      */
     private Slice readSlice(Instant start, Duration initialDuration) {
-        for (Duration duration = initialDuration; ; duration = duration.dividedBy(2).truncatedTo(ChronoUnit.MICROS)) {
+        for (Duration duration = initialDuration;
+                ;
+                duration = duration.dividedBy(2).truncatedTo(ChronoUnit.MICROS)) {
             Instant end = start.plus(duration).isBefore(to) ? start.plus(duration) : to;
             Optional<List<Json>> entries = readEntries(start, end, duration.compareTo(MIN_SLICE_DURATION) > 0);
             if (entries.isPresent()) {
@@ -152,7 +154,8 @@ public final class LogRangeReader implements Recording {
             // The slice is too large if it would exceed twice the target size, judging by the time that its pages cover
             // so far. It is also too large once four times the target size has been read.
             boolean isTooLarge = pageCount > 4 * TARGET_PAGES_PER_SLICE
-                    || timeCovered.multipliedBy(2L * TARGET_PAGES_PER_SLICE).compareTo(Duration.between(start, end)) < 0;
+                    || timeCovered.multipliedBy(2L * TARGET_PAGES_PER_SLICE).compareTo(Duration.between(start, end))
+                            < 0;
             if (canShrink && isTooLarge) {
                 return Optional.empty();
             }

@@ -105,7 +105,8 @@ public final class RecordingFile implements Recording {
     private CommandFailedException parseError(long lineNumber, String reason) {
         return new CommandFailedException(
                 ExitCode.WRONG_FILE,
-                file + ":" + lineNumber + ": error: not a recorded kanban: " + Table.printable(reason) + " (" + USAGE_HINT + ")");
+                file + ":" + lineNumber + ": error: not a recorded kanban: " + Table.printable(reason) + " ("
+                        + USAGE_HINT + ")");
     }
 
     @Override

@@ -56,7 +56,8 @@ public record SpanStart(boolean isStateKnown, StartState state, Instant readFrom
         // log are usable only if they are "idle": no rule had consumed a kanban since the rule started.
         if (candidates.isEmpty()
                 || (lastIndex < 0 && !candidates.getFirst().at("blank").isTrue())
-                || !olderThanLog.stream().allMatch(snapshot -> snapshot.at("idle").isTrue())) {
+                || !olderThanLog.stream()
+                        .allMatch(snapshot -> snapshot.at("idle").isTrue())) {
             return new SpanStart(
                     false,
                     StartState.NONE,
@@ -64,7 +65,11 @@ public record SpanStart(boolean isStateKnown, StartState state, Instant readFrom
                     candidates.stream().skip(olderThanLog.size()).findFirst().map(SpanStart::timeOf));
         }
         Instant snapshotTime = timeOf(candidates.getFirst());
-        return new SpanStart(true, fetchState(api, snapshotTime), lastIndex < 0 ? from : snapshotTime.minus(QUEUE_MARGIN), Optional.empty());
+        return new SpanStart(
+                true,
+                fetchState(api, snapshotTime),
+                lastIndex < 0 ? from : snapshotTime.minus(QUEUE_MARGIN),
+                Optional.empty());
     }
 
     private static List<Json> fetchSnapshots(AionApi api) {
@@ -85,7 +90,8 @@ public record SpanStart(boolean isStateKnown, StartState state, Instant readFrom
 
     private static StartState fetchState(AionApi api, Instant snapshotTime) {
         Map<Instance, StartState.RuleInstanceState> rules = new HashMap<>();
-        for (Json rule : api.get(SNAPSHOTS_PATH + "/" + snapshotTime.toEpochMilli()).items()) {
+        for (Json rule :
+                api.get(SNAPSHOTS_PATH + "/" + snapshotTime.toEpochMilli()).items()) {
             Map<String, StateEntry> entries = new HashMap<>();
             rule.at("entries")
                     .fields()

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 final class SpreadsheetCells {
 
     /** The number pattern for each decimal separator. Digits with a leading zero, such as 007, are text. */
-    private static final Map<Character, Pattern> NUMBER_PATTERNS = Map.of('.', numberPattern('.', ','), ',', numberPattern(',', '.'));
+    private static final Map<Character, Pattern> NUMBER_PATTERNS =
+            Map.of('.', numberPattern('.', ','), ',', numberPattern(',', '.'));
 
     private static final Map<String, String> LOCALIZED_BOOLEANS = Map.of(
             "WAHR", "true", "FALSCH", "false", "VRAI", "true", "FAUX", "false", "VERDADERO", "true", "FALSO", "false");
@@ -73,7 +74,9 @@ final class SpreadsheetCells {
                                         cell
                                                 + " may have a decimal mark or one between thousands; add a 0 to its decimals, or remove the mark"));
         // Remove the thousands separators, and use an ASCII minus and a decimal point.
-        return cell.replace('−', '-').replaceAll("[^-+0-9eE" + separator + "]", "").replace(separator, '.');
+        return cell.replace('−', '-')
+                .replaceAll("[^-+0-9eE" + separator + "]", "")
+                .replace(separator, '.');
     }
 
     /** Parses a date and time. {@code zone} applies if the cell has no offset. */

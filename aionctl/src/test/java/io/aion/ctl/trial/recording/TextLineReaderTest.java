@@ -15,7 +15,8 @@ class TextLineReaderTest {
     void aLineBreakMayFallOnTheEndOfTheBuffer(@TempDir Path folder) throws IOException {
         int count = 100_000;
         for (String line : List.of("ab\r", "a\r\n", "ab\n")) {
-            try (TextLineReader lines = new TextLineReader(Files.writeString(folder.resolve("lines"), line.repeat(count)))) {
+            try (TextLineReader lines =
+                    new TextLineReader(Files.writeString(folder.resolve("lines"), line.repeat(count)))) {
                 for (int i = 0; i < count; i++) {
                     assertThat(lines.readLine()).isEqualTo(line);
                 }

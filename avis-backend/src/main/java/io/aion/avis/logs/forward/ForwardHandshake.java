@@ -68,7 +68,8 @@ final class ForwardHandshake {
             rejectionReason = "username/password mismatch";
         }
         String finalReason = rejectionReason;
-        String name = new String(ping[1], StandardCharsets.UTF_8).equals(SERVER_NAME) ? ALTERNATE_SERVER_NAME : SERVER_NAME;
+        String name =
+                new String(ping[1], StandardCharsets.UTF_8).equals(SERVER_NAME) ? ALTERNATE_SERVER_NAME : SERVER_NAME;
         byte[] serverName = name.getBytes(StandardCharsets.UTF_8);
         send(
                 out,

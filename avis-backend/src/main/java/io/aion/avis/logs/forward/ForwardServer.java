@@ -30,6 +30,7 @@ public final class ForwardServer implements AutoCloseable {
     /** The argument {@code true} makes the runner log a warning when listening fails. */
     private final LogSourceRunner runner = new LogSourceRunner(
             "no logs of other senders are taken", true, Thread.ofVirtual().name("forward"), this::listen);
+
     private volatile @Nullable ServerSocket serverSocket;
 
     public ForwardServer(ForwardSettings settings, LogWriter writer, Clock clock) {
@@ -55,8 +56,9 @@ public final class ForwardServer implements AutoCloseable {
     }
 
     private void listen() throws IOException {
-        try (ServerSocket socket =
-                settings.tlsSocketFactory().orElseGet(ServerSocketFactory::getDefault).createServerSocket()) {
+        try (ServerSocket socket = settings.tlsSocketFactory()
+                .orElseGet(ServerSocketFactory::getDefault)
+                .createServerSocket()) {
             socket.bind(new InetSocketAddress(InetAddress.getByName(settings.address()), settings.port()));
             serverSocket = socket;
             runner.markHealthy();

@@ -59,8 +59,8 @@ final class ForwardSession {
     void run() {
         String sender = String.valueOf(socket.getRemoteSocketAddress());
         try (socket;
-                SenderStream stream =
-                        new SenderStream(socket.getInputStream(), settings.tlsSocketFactory().isEmpty(), this::flushBatch);
+                SenderStream stream = new SenderStream(
+                        socket.getInputStream(), settings.tlsSocketFactory().isEmpty(), this::flushBatch);
                 MessageUnpacker in = MessagePack.newDefaultUnpacker(stream)) {
             socket.setTcpNoDelay(true);
             enableKeepAlive();

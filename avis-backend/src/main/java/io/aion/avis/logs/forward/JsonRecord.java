@@ -57,7 +57,8 @@ public final class JsonRecord {
     private long findTimestamp(long fallback) {
         for (String name : TIME_FIELDS) {
             JsonNode value = record.path(name);
-            OptionalLong timestamp = value.isValueNode() ? RecordTimestamps.parseMillis(value.asString("")) : OptionalLong.empty();
+            OptionalLong timestamp =
+                    value.isValueNode() ? RecordTimestamps.parseMillis(value.asString("")) : OptionalLong.empty();
             if (timestamp.isPresent()) {
                 return timestamp.getAsLong();
             }

@@ -1,7 +1,7 @@
 package io.aion.avis.logs.forward;
 
-import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LevelDetector;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
 import io.aion.avis.logs.lines.StandardStream;
 import java.nio.charset.StandardCharsets;
@@ -39,13 +39,20 @@ public record ReceivedRecord(
      */
     LogLine toLogLine(byte[] joinedText, long droppedChars) {
         // Drop a trailing line break.
-        int length = joinedText.length > 0 && joinedText[joinedText.length - 1] == '\n' ? joinedText.length - 1 : joinedText.length;
+        int length = joinedText.length > 0 && joinedText[joinedText.length - 1] == '\n'
+                ? joinedText.length - 1
+                : joinedText.length;
         String text = new String(joinedText, 0, length, StandardCharsets.UTF_8);
         if (!extraFields.isEmpty()) {
             text = (text.isEmpty() ? "" : text + " ") + "{" + extraFields + "}";
         }
         // The instance number is 0, because only AION's own microservices have one.
         return new LogLine(
-                service, 0, stream, level == LineLevel.NONE ? LevelDetector.detect(text) : level, timestamp, LogLine.truncate(text, droppedChars));
+                service,
+                0,
+                stream,
+                level == LineLevel.NONE ? LevelDetector.detect(text) : level,
+                timestamp,
+                LogLine.truncate(text, droppedChars));
     }
 }

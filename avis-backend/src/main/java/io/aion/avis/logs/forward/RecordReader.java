@@ -1,7 +1,7 @@
 package io.aion.avis.logs.forward;
 
-import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LevelDetector;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
 import io.aion.avis.logs.lines.StandardStream;
 import io.aion.avis.logs.lines.VisibleText;
@@ -36,6 +36,7 @@ final class RecordReader {
     private byte[] message = NO_MESSAGE;
     /** The id that the pieces of a split line share, or empty for a whole line. */
     private String partialId = "";
+
     private boolean isLastPiece;
     private StandardStream stream = StandardStream.ANY;
     private LineLevel level = LineLevel.NONE;
@@ -65,7 +66,14 @@ final class RecordReader {
         }
         String lineId = partialId.equals(CRI_PARTIAL_ID) ? tag + " " + service + " " + stream : partialId;
         return new ReceivedRecord(
-                service, stream, level, timestamp, message, extraFields.toString(), lineId, isLastPiece || lineId.isEmpty());
+                service,
+                stream,
+                level,
+                timestamp,
+                message,
+                extraFields.toString(),
+                lineId,
+                isLastPiece || lineId.isEmpty());
     }
 
     private void readField(String name) throws IOException {

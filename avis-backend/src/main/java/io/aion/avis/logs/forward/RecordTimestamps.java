@@ -39,8 +39,9 @@ final class RecordTimestamps {
     }
 
     private static OptionalLong fromDateTime(Matcher matcher) {
-        String zone =
-                matcher.group(5) == null ? "Z" : matcher.group(5) + ":" + (matcher.group(6) == null ? "00" : matcher.group(6));
+        String zone = matcher.group(5) == null
+                ? "Z"
+                : matcher.group(5) + ":" + (matcher.group(6) == null ? "00" : matcher.group(6));
         String iso = matcher.group(1) + "-" + matcher.group(2) + "-" + matcher.group(3) + "T"
                 + matcher.group(4).replace(',', '.') + zone;
         try {

@@ -108,7 +108,8 @@ final class ZstdFrameValidator extends InputStream {
         }
         inFrame = (bits & 1) == 0;
         // The frame's checksum follows its last block, and is passed through as content.
-        remainingContentBytes = ((bits >> 1 & 0x3) == RLE_BLOCK_TYPE ? 1 : bits >> 3) + (!inFrame && hasChecksum ? CHECKSUM_BYTES : 0);
+        remainingContentBytes =
+                ((bits >> 1 & 0x3) == RLE_BLOCK_TYPE ? 1 : bits >> 3) + (!inFrame && hasChecksum ? CHECKSUM_BYTES : 0);
     }
 
     /** Reads a number, and appends its bytes to {@link #header}. */

@@ -82,7 +82,8 @@ public final class JournalImporter implements AutoCloseable {
         List<String> command = new ArrayList<>(settings.command());
         // Without --merge, --follow omits the entries from before the last reboot.
         command.addAll(List.of("--follow", "--merge", "--output=json", "--all", OUTPUT_FIELDS_OPTION));
-        command.addAll(cursor.isEmpty() ? List.of(INITIAL_LINES_OPTION) : List.of("--no-tail", "--after-cursor=" + cursor));
+        command.addAll(
+                cursor.isEmpty() ? List.of(INITIAL_LINES_OPTION) : List.of("--no-tail", "--after-cursor=" + cursor));
         return command;
     }
 
@@ -152,9 +153,11 @@ public final class JournalImporter implements AutoCloseable {
         if (entry.path("MESSAGE").isArray() && entry instanceof ObjectNode object) {
             object.put("MESSAGE", decodeByteArray(entry.path("MESSAGE")));
         }
-        LogLine line = new JsonRecord(entry).toReceivedRecord("", micros / 1_000).toLogLine();
+        LogLine line =
+                new JsonRecord(entry).toReceivedRecord("", micros / 1_000).toLogLine();
         String programPrefix = line.service().isEmpty() ? "" : line.service() + ": ";
-        return new LogLine(SERVICE_NAME, 0, StandardStream.ANY, line.level(), line.timestamp(), programPrefix + line.text());
+        return new LogLine(
+                SERVICE_NAME, 0, StandardStream.ANY, line.level(), line.timestamp(), programPrefix + line.text());
     }
 
     /** Decodes a message that journalctl prints as a byte array, as it does for text with colour codes. */

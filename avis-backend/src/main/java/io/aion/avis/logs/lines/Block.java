@@ -34,6 +34,7 @@ public record Block(
 
     /** Returns a copy without lines. It preserves the read positions, so that deleted output is not imported again. */
     Block withoutLines() {
-        return new Block(id, lastSequence, service, 0, 0, arrivedAt, minTimestamp, maxTimestamp, LineLevel.NONE, readPositions);
+        return new Block(
+                id, lastSequence, service, 0, 0, arrivedAt, minTimestamp, maxTimestamp, LineLevel.NONE, readPositions);
     }
 }

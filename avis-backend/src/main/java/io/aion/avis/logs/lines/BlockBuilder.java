@@ -113,7 +113,17 @@ public final class BlockBuilder {
 
     /** Returns the block's metadata, given the arrival time of its last line and its compressed size. */
     public Block build(long arrivedAt, int compressedSize) {
-        return new Block(id, lastSequence, service, lineCount, compressedSize + OVERHEAD_BYTES, arrivedAt, minTimestamp, maxTimestamp, maxLevel, readPositions);
+        return new Block(
+                id,
+                lastSequence,
+                service,
+                lineCount,
+                compressedSize + OVERHEAD_BYTES,
+                arrivedAt,
+                minTimestamp,
+                maxTimestamp,
+                maxLevel,
+                readPositions);
     }
 
     /** Maps 0, -1, 1, -2 to 0, 1, 2, 3, so that a small negative difference also takes few bytes. */

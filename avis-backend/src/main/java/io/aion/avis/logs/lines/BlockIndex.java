@@ -88,7 +88,8 @@ public final class BlockIndex {
     /** Returns the position up to which each instance's output is stored. */
     public synchronized Map<String, String> readPositions() {
         Map<String, String> positions = new HashMap<>();
-        blocksByService.values()
+        blocksByService
+                .values()
                 .forEach(entry ->
                         positions.putAll(entry.byId.lastEntry().getValue().readPositions()));
         return positions;

@@ -96,9 +96,7 @@ public final class LevelDetector {
      */
     private static boolean mayHaveLevelField(String text) {
         for (int i = 1; i < text.length() - 1; i++) {
-            if ((text.charAt(i) | LOWER_CASE_BIT) == 'v'
-                    && isEOrL(text.charAt(i - 1))
-                    && isEOrL(text.charAt(i + 1))) {
+            if ((text.charAt(i) | LOWER_CASE_BIT) == 'v' && isEOrL(text.charAt(i - 1)) && isEOrL(text.charAt(i + 1))) {
                 return true;
             }
         }
@@ -166,6 +164,8 @@ public final class LevelDetector {
         }
         String word = head.substring(begin, end);
         boolean hasPunctuation = begin > from || (end < to && head.charAt(end) == ':');
-        return word.equals(word.toUpperCase(Locale.ROOT)) || (onlyDateBefore && hasPunctuation) ? parse(word) : LineLevel.NONE;
+        return word.equals(word.toUpperCase(Locale.ROOT)) || (onlyDateBefore && hasPunctuation)
+                ? parse(word)
+                : LineLevel.NONE;
     }
 }

@@ -22,7 +22,9 @@ public enum LineLevel {
 
     /** Parses a name that {@link #apiName()} returns. */
     public static Optional<LineLevel> fromApiName(String name) {
-        return Arrays.stream(VALUES).filter(level -> level.apiName().equals(name)).findFirst();
+        return Arrays.stream(VALUES)
+                .filter(level -> level.apiName().equals(name))
+                .findFirst();
     }
 
     static LineLevel fromOrdinal(int ordinal) {

@@ -7,7 +7,8 @@ package io.aion.avis.logs.lines;
  * @param instanceNumber the instance number, starting at 1, or 0 if there is none
  * @param timestamp the sender's timestamp, in epoch milliseconds
  */
-public record LogLine(String service, int instanceNumber, StandardStream stream, LineLevel level, long timestamp, String text) {
+public record LogLine(
+        String service, int instanceNumber, StandardStream stream, LineLevel level, long timestamp, String text) {
 
     /** The length at which a line is truncated: twice the length at which container engines split lines. */
     public static final int MAX_CHARS = 32_768;

@@ -94,7 +94,8 @@ public record LogRetention(long maxAgeMillis, long maxBytes) {
         List<Block> toDelete = new ArrayList<>();
         List<Block> toEmpty = new ArrayList<>();
         for (Block block : removed) {
-            boolean isNewest = index.newest(block.service()).filter(block::equals).isPresent();
+            boolean isNewest =
+                    index.newest(block.service()).filter(block::equals).isPresent();
             if (!isNewest || block.readPositions().isEmpty()) {
                 toDelete.add(block);
             } else if (block.lineCount() > 0) {

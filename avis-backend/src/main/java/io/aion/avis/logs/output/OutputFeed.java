@@ -6,8 +6,8 @@ import io.aion.avis.logs.lines.LogLine;
 import io.aion.avis.logs.store.LogSourceRunner;
 import io.aion.avis.logs.store.LogWriter;
 import io.aion.json.JsonErrors;
-import io.aion.spring.ServiceResponse;
 import io.aion.spring.ServiceRequest;
+import io.aion.spring.ServiceResponse;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -51,7 +51,8 @@ public final class OutputFeed implements AutoCloseable {
     /** The request body. Its field "reached" holds the position at which to resume each instance's output. */
     private record ResumeRequest(Map<String, String> reached) {}
 
-    public OutputFeed(ServiceLocations serviceLocations, LogWriter writer, BlockIndex index, JsonMapper json, Clock clock) {
+    public OutputFeed(
+            ServiceLocations serviceLocations, LogWriter writer, BlockIndex index, JsonMapper json, Clock clock) {
         this.serviceLocations = serviceLocations;
         this.writer = writer;
         this.index = index;

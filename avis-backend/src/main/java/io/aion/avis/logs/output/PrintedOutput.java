@@ -22,7 +22,8 @@ record PrintedOutput(String instance, String service, int number, String reached
                 ? List.of()
                 : List.of((text.endsWith("\n") ? text.substring(0, text.length() - 1) : text).split("\n", -1)).stream()
                         .map(line -> line.endsWith("\r") ? line.substring(0, line.length() - 1) : line)
-                        .map(line -> new LogLine(service, number, StandardStream.ANY, LevelDetector.detect(line), timestamp, line))
+                        .map(line -> new LogLine(
+                                service, number, StandardStream.ANY, LevelDetector.detect(line), timestamp, line))
                         .toList();
     }
 }

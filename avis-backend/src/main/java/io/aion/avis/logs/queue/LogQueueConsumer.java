@@ -149,7 +149,8 @@ public final class LogQueueConsumer implements AutoCloseable {
             long lastDeliveryTag = 0;
             for (Optional<Delivery> next = deliveries.take();
                     next != null;
-                    next = deliveries.poll(joiner.hasIncompleteLines() ? NEXT_PIECE_TIMEOUT_MILLIS : 0, TimeUnit.MILLISECONDS)) {
+                    next = deliveries.poll(
+                            joiner.hasIncompleteLines() ? NEXT_PIECE_TIMEOUT_MILLIS : 0, TimeUnit.MILLISECONDS)) {
                 if (next.isEmpty()) {
                     return;
                 }

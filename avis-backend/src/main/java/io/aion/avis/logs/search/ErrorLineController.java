@@ -25,7 +25,8 @@ public final class ErrorLineController implements LineListener {
     public synchronized void accept(List<StoredLine> lines) {
         for (StoredLine stored : lines) {
             String service = stored.line().service();
-            if (stored.line().level() == LineLevel.ERROR && (errorCounts.size() < MAX_SERVICES || errorCounts.containsKey(service))) {
+            if (stored.line().level() == LineLevel.ERROR
+                    && (errorCounts.size() < MAX_SERVICES || errorCounts.containsKey(service))) {
                 errorCounts.merge(service, 1L, Long::sum);
             }
         }

@@ -71,13 +71,18 @@ public final class LineContextSearch {
     }
 
     /** Builds the response, with the page tokens for older and newer lines unless they are omitted. */
-    private static LineView.LineContext toResponse(LineId hit, List<StoredLine> lines, boolean omitOlderToken, boolean omitNewerToken) {
+    private static LineView.LineContext toResponse(
+            LineId hit, List<StoredLine> lines, boolean omitOlderToken, boolean omitNewerToken) {
         List<LineView> views = LineView.of(lines);
         return new LineView.LineContext(
                 views,
                 hit.format(),
-                omitOlderToken || views.isEmpty() ? null : "older-" + views.getFirst().id(),
-                omitNewerToken || views.isEmpty() ? null : "newer-" + views.getLast().id());
+                omitOlderToken || views.isEmpty()
+                        ? null
+                        : "older-" + views.getFirst().id(),
+                omitNewerToken || views.isEmpty()
+                        ? null
+                        : "newer-" + views.getLast().id());
     }
 
     private List<StoredLine> readBlock(long blockId) {
@@ -122,7 +127,8 @@ public final class LineContextSearch {
     /** Returns the blocks that may have lines on the given side, nearest first. */
     private List<Block> candidateBlocks(LineId from, boolean isNewer, boolean allServices) {
         if (allServices) {
-            List<Block> blocks = index.find(block -> isNewer ? block.lastSequence() > from.sequence() : block.id() < from.sequence());
+            List<Block> blocks = index.find(
+                    block -> isNewer ? block.lastSequence() > from.sequence() : block.id() < from.sequence());
             return isNewer
                     ? blocks.stream()
                             .sorted(Comparator.comparingLong(Block::id))

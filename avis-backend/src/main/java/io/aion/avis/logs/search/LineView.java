@@ -58,7 +58,12 @@ record LineView(String id, String at, String service, int number, String stream,
     /** The number, size and time range of a service's stored lines. */
     record ServiceUsage(String service, long lines, long bytes, String oldest, String newest) {
         static ServiceUsage of(BlockIndex.ServiceUsage usage) {
-            return new ServiceUsage(usage.service(), usage.lines(), usage.bytes(), formatTimestamp(usage.oldestTimestamp()), formatTimestamp(usage.newestArrival()));
+            return new ServiceUsage(
+                    usage.service(),
+                    usage.lines(),
+                    usage.bytes(),
+                    formatTimestamp(usage.oldestTimestamp()),
+                    formatTimestamp(usage.newestArrival()));
         }
     }
 

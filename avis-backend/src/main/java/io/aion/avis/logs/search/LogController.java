@@ -2,10 +2,10 @@ package io.aion.avis.logs.search;
 
 import io.aion.avis.logs.lines.BlockIndex;
 import io.aion.avis.logs.store.LogWriter;
-import io.aion.spring.ResponseType;
+import io.aion.spring.EventSubscribers;
 import io.aion.spring.ProblemException;
 import io.aion.spring.QueryParameterNames;
-import io.aion.spring.EventSubscribers;
+import io.aion.spring.ResponseType;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Clock;
 import java.util.List;
@@ -107,7 +107,8 @@ public final class LogController {
     /** Lists the services that have stored lines, including those that no longer run. */
     @GetMapping("/services")
     List<LineView.ServiceUsage> services() throws InterruptedException {
-        return readStore(() -> index.usage().stream().map(LineView.ServiceUsage::of).toList());
+        return readStore(
+                () -> index.usage().stream().map(LineView.ServiceUsage::of).toList());
     }
 
     private <T> T readStore(Supplier<T> query) throws InterruptedException {
@@ -132,7 +133,8 @@ public final class LogController {
     @GetMapping("/events")
     @ResponseType(value = LineView.LineBatch.class, mediaType = "text/event-stream")
     void events(
-            @QueryParameterNames({"text", "service", "number", "level"}) @RequestParam MultiValueMap<String, String> parameters,
+            @QueryParameterNames({"text", "service", "number", "level"}) @RequestParam
+                    MultiValueMap<String, String> parameters,
             HttpServletResponse response)
             throws InterruptedException {
         LogQuery query = LogQuery.forLive(parameters);

@@ -25,7 +25,15 @@ import java.util.regex.Pattern;
  * @param limit the maximum number of lines
  * @param beforeSequence the sequence number below which to search, for paging
  */
-record LogQuery(String text, String service, int instanceNumber, LineLevel minLevel, long from, long to, int limit, long beforeSequence) {
+record LogQuery(
+        String text,
+        String service,
+        int instanceNumber,
+        LineLevel minLevel,
+        long from,
+        long to,
+        int limit,
+        long beforeSequence) {
 
     static final int MAX_LIMIT = 1_000;
 
@@ -142,7 +150,8 @@ record LogQuery(String text, String service, int instanceNumber, LineLevel minLe
                     && line.timestamp() < to
                     && (text.isEmpty()
                             || VisibleText.matchesRawOrVisible(
-                                    line.text(), candidate -> pattern.matcher(candidate).find()));
+                                    line.text(),
+                                    candidate -> pattern.matcher(candidate).find()));
         }
     }
 }

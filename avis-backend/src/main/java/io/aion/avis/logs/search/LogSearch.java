@@ -45,8 +45,10 @@ public final class LogSearch {
         int nextBlock = 0;
         while (found.size() < query.limit()) {
             // Read another block only if it may have a newer line than the heap.
-            if (nextBlock < blocks.size() && (heap.isEmpty() || blocks.get(nextBlock).lastSequence() > newestSequence(heap))) {
-                long resumeAt = Math.max(blocks.get(nextBlock).lastSequence(), heap.isEmpty() ? 0 : newestSequence(heap)) + 1;
+            if (nextBlock < blocks.size()
+                    && (heap.isEmpty() || blocks.get(nextBlock).lastSequence() > newestSequence(heap))) {
+                long resumeAt =
+                        Math.max(blocks.get(nextBlock).lastSequence(), heap.isEmpty() ? 0 : newestSequence(heap)) + 1;
                 // At the time limit, end the page, provided that the search has advanced.
                 if (System.nanoTime() - startNanos > TIME_LIMIT_NANOS && resumeAt < query.beforeSequence()) {
                     return partialPage(found, resumeAt, blocks.get(nextBlock).arrivedAt());
@@ -83,7 +85,8 @@ public final class LogSearch {
      * @param searchedBackTo the oldest time that the search has covered, in epoch milliseconds
      */
     private static LineView.Page partialPage(List<StoredLine> found, long beforeSequence, long searchedBackTo) {
-        return new LineView.Page(LineView.of(found), String.valueOf(beforeSequence), LineView.formatTimestamp(searchedBackTo));
+        return new LineView.Page(
+                LineView.of(found), String.valueOf(beforeSequence), LineView.formatTimestamp(searchedBackTo));
     }
 
     private Deque<StoredLine> matchingLines(Block block, LogQuery query, LogQuery.LineMatcher matcher) {

@@ -89,7 +89,9 @@ public final class LineErasure {
 
     /** Rewrites the current version of a block, which may have grown or been deleted since the search. */
     private long rewriteLatest(Block found, Predicate<LogLine> lineFilter) {
-        return index.get(found.id()).map(block -> rewriteBlock(block, lineFilter)).orElse(0L);
+        return index.get(found.id())
+                .map(block -> rewriteBlock(block, lineFilter))
+                .orElse(0L);
     }
 
     /** Rewrites or removes a block, and returns the number of newly erased lines. */
@@ -119,6 +121,7 @@ public final class LineErasure {
     }
 
     private static LogLine toPlaceholder(LogLine line) {
-        return new LogLine(line.service(), line.instanceNumber(), line.stream(), LineLevel.NONE, line.timestamp(), PLACEHOLDER);
+        return new LogLine(
+                line.service(), line.instanceNumber(), line.stream(), LineLevel.NONE, line.timestamp(), PLACEHOLDER);
     }
 }

@@ -62,7 +62,8 @@ public final class LogStore implements AutoCloseable {
         do {
             readInPage = 0;
             // Read in pages, because the embedded store limits the size of a result.
-            Query page = query(where(ID_FIELD).gt(lastId)).with(Sort.by(ID_FIELD)).limit(PAGE_SIZE);
+            Query page =
+                    query(where(ID_FIELD).gt(lastId)).with(Sort.by(ID_FIELD)).limit(PAGE_SIZE);
             for (BlockDocument document : database.template().find(page, BlockDocument.class)) {
                 Block block = document.toBlock();
                 blocks.add(block);
@@ -117,7 +118,10 @@ public final class LogStore implements AutoCloseable {
         List<Long> ids =
                 Stream.concat(deleted.stream(), emptied.stream()).map(Block::id).toList();
         database.template().remove(query(where(ID_FIELD).in(ids)), Lines.class);
-        upsert(database.durableTemplate(), emptied.stream().map(BlockDocument::of).toList(), BlockDocument::id);
+        upsert(
+                database.durableTemplate(),
+                emptied.stream().map(BlockDocument::of).toList(),
+                BlockDocument::id);
         database.durableTemplate()
                 .remove(query(where(ID_FIELD).in(deleted.stream().map(Block::id).toList())), BlockDocument.class);
     }

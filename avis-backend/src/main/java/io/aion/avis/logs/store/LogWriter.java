@@ -76,7 +76,11 @@ public final class LogWriter implements AutoCloseable {
 
     /** Creates the writer. {@code listener} receives all lines in order, before they are stored. */
     public LogWriter(
-            LogStore store, BlockIndex index, LogRetention retention, Clock clock, Consumer<List<StoredLine>> listener) {
+            LogStore store,
+            BlockIndex index,
+            LogRetention retention,
+            Clock clock,
+            Consumer<List<StoredLine>> listener) {
         this.store = store;
         this.index = index;
         this.retention = retention;
@@ -105,8 +109,8 @@ public final class LogWriter implements AutoCloseable {
      */
     public void add(List<LogLine> lines, @Nullable SourcePosition position) throws InterruptedException {
         // Cap the size, so that lines that exceed the whole buffer do not block forever.
-        int bytes = (int)
-                Math.min(BUFFER_BYTES, lines.stream().mapToLong(LogLine::estimatedBytes).sum());
+        int bytes = (int) Math.min(
+                BUFFER_BYTES, lines.stream().mapToLong(LogLine::estimatedBytes).sum());
         freeBytes.acquire(bytes);
         synchronized (this) {
             while (openBlocks == null && !closed) {
@@ -201,7 +205,8 @@ public final class LogWriter implements AutoCloseable {
     private synchronized void awaitWork() throws InterruptedException {
         long idleDeadline = System.nanoTime() + RETENTION_INTERVAL_NANOS;
         while (!closed && pendingBatch.bytes < BlockBuilder.FULL_BLOCK_BYTES && tasks.isEmpty()) {
-            long remaining = (pendingBatch.bytes == 0 ? idleDeadline : lastWriteNanos + pendingBatch.intervalNanos()) - System.nanoTime();
+            long remaining = (pendingBatch.bytes == 0 ? idleDeadline : lastWriteNanos + pendingBatch.intervalNanos())
+                    - System.nanoTime();
             if (remaining <= 0) {
                 return;
             }
@@ -237,7 +242,8 @@ public final class LogWriter implements AutoCloseable {
 
     /** Deletes old blocks if the size limit is exceeded, or the periodic check is due. */
     private void applyRetention(RetentionClock retentionClock) throws InterruptedException {
-        if (index.totalBytes() <= retention.maxBytes() && System.nanoTime() - lastRetentionNanos < RETENTION_INTERVAL_NANOS) {
+        if (index.totalBytes() <= retention.maxBytes()
+                && System.nanoTime() - lastRetentionNanos < RETENTION_INTERVAL_NANOS) {
             return;
         }
         LogRetention.DeletionPlan plan = retention.plan(index, retentionClock.now());
@@ -250,7 +256,9 @@ public final class LogWriter implements AutoCloseable {
     }
 
     private void runWithRetry(Runnable operation) throws InterruptedException {
-        for (long backoffMillis = INITIAL_BACKOFF_MILLIS; ; backoffMillis = Math.min(2 * backoffMillis, MAX_BACKOFF_MILLIS)) {
+        for (long backoffMillis = INITIAL_BACKOFF_MILLIS;
+                ;
+                backoffMillis = Math.min(2 * backoffMillis, MAX_BACKOFF_MILLIS)) {
             try {
                 operation.run();
                 if (!problem.isEmpty()) {

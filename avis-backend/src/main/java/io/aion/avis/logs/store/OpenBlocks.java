@@ -70,14 +70,20 @@ final class OpenBlocks {
             return line;
         }
         return new LogLine(
-                OVERFLOW_SERVICE, line.instanceNumber(), line.stream(), line.level(), line.timestamp(), line.service() + ": " + line.text());
+                OVERFLOW_SERVICE,
+                line.instanceNumber(),
+                line.stream(),
+                line.level(),
+                line.timestamp(),
+                line.service() + ": " + line.text());
     }
 
     private BlockBuilder blockFor(String service) {
         BlockBuilder block = openByService.get(service);
         if (block == null || block.isFull()) {
-            Map<String, String> positions =
-                    block == null ? index.newest(service).map(Block::readPositions).orElse(Map.of()) : block.readPositions();
+            Map<String, String> positions = block == null
+                    ? index.newest(service).map(Block::readPositions).orElse(Map.of())
+                    : block.readPositions();
             block = new BlockBuilder(service, nextSequence, positions);
             openByService.put(service, block);
         }
@@ -108,8 +114,10 @@ final class OpenBlocks {
     void releaseWritten() {
         unindexedServices.removeIf(index::contains);
         openByService.values().removeIf(block -> block.isFull() && !changedById.containsKey(block.id()));
-        long bytes = openByService.values().stream().mapToLong(BlockBuilder::size).sum();
-        for (Iterator<BlockBuilder> iterator = openByService.values().iterator(); bytes > MAX_BYTES && iterator.hasNext(); ) {
+        long bytes =
+                openByService.values().stream().mapToLong(BlockBuilder::size).sum();
+        for (Iterator<BlockBuilder> iterator = openByService.values().iterator();
+                bytes > MAX_BYTES && iterator.hasNext(); ) {
             BlockBuilder block = iterator.next();
             if (!changedById.containsKey(block.id())) {
                 bytes -= block.size();

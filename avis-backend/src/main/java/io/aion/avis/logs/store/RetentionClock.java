@@ -1,8 +1,8 @@
 package io.aion.avis.logs.store;
 
 import io.aion.avis.logs.lines.BlockIndex;
-import io.aion.time.TrustedClock;
 import io.aion.time.SteadyClock;
+import io.aion.time.TrustedClock;
 import java.time.Clock;
 import java.time.Instant;
 
@@ -20,7 +20,8 @@ final class RetentionClock {
     RetentionClock(BlockIndex index, Clock clock) {
         this.clock = clock;
         this.monotonicClock = new SteadyClock(clock);
-        this.trustedTime = new TrustedClock(index.trustedTime(TrustedClock.JUMP_GRACE_PERIOD).map(Instant::ofEpochMilli), monotonicClock.now());
+        this.trustedTime = new TrustedClock(
+                index.trustedTime(TrustedClock.JUMP_GRACE_PERIOD).map(Instant::ofEpochMilli), monotonicClock.now());
     }
 
     /** Returns the trusted time, in epoch milliseconds. */

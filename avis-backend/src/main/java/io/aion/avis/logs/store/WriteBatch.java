@@ -27,6 +27,8 @@ final class WriteBatch {
     boolean hasVolatileLines;
 
     long intervalNanos() {
-        return isAwaited ? AWAITED_INTERVAL_NANOS : hasVolatileLines ? DEFAULT_INTERVAL_NANOS : REREADABLE_INTERVAL_NANOS;
+        return isAwaited
+                ? AWAITED_INTERVAL_NANOS
+                : hasVolatileLines ? DEFAULT_INTERVAL_NANOS : REREADABLE_INTERVAL_NANOS;
     }
 }

@@ -25,7 +25,8 @@ public record CrashOutput(LogicalEntry entry, List<StoredLine> context) {
      * @param since the time before which errors are unrelated to the crash, in epoch milliseconds
      * @param suppressingRule returns the name of the rule that suppresses a line, or an empty string
      */
-    public static Optional<CrashOutput> of(List<StoredLine> lines, long since, Function<LogLine, String> suppressingRule) {
+    public static Optional<CrashOutput> of(
+            List<StoredLine> lines, long since, Function<LogLine, String> suppressingRule) {
         List<LogicalEntry> entries = new ArrayList<>();
         EntryAssembler assembler = new EntryAssembler(entries::add);
         lines.forEach(line -> assembler.add(line, suppressingRule.apply(line.line())));

@@ -173,7 +173,8 @@ public final class EntryAssembler {
         recentLines.removeIf(isErased);
         deferredEntries.removeIf(entry -> isErased.test(entry.mainLine()));
         deferredEntries.replaceAll(entry -> entry.withoutContext(isErased));
-        interruptedContext = interruptedContext.stream().filter(isErased.negate()).toList();
+        interruptedContext =
+                interruptedContext.stream().filter(isErased.negate()).toList();
         if (currentEntry != null && currentEntry.anyLineMatches(isErased)) {
             currentEntry = null;
         }
@@ -185,7 +186,8 @@ public final class EntryAssembler {
         boolean canEmitDeferred = interruptedTrace == null
                 && !deferredEntries.isEmpty()
                 && (currentEntry == null
-                        || currentEntry.firstSequence() > deferredEntries.getFirst().mainLine().sequence());
+                        || currentEntry.firstSequence()
+                                > deferredEntries.getFirst().mainLine().sequence());
         if (canEmitDeferred) {
             emitDeferred();
         }

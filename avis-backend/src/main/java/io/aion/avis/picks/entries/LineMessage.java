@@ -1,7 +1,7 @@
 package io.aion.avis.picks.entries;
 
-import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LevelDetector;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.VisibleText;
 import java.util.List;
 import java.util.Locale;
@@ -97,7 +97,7 @@ public final class LineMessage {
                 dateSeparators++;
             } else if (c == '.') {
                 dots++;
-            // A T or Z after a digit belongs to an ISO timestamp, and does not count as a letter.
+                // A T or Z after a digit belongs to an ISO timestamp, and does not count as a letter.
             } else if (CharClasses.isLetter(c) && (digits == 0 || (c != 'T' && c != 'Z'))) {
                 letters++;
             }
@@ -105,7 +105,8 @@ public final class LineMessage {
         // A date or time, such as 2026-01-31T10:20:30Z or 10:20:30.123. With more dots, it may be an IP address.
         boolean isDate = letters == 0 && digits >= 4 && dateSeparators >= 1 && dots < 2;
         // The glog format of Kubernetes writes E0131 for an error on January 31st.
-        boolean isGlogPrefix = letters == 1 && digits == 4 && end - begin == 5 && "IWEF".indexOf(text.charAt(begin)) >= 0;
+        boolean isGlogPrefix =
+                letters == 1 && digits == 4 && end - begin == 5 && "IWEF".indexOf(text.charAt(begin)) >= 0;
         // Spring Boot prints the process id and "---" after the level.
         boolean isSeparator = isAfterPrefix && letters == 0 && (digits == 0 || text.startsWith(" ---", end));
         return isDate || isGlogPrefix || isSeparator ? end : skipLevel(text, begin, end);
@@ -129,7 +130,8 @@ public final class LineMessage {
         }
         String word = text.substring(from, to);
         boolean hasPunctuation = from > begin || to < end;
-        if (LevelDetector.parse(word) == LineLevel.NONE || !(hasPunctuation || word.equals(word.toUpperCase(Locale.ROOT)))) {
+        if (LevelDetector.parse(word) == LineLevel.NONE
+                || !(hasPunctuation || word.equals(word.toUpperCase(Locale.ROOT)))) {
             return begin;
         }
         while (to < end && !CharClasses.isLetterOrDigit(text.charAt(to))) {

@@ -134,7 +134,8 @@ enum LineShape {
             }
         }
         // Also accept a qualified class name with another suffix, such as "com.example.NoLabel".
-        return startsWithDottedName(text) && Character.isUpperCase(text.charAt(text.lastIndexOf('.', endOfName(text, 0) - 1) + 1));
+        return startsWithDottedName(text)
+                && Character.isUpperCase(text.charAt(text.lastIndexOf('.', endOfName(text, 0) - 1) + 1));
     }
 
     private static boolean isBlank(char c) {
@@ -181,7 +182,9 @@ enum LineShape {
         if ((text.startsWith("node:") || text.startsWith("file://")) && endsWithLineNumber(text)) {
             return SOURCE;
         }
-        return startsWithException(text) ? HEADLINE : isGoCall(text) ? GO_CALL : startsWithDottedName(text) ? DOTTED : OTHER;
+        return startsWithException(text)
+                ? HEADLINE
+                : isGoCall(text) ? GO_CALL : startsWithDottedName(text) ? DOTTED : OTHER;
     }
 
     /** Returns whether the text ends with a colon and a line number. */
@@ -256,6 +259,9 @@ enum LineShape {
     private static boolean isGoCall(String text) {
         int openParen = text.indexOf('(');
         int firstSpace = text.indexOf(' ');
-        return openParen > 0 && text.endsWith(")") && (firstSpace < 0 || firstSpace > openParen) && text.lastIndexOf('.', openParen) > 0;
+        return openParen > 0
+                && text.endsWith(")")
+                && (firstSpace < 0 || firstSpace > openParen)
+                && text.lastIndexOf('.', openParen) > 0;
     }
 }

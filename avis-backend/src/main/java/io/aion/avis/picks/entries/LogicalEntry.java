@@ -14,11 +14,23 @@ import java.util.function.Predicate;
  * @param level the level of the first line; a stack trace counts as an error unless it is logged as a warning
  * @param ruleName the name of the user's matching rule in {@code avis-rules.yml}, or empty
  */
-public record LogicalEntry(StoredLine mainLine, List<StoredLine> context, int lineCount, LineLevel level, boolean isTrace, String ruleName) {
+public record LogicalEntry(
+        StoredLine mainLine,
+        List<StoredLine> context,
+        int lineCount,
+        LineLevel level,
+        boolean isTrace,
+        String ruleName) {
 
     /** Returns a copy without the matching context lines. */
     LogicalEntry withoutContext(Predicate<StoredLine> isExcluded) {
-        return new LogicalEntry(mainLine, context.stream().filter(isExcluded.negate()).toList(), this.lineCount, level, isTrace, ruleName);
+        return new LogicalEntry(
+                mainLine,
+                context.stream().filter(isExcluded.negate()).toList(),
+                this.lineCount,
+                level,
+                isTrace,
+                ruleName);
     }
 
     /**

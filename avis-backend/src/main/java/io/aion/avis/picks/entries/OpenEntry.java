@@ -64,7 +64,9 @@ final class OpenEntry {
         }
         // After an ordinary line, an indented line starts its own entry if it is a warning or worse, or matches a rule.
         boolean isStandalone = lineLevel.compareTo(LineLevel.WARNING) >= 0 || !lineRule.isEmpty();
-        if (state == TraceState.PLAIN && (shape == LineShape.INDENTED || shape == LineShape.GROUP_LINE) && isStandalone) {
+        if (state == TraceState.PLAIN
+                && (shape == LineShape.INDENTED || shape == LineShape.GROUP_LINE)
+                && isStandalone) {
             return TraceState.NONE;
         }
         // The second argument says whether the entry is a single error or warning, which a trace may still follow.
@@ -162,12 +164,18 @@ final class OpenEntry {
             out.accept(new LogicalEntry(firstLine, List.of(firstLine), 1, level, false, ruleName));
             StoredLine exceptionLine = keyLines.getFirst();
             out.accept(new LogicalEntry(
-                    exceptionLine, List.of(firstLine, exceptionLine), lineCount - 1, exceptionLine.line().level(), false, ruleName));
+                    exceptionLine,
+                    List.of(firstLine, exceptionLine),
+                    lineCount - 1,
+                    exceptionLine.line().level(),
+                    false,
+                    ruleName));
             return;
         }
         StoredLine mainLine = keyLines.isEmpty() ? firstLine : keyLines.getLast();
         LineLevel entryLevel = isConfirmedTrace && level.compareTo(LineLevel.WARNING) < 0 ? LineLevel.ERROR : level;
-        out.accept(new LogicalEntry(mainLine, lineCount == 1 ? recent : shownLines(), lineCount, entryLevel, isConfirmedTrace, ruleName));
+        out.accept(new LogicalEntry(
+                mainLine, lineCount == 1 ? recent : shownLines(), lineCount, entryLevel, isConfirmedTrace, ruleName));
     }
 
     private List<StoredLine> shownLines() {

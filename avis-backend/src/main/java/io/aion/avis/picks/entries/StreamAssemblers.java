@@ -54,7 +54,9 @@ public final class StreamAssemblers {
     public void add(StoredLine line, String rule, long now, int maxStreams) {
         StreamState stream = streams.get(streamKey(line));
         if (stream == null) {
-            for (Iterator<StreamState> iterator = streams.values().iterator(); streams.size() >= maxStreams; iterator.remove()) {
+            for (Iterator<StreamState> iterator = streams.values().iterator();
+                    streams.size() >= maxStreams;
+                    iterator.remove()) {
                 iterator.next().assembler.flush();
             }
             stream = new StreamState(new EntryAssembler(out));

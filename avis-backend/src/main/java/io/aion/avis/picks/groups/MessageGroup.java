@@ -22,11 +22,13 @@ public final class MessageGroup {
     private int splitPosition;
     /** The ids of a split group's subgroups, by their word at the split position. */
     private final Map<String, Integer> subgroupIds;
+
     private BurstCounter burstCounter;
     private long lastSeenAt;
     private boolean isNovel;
     /** Whether a user has merged or split the group. */
     private boolean isUserEdited;
+
     private boolean acknowledged;
     private long mutedUntil;
     private @Nullable Pick pick;

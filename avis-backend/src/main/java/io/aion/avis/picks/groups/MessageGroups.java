@@ -35,14 +35,16 @@ public final class MessageGroups {
     private static final int MAX_SUBGROUPS = 20;
 
     /** Orders groups without a pick before those with one, and then the least recently seen first. */
-    public static final Comparator<MessageGroup> EVICTION_ORDER =
-            Comparator.comparing((MessageGroup group) -> group.pick() != null).thenComparingLong(MessageGroup::lastSeenAt);
+    public static final Comparator<MessageGroup> EVICTION_ORDER = Comparator.comparing(
+                    (MessageGroup group) -> group.pick() != null)
+            .thenComparingLong(MessageGroup::lastSeenAt);
 
     private final GroupCache cache;
     private final int cacheSeed;
     private final Map<Integer, MessageGroup> byId = new LinkedHashMap<>();
     /** The groups by word count, and then by first word. */
     private final Map<Integer, Map<String, List<MessageGroup>>> tree = new HashMap<>();
+
     private int nextId = 1;
     private boolean hasEvicted;
 
@@ -77,7 +79,8 @@ public final class MessageGroups {
 
     /** Returns the state to store. */
     public StoredGroups toStored() {
-        return new StoredGroups(byId.values().stream().map(MessageGroup::toStored).toList(), nextId, hasEvicted);
+        return new StoredGroups(
+                byId.values().stream().map(MessageGroup::toStored).toList(), nextId, hasEvicted);
     }
 
     /** Returns all groups. */
@@ -93,7 +96,8 @@ public final class MessageGroups {
     /** Returns or creates the group for an event that has no log line, such as silence. */
     public MessageGroup forEvent(String name, long now) {
         return byId.values().stream()
-                .filter(group -> group.subgroupIds().isEmpty() && group.pattern().equals(name))
+                .filter(group ->
+                        group.subgroupIds().isEmpty() && group.pattern().equals(name))
                 .findFirst()
                 // The argument false means that the group is not reported as new.
                 .orElseGet(() -> createGroup(new String[] {name}, now, false));
@@ -151,10 +155,11 @@ public final class MessageGroups {
 
     /** Returns the mutable list of the groups with this word count and first word, and creates it if necessary. */
     private List<MessageGroup> leafFor(String[] maskedWords) {
-        Map<String, List<MessageGroup>> byFirstWord = tree.computeIfAbsent(maskedWords.length, length -> new HashMap<>());
+        Map<String, List<MessageGroup>> byFirstWord =
+                tree.computeIfAbsent(maskedWords.length, length -> new HashMap<>());
         String firstWord = maskedWords.length == 0 ? "" : maskedWords[0];
-        boolean useWildcard =
-                firstWord.contains(LineTokenizer.WILDCARD) || (byFirstWord.size() >= MAX_FIRST_WORDS && !byFirstWord.containsKey(firstWord));
+        boolean useWildcard = firstWord.contains(LineTokenizer.WILDCARD)
+                || (byFirstWord.size() >= MAX_FIRST_WORDS && !byFirstWord.containsKey(firstWord));
         return byFirstWord.computeIfAbsent(useWildcard ? LineTokenizer.WILDCARD : firstWord, word -> new ArrayList<>());
     }
 
@@ -205,7 +210,9 @@ public final class MessageGroups {
         List<MessageGroup> picked =
                 byId.values().stream().filter(group -> group.pick() != null).toList();
         if (picked.size() >= maxPicks) {
-            picked.stream().min(Comparator.comparingLong(MessageGroup::lastSeenAt)).ifPresent(MessageGroup::clearPick);
+            picked.stream()
+                    .min(Comparator.comparingLong(MessageGroup::lastSeenAt))
+                    .ifPresent(MessageGroup::clearPick);
         }
     }
 
@@ -277,8 +284,8 @@ public final class MessageGroups {
     /** Returns the split group that has this subgroup, or the group itself if it is split. */
     public Optional<MessageGroup> splitParent(MessageGroup subgroup) {
         return byId.values().stream()
-                .filter(group ->
-                        group.splitPosition() >= 0 && (group == subgroup || group.subgroupIds().containsValue(subgroup.id())))
+                .filter(group -> group.splitPosition() >= 0
+                        && (group == subgroup || group.subgroupIds().containsValue(subgroup.id())))
                 .findFirst();
     }
 

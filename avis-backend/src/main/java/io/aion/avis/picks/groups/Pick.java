@@ -143,7 +143,8 @@ public record Pick(
     /** Returns a copy for a rule's notification, with that rule's severity, reason and matched line. */
     public Pick forRule(String rule, PickSeverity ruleSeverity, PickReason ruleReason) {
         Line line = lines.getOrDefault(rule, new Line(text, context));
-        return new Pick(ruleSeverity, ruleReason, numbers, first, last, line.text(), line.context(), handOn, ruledBy, lines);
+        return new Pick(
+                ruleSeverity, ruleReason, numbers, first, last, line.text(), line.context(), handOn, ruledBy, lines);
     }
 
     /** Returns all context lines, including those kept for pending notifications. */

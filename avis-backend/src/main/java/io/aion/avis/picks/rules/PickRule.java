@@ -74,7 +74,8 @@ public record PickRule(
     /** Returns whether a line matches the level, pattern and fields. Does not check the service. */
     boolean matches(LogLine line) {
         return line.level().compareTo(level) >= 0
-                && VisibleText.matchesRawOrVisible(LineMessage.truncate(line.text(), MAX_MATCHED_CHARS), this::matchesText);
+                && VisibleText.matchesRawOrVisible(
+                        LineMessage.truncate(line.text(), MAX_MATCHED_CHARS), this::matchesText);
     }
 
     private boolean matchesText(String text) {

@@ -55,7 +55,8 @@ public final class PickRuleEvaluator {
             while (matchTimes.size() > rule.times()) {
                 matchTimes.remove();
             }
-            boolean fires = matchTimes.size() == rule.times() && epochMillis - matchTimes.element() <= rule.windowMillis();
+            boolean fires =
+                    matchTimes.size() == rule.times() && epochMillis - matchTimes.element() <= rule.windowMillis();
             // When the rule fires, its unpicked matches become the earlier matches of that pick.
             earlierMatches += fires ? unpickedMatches : 0;
             unpickedMatches = fires ? 0 : Math.min(unpickedMatches + 1, rule.times() - 1);
@@ -98,7 +99,8 @@ public final class PickRuleEvaluator {
         return counters.stream()
                 .filter(state -> state.rule.silenceMillis() > 0)
                 .collect(Collectors.toMap(
-                        state -> state.rule.counterKey(), state -> new SilenceTimer(monotonicMillis - state.silentSince, state.silenceReported)));
+                        state -> state.rule.counterKey(),
+                        state -> new SilenceTimer(monotonicMillis - state.silentSince, state.silenceReported)));
     }
 
     /** Restores the state from {@link #matchTimes()} and {@link #silenceTimers}. */
@@ -119,8 +121,8 @@ public final class PickRuleEvaluator {
         for (RuleCounters state : counters) {
             if (!state.silenceReported) {
                 // Leave at least the grace period on the timer, or the rule's whole limit if that is shorter.
-                state.silentSince =
-                        Math.max(state.silentSince, monotonicMillis - Math.max(0, state.rule.silenceMillis() - GRACE_MILLIS));
+                state.silentSince = Math.max(
+                        state.silentSince, monotonicMillis - Math.max(0, state.rule.silenceMillis() - GRACE_MILLIS));
             }
         }
     }

@@ -14,15 +14,15 @@ import io.aion.services.FilePosition;
 import io.aion.services.Secrets;
 import io.aion.services.TextRule;
 import io.aion.services.TimeSpans;
+import io.aion.services.shape.ConfigFileParser;
+import io.aion.services.shape.Key;
 import io.aion.services.shape.ParsedItem.Field;
 import io.aion.services.shape.ParsedItem.Fields;
-import io.aion.services.shape.Key;
 import io.aion.services.shape.Shape.Choice;
 import io.aion.services.shape.Shape.Group;
 import io.aion.services.shape.Shape.ListOf;
 import io.aion.services.shape.Shape.MapOf;
 import io.aion.services.shape.Shape.Text;
-import io.aion.services.shape.ConfigFileParser;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -63,8 +63,8 @@ public final class PickRulesFile {
 
     private static final Text REASON_FORMAT =
             new Text(TextRule.of("[^\\u0000]+", 200, "a text", "the reader needs a restart"));
-    private static final Text PATTERN_FORMAT =
-            new Text(TextRule.of("[^\\u0000]+", MAX_PATTERN_LENGTH, "a regular expression", "'no label (for|in) [0-9]+ s'"));
+    private static final Text PATTERN_FORMAT = new Text(
+            TextRule.of("[^\\u0000]+", MAX_PATTERN_LENGTH, "a regular expression", "'no label (for|in) [0-9]+ s'"));
     private static final Text TIMES_FORMAT = new Text(TextRule.of(
             "([2-9]|[1-9][0-9]{1,2}) in [0-9]{1,6}[smhd]", 16, "a number of lines in a length of time", "10 in 5m"));
     private static final Text SERVICE_FORMAT = new Text(
@@ -72,13 +72,15 @@ public final class PickRulesFile {
 
     private static final String SECRET_REF_REGEX = "\\$\\{secret:[A-Za-z0-9_-][A-Za-z0-9._-]{0,99}}";
     private static final Text WEBHOOK_FORMAT = new Text(TextRule.of(
-                    "https?://[A-Za-z0-9.-]+(:[0-9]{1,5})?(/([A-Za-z0-9._~!$&'()*+,;=:@%/?-]|" + SECRET_REF_REGEX + ")*)?",
+                    "https?://[A-Za-z0-9.-]+(:[0-9]{1,5})?(/([A-Za-z0-9._~!$&'()*+,;=:@%/?-]|" + SECRET_REF_REGEX
+                            + ")*)?",
                     1_000,
                     "the address of a webhook",
                     "https://example.com/hooks/${secret:hook}")
             .withReason(PickRulesFile::credentialsError));
-    private static final Text TOKEN_FORMAT = new Text(TextRule.of(SECRET_REF_REGEX, 120, "the name of a secret", "'${secret:hook}'")
-            .withReason(text -> "must not stand in the file: write it to AION_HOME/secrets/hook"));
+    private static final Text TOKEN_FORMAT =
+            new Text(TextRule.of(SECRET_REF_REGEX, 120, "the name of a secret", "'${secret:hook}'")
+                    .withReason(text -> "must not stand in the file: write it to AION_HOME/secrets/hook"));
 
     /**
      * The keys of a rule. {@code Key.of} takes the name, the format, the default and a description. Any further
@@ -107,7 +109,13 @@ public final class PickRulesFile {
                             "what fields of the line are",
                             "fields"),
                     Key.of("times", TIMES_FORMAT, "each line", "how many lines make a pick", "count"),
-                    Key.of("silence", new Text(TimeSpans.FORMAT), "none", "time without such a line", "quiet", "missing"),
+                    Key.of(
+                            "silence",
+                            new Text(TimeSpans.FORMAT),
+                            "none",
+                            "time without such a line",
+                            "quiet",
+                            "missing"),
                     Key.of(
                             "severity",
                             new Choice(List.of("error", "warning", "notice", SUPPRESSING_SEVERITY)),
@@ -140,7 +148,8 @@ public final class PickRulesFile {
 
     /** Parses the file's content. */
     public static ParseResult parse(byte[] content) {
-        ConfigFileParser.Result result = ConfigFileParser.parse(content, FILE_NAME, FILE_SCHEMA, PickRulesFile::validate);
+        ConfigFileParser.Result result =
+                ConfigFileParser.parse(content, FILE_NAME, FILE_SCHEMA, PickRulesFile::validate);
         return new ParseResult(
                 result.fields()
                         .map(file -> groups(file, "rules").stream()
@@ -165,7 +174,9 @@ public final class PickRulesFile {
             text(rule, "name")
                     .filter(name -> !names.add(name))
                     .ifPresent(name -> faults.error(
-                            positionOf(rule, "name"), "another rule is called '" + name + "' too", "give each its own name"));
+                            positionOf(rule, "name"),
+                            "another rule is called '" + name + "' too",
+                            "give each its own name"));
             text(rule, "pattern").ifPresent(pattern -> checkPattern(pattern, positionOf(rule, "pattern"), faults));
             fieldPatterns(rule).forEach((name, pattern) -> checkPattern(pattern, positionOf(rule, "field"), faults));
             checkKeyCombinations(rule, faults);
@@ -184,13 +195,17 @@ public final class PickRulesFile {
 
     private static void checkKeyCombinations(Fields rule, Faults faults) {
         if (List.of("from", "level", "pattern", "field").stream().noneMatch(key -> has(rule, key))) {
-            faults.error(rule.position(), "the rule does not say which lines it is for", "add pattern, field, level or from");
+            faults.error(
+                    rule.position(),
+                    "the rule does not say which lines it is for",
+                    "add pattern, field, level or from");
         }
         if (has(rule, "silence") && !has(rule, "from")) {
             faults.error(positionOf(rule, "silence"), "'silence' needs 'from'", "say whose lines are missed");
         }
         if (has(rule, "silence") && has(rule, "times")) {
-            faults.error(positionOf(rule, "silence"), "the rule has both 'times' and 'silence'", "write a rule for each");
+            faults.error(
+                    positionOf(rule, "silence"), "the rule has both 'times' and 'silence'", "write a rule for each");
         }
         text(rule, "webhook")
                 .filter(PickRulesFile::hasSecret)
@@ -234,7 +249,9 @@ public final class PickRulesFile {
     private static Map<String, String> fieldPatterns(Fields rule) {
         Map<String, String> patterns = new LinkedHashMap<>();
         if (rule.fields().get("field") instanceof Field field && field.value() instanceof Fields mapping) {
-            mapping.fields().keySet().forEach(name -> text(mapping, name).ifPresent(value -> patterns.put(name, value)));
+            mapping.fields()
+                    .keySet()
+                    .forEach(name -> text(mapping, name).ifPresent(value -> patterns.put(name, value)));
         }
         return patterns;
     }

@@ -49,7 +49,9 @@ final class KnownCrashes {
         //
         // A crash that was restored from storage has only a wall-clock time. If the new exit time is far before that
         // time, the clock was set back, and the crash is new.
-        return lastExitTime == null ? exitTime < firstSeenAt - MAX_SKEW_MILLIS : exitTime <= lastExitTime + SAME_CRASH_MILLIS && exitTime >= lastExitTime - MAX_SKEW_MILLIS;
+        return lastExitTime == null
+                ? exitTime < firstSeenAt - MAX_SKEW_MILLIS
+                : exitTime <= lastExitTime + SAME_CRASH_MILLIS && exitTime >= lastExitTime - MAX_SKEW_MILLIS;
     }
 
     private static long toMonotonic(long exitTime, PickTime now) {

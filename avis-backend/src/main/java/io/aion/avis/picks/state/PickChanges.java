@@ -3,8 +3,8 @@ package io.aion.avis.picks.state;
 import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
 import io.aion.avis.logs.lines.StandardStream;
-import io.aion.avis.picks.groups.MessageGroup;
 import io.aion.avis.picks.groups.LineTokenizer;
+import io.aion.avis.picks.groups.MessageGroup;
 import io.aion.avis.picks.groups.Pick;
 import io.aion.avis.picks.state.Picks.PendingNotification;
 import java.util.Collection;
@@ -85,7 +85,8 @@ public final class PickChanges {
     public void markNotified(PendingNotification notification) {
         find(notification.pick().id()).ifPresent(ref -> {
             Pick pick = ref.group().pick();
-            if (pick != null && Objects.equals(pick.lines().get(notification.rule().name()), notification.line())) {
+            if (pick != null
+                    && Objects.equals(pick.lines().get(notification.rule().name()), notification.line())) {
                 ref.group().markNotified(notification.rule().name());
                 ref.service().setChanged(true);
             }
@@ -183,7 +184,9 @@ public final class PickChanges {
             service.groups().delete(group);
         } else if (pick != null
                 && ((!pick.text().isEmpty() && isErased(shouldErase, service, pick.last(), pick.text()))
-                        || pick.allContext().anyMatch(context -> shouldErase.test(toLogLine(service, context.at(), context.text()))))) {
+                        || pick.allContext()
+                                .anyMatch(context ->
+                                        shouldErase.test(toLogLine(service, context.at(), context.text()))))) {
             group.clearPick();
         } else {
             return false;
@@ -195,8 +198,10 @@ public final class PickChanges {
      * Tests a text as a log line at the given time, and again at a slightly earlier time. Groups and picks record when
      * a multi-line entry was complete, which may be later than the time of its first line.
      */
-    private static boolean isErased(Predicate<LogLine> shouldErase, ServicePicks service, long epochMillis, String text) {
-        return shouldErase.test(toLogLine(service, epochMillis, text)) || shouldErase.test(toLogLine(service, epochMillis - MAX_GROUPING_DELAY_MILLIS, text));
+    private static boolean isErased(
+            Predicate<LogLine> shouldErase, ServicePicks service, long epochMillis, String text) {
+        return shouldErase.test(toLogLine(service, epochMillis, text))
+                || shouldErase.test(toLogLine(service, epochMillis - MAX_GROUPING_DELAY_MILLIS, text));
     }
 
     private static LogLine toLogLine(ServicePicks service, long epochMillis, String text) {

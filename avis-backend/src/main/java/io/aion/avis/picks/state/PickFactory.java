@@ -58,7 +58,8 @@ final class PickFactory {
         List<ContextLine> context = new ArrayList<>(lines.size());
         for (StoredLine line : lines) {
             String text = LineMessage.truncate(line.line().text(), MAX_LINE_CHARS);
-            context.add(new ContextLine(LineId.of(line).format(), line.line().timestamp(), text, line.sequence() == mainSequence));
+            context.add(new ContextLine(
+                    LineId.of(line).format(), line.line().timestamp(), text, line.sequence() == mainSequence));
         }
         return context;
     }

@@ -39,8 +39,10 @@ final class PickReasons {
      *
      * @param firstSeenAt when the service was first seen, in epoch milliseconds
      */
-    static @Nullable RatedReason forEntry(LogicalEntry entry, MessageGroup group, BurstCounter burstCounter, long now, long firstSeenAt) {
-        PickSeverity severity = entry.level() == LineLevel.WARNING || !entry.isError() ? PickSeverity.WARNING : PickSeverity.ERROR;
+    static @Nullable RatedReason forEntry(
+            LogicalEntry entry, MessageGroup group, BurstCounter burstCounter, long now, long firstSeenAt) {
+        PickSeverity severity =
+                entry.level() == LineLevel.WARNING || !entry.isError() ? PickSeverity.WARNING : PickSeverity.ERROR;
         // The group's current count as a multiple of its earlier peak, or 0 if there is no burst.
         int factor = burstCounter.burstFactor(MIN_BURST_ENTRIES);
         if (factor > 0) {
@@ -50,7 +52,8 @@ final class PickReasons {
             return new RatedReason(new PickReason(ReasonCode.ERROR, Map.of()), severity);
         }
         return group.isNovel() && now - group.firstSeenAt() < NOVELTY_PERIOD_MILLIS
-                ? new RatedReason(new PickReason(ReasonCode.NEW, Map.of(SINCE_KEY, toIsoTime(firstSeenAt))), PickSeverity.NOTICE)
+                ? new RatedReason(
+                        new PickReason(ReasonCode.NEW, Map.of(SINCE_KEY, toIsoTime(firstSeenAt))), PickSeverity.NOTICE)
                 : null;
     }
 
@@ -61,7 +64,8 @@ final class PickReasons {
     }
 
     static RatedReason forSilence(long silentSince) {
-        return new RatedReason(new PickReason(ReasonCode.SILENT, Map.of(SINCE_KEY, toIsoTime(silentSince))), PickSeverity.WARNING);
+        return new RatedReason(
+                new PickReason(ReasonCode.SILENT, Map.of(SINCE_KEY, toIsoTime(silentSince))), PickSeverity.WARNING);
     }
 
     /** Returns the reason for a service that logs {@code factor} times as much as at its earlier peak. */
@@ -87,7 +91,8 @@ final class PickReasons {
         Map<String, Object> values = new HashMap<>(trouble.figures());
         values.putAll(
                 Map.of("trouble", trouble.code(), "text", text, SINCE_KEY, trouble.since(), "cause", trouble.cause()));
-        boolean isSevere = code == ReasonCode.ROLLOUT || trouble.kind().severity().equals("bad");
+        boolean isSevere =
+                code == ReasonCode.ROLLOUT || trouble.kind().severity().equals("bad");
         return new RatedReason(new PickReason(code, values), isSevere ? PickSeverity.ERROR : PickSeverity.WARNING);
     }
 
@@ -98,7 +103,9 @@ final class PickReasons {
                         && group.pick().reason().values().get(TIMES_KEY) instanceof Number storedCount
                 ? storedCount.intValue()
                 : 0;
-        return new RatedReason(new PickReason(ReasonCode.BEFORE_END, Map.of(TIMES_KEY, earlierCrashes + 1, "code", exitCode)), PickSeverity.ERROR);
+        return new RatedReason(
+                new PickReason(ReasonCode.BEFORE_END, Map.of(TIMES_KEY, earlierCrashes + 1, "code", exitCode)),
+                PickSeverity.ERROR);
     }
 
     private static String toIsoTime(long epochMillis) {

@@ -130,12 +130,17 @@ public record PickView(
      * @param shownGroup the group that provides the id and the pattern
      * @return the view, or {@code null} if none of the groups was picked in the period
      */
-    static @Nullable PickView of(ServicePicks service, MessageGroup shownGroup, List<MessageGroup> groups, Period period) {
+    static @Nullable PickView of(
+            ServicePicks service, MessageGroup shownGroup, List<MessageGroup> groups, Period period) {
         return of(service, shownGroup, groups, period, pick -> pick);
     }
 
     private static @Nullable PickView of(
-            ServicePicks service, MessageGroup shownGroup, List<MessageGroup> groups, Period period, UnaryOperator<Pick> mapper) {
+            ServicePicks service,
+            MessageGroup shownGroup,
+            List<MessageGroup> groups,
+            Period period,
+            UnaryOperator<Pick> mapper) {
         int[] counts = new int[HISTOGRAM_BUCKETS];
         List<Pick> picks = new ArrayList<>();
         boolean allAcknowledged = true;
@@ -183,7 +188,9 @@ public record PickView(
                 counts,
                 allAcknowledged,
                 muted,
-                muted && shownGroup.mutedUntil() < MessageGroup.MUTED_FOREVER ? toIsoTime(shownGroup.mutedUntil()) : null,
+                muted && shownGroup.mutedUntil() < MessageGroup.MUTED_FOREVER
+                        ? toIsoTime(shownGroup.mutedUntil())
+                        : null,
                 groups.size() > 1 ? groups.stream().map(PickView::pattern).toList() : List.of(),
                 service.groups()
                         .splitParent(shownGroup)

@@ -1,10 +1,10 @@
 package io.aion.avis.picks.state;
 
 import io.aion.avis.logs.lines.StoredLine;
-import io.aion.avis.picks.groups.MessageGroup;
 import io.aion.avis.picks.groups.GroupCache;
-import io.aion.avis.picks.groups.MessageGroups;
 import io.aion.avis.picks.groups.LineTokenizer;
+import io.aion.avis.picks.groups.MessageGroup;
+import io.aion.avis.picks.groups.MessageGroups;
 import io.aion.avis.picks.groups.Pick;
 import io.aion.avis.picks.rules.PickRule;
 import io.aion.avis.picks.rules.RuleTimeBudget;
@@ -36,6 +36,7 @@ public final class Picks {
     private SharedPickState shared;
     /** Saves a map lookup for consecutive lines of the same service. */
     private @Nullable ServicePicks lastUsedService;
+
     private @Nullable PickTime lastTick;
     /** The number of groups that can be added before the total must be recounted. */
     private int freeSlots;
@@ -81,7 +82,9 @@ public final class Picks {
         shared = new SharedPickState(shared.limits(), rules, shared.groupCache(), shared.tokenizer(), shared.budget());
         services.values().forEach(service -> service.setRules(shared, now));
         // A silence rule fires when lines are missing, so it also needs the state of a service that has never logged.
-        rules.stream().filter(rule -> rule.silenceMillis() > 0).forEach(rule -> getOrCreateService(rule.sourceService(), now));
+        rules.stream()
+                .filter(rule -> rule.silenceMillis() > 0)
+                .forEach(rule -> getOrCreateService(rule.sourceService(), now));
     }
 
     /** Returns or creates a service's state. At the limit, evicts the service that has been silent for longest. */
@@ -94,7 +97,8 @@ public final class Picks {
         if (state == null) {
             if (services.size() >= MAX_SERVICES) {
                 services.values().stream()
-                        .min(Comparator.comparingLong(candidate -> candidate.lineCounts().lastEventTime()))
+                        .min(Comparator.comparingLong(
+                                candidate -> candidate.lineCounts().lastEventTime()))
                         .ifPresent(oldest -> services.remove(oldest.name()));
             }
             state = new ServicePicks(StoredService.initial(name, now.epochMillis()), shared, now);
@@ -139,8 +143,8 @@ public final class Picks {
         long groupsWithoutPick =
                 evictable.stream().filter(ref -> ref.group().pick() == null).count();
         // Here freeSlots is negative, and -freeSlots is the excess. The clamped term is the extra space to free.
-        int evictions =
-                Math.min(evictable.size(), -freeSlots + Math.clamp(groupsWithoutPick + freeSlots, limit / 100, limit / 10));
+        int evictions = Math.min(
+                evictable.size(), -freeSlots + Math.clamp(groupsWithoutPick + freeSlots, limit / 100, limit / 10));
         for (GroupRef ref : evictable.subList(0, evictions)) {
             ref.service().groups().evict(ref.group());
             ref.service().setChanged(true);
@@ -173,7 +177,9 @@ public final class Picks {
      *     time since the previous tick does not count as silence
      */
     public void tick(PickTime now, Predicate<String> isStopped, boolean isStoreFailing) {
-        long blockedMillis = isStoreFailing && lastTick != null ? Math.max(0, now.monotonicMillis() - lastTick.monotonicMillis()) : 0;
+        long blockedMillis = isStoreFailing && lastTick != null
+                ? Math.max(0, now.monotonicMillis() - lastTick.monotonicMillis())
+                : 0;
         lastTick = now;
         services.values().forEach(service -> service.tick(now, isStopped.test(service.name()), blockedMillis));
         evictIfFull();
@@ -186,7 +192,8 @@ public final class Picks {
     }
 
     /** Records a crash; see {@link ServicePicks#recordCrash}. */
-    public void recordCrash(String service, int instance, int exitCode, long exitTime, List<StoredLine> lastLines, PickTime now) {
+    public void recordCrash(
+            String service, int instance, int exitCode, long exitTime, List<StoredLine> lastLines, PickTime now) {
         getOrCreateService(service, now).recordCrash(instance, exitCode, exitTime, lastLines, now);
     }
 
@@ -217,7 +224,11 @@ public final class Picks {
         }
         picks.sort(PickView.DISPLAY_ORDER);
         return new PickView.Page(
-                PickView.toIsoTime(period.from()), PickView.toIsoTime(period.to()), totalLines, Math.max(0, totalLines - pickedLines), picks);
+                PickView.toIsoTime(period.from()),
+                PickView.toIsoTime(period.to()),
+                totalLines,
+                Math.max(0, totalLines - pickedLines),
+                picks);
     }
 
     /** Returns the total of a histogram that has a single interval. */
@@ -229,7 +240,9 @@ public final class Picks {
     private static List<PickView> views(ServicePicks service, PickView.Period period) {
         Map<Integer, List<MessageGroup>> groupsByDisplayId = new HashMap<>();
         for (MessageGroup group : service.groups().all()) {
-            groupsByDisplayId.computeIfAbsent(group.displayId(), id -> new ArrayList<>()).add(group);
+            groupsByDisplayId
+                    .computeIfAbsent(group.displayId(), id -> new ArrayList<>())
+                    .add(group);
         }
         List<PickView> views = new ArrayList<>();
         groupsByDisplayId.forEach((id, groups) -> {
@@ -252,8 +265,8 @@ public final class Picks {
                 }
                 // handOn lists the rules with a pending notification, one name per line.
                 for (String name : pick.handOn().lines().toList()) {
-                    Optional<PendingNotification> notification =
-                            shared.findRule(name).flatMap(rule -> toNotification(service, group, pick.last(), rule, period));
+                    Optional<PendingNotification> notification = shared.findRule(name)
+                            .flatMap(rule -> toNotification(service, group, pick.last(), rule, period));
                     notification.ifPresentOrElse(notifications::add, () -> group.markNotified(name));
                 }
             }

@@ -2,8 +2,8 @@ package io.aion.avis.picks.state;
 
 import io.aion.avis.logs.lines.StoredLine;
 import io.aion.avis.picks.entries.CrashOutput;
-import io.aion.avis.picks.entries.LogicalEntry;
 import io.aion.avis.picks.entries.LineMessage;
+import io.aion.avis.picks.entries.LogicalEntry;
 import io.aion.avis.picks.entries.StreamAssemblers;
 import io.aion.avis.picks.groups.BurstCounter;
 import io.aion.avis.picks.groups.CountHistory;
@@ -69,6 +69,7 @@ final class ServicePicks {
 
     /** The time passed to the most recent call. Callbacks such as {@link #onEntry} read it. */
     private PickTime now;
+
     private boolean changed;
     private long pickedCount;
 
@@ -170,7 +171,10 @@ final class ServicePicks {
 
     /** Returns the sequence number from which lines are unprocessed. */
     long nextSequence() {
-        return incompleteEntryStarts.values().stream().mapToLong(Long::longValue).min().orElse(lastSequence + 1);
+        return incompleteEntryStarts.values().stream()
+                .mapToLong(Long::longValue)
+                .min()
+                .orElse(lastSequence + 1);
     }
 
     /** Signals that all stored lines have been processed. */
@@ -188,7 +192,8 @@ final class ServicePicks {
             lineCounts.add(1, time.epochMillis());
             lineRate = lineRate.increment(time.epochMillis());
         } else if (incompleteEntryStarts.isEmpty()
-                || stored.sequence() < incompleteEntryStarts.getOrDefault(StreamAssemblers.streamKey(stored), Long.MAX_VALUE)) {
+                || stored.sequence()
+                        < incompleteEntryStarts.getOrDefault(StreamAssemblers.streamKey(stored), Long.MAX_VALUE)) {
             return;
         }
         now = time;
@@ -220,8 +225,9 @@ final class ServicePicks {
         }
         pickEntry(group, rated, entry, entry.context(), rule);
         // If a threshold caused the pick (a rule's `times`, or a burst), also count the entries that led up to it.
-        int earlierEntries =
-                rule != null ? rules.takeEarlierMatches(rule) : rated.reason().code() == ReasonCode.OFTEN ? groupRate.count() - 1 : 0;
+        int earlierEntries = rule != null
+                ? rules.takeEarlierMatches(rule)
+                : rated.reason().code() == ReasonCode.OFTEN ? groupRate.count() - 1 : 0;
         int uncounted = unpickedEntries.recordPicked(group, entry.mainLine().sequence(), earlierEntries);
         group.pickHistory().add(uncounted, now.epochMillis());
         pickedCounts.add(uncounted, now.epochMillis());
@@ -232,10 +238,19 @@ final class ServicePicks {
         boolean isLearningOver = lineRate.isLearned()
                 && now.epochMillis() - initialState.since() >= shared.limits().learningMillis();
         return groups.classify(
-                shared.tokenizer().tokenize(LineMessage.of(entry.mainLine().line().text())), now.epochMillis(), isLearningOver, limits.maxGroups());
+                shared.tokenizer()
+                        .tokenize(LineMessage.of(entry.mainLine().line().text())),
+                now.epochMillis(),
+                isLearningOver,
+                limits.maxGroups());
     }
 
-    private void pickEntry(MessageGroup group, RatedReason rated, LogicalEntry entry, List<StoredLine> context, @Nullable PickRule rule) {
+    private void pickEntry(
+            MessageGroup group,
+            RatedReason rated,
+            LogicalEntry entry,
+            List<StoredLine> context,
+            @Nullable PickRule rule) {
         pickedCount++;
         if (group.pick() == null) {
             groups.evictPickIfFull(limits.maxPicks());
@@ -255,7 +270,8 @@ final class ServicePicks {
             return newPick;
         }
         Pick previousPick = group.pick();
-        Map<String, Long> lastMatchByRule = new HashMap<>(previousPick == null || group.isAcknowledged() ? Map.of() : previousPick.ruledBy());
+        Map<String, Long> lastMatchByRule =
+                new HashMap<>(previousPick == null || group.isAcknowledged() ? Map.of() : previousPick.ruledBy());
         lastMatchByRule.values().removeIf(time -> Math.abs(now.epochMillis() - time) > RENOTIFY_GAP_MILLIS);
         // The rule is absent from the map if it has not matched recently.
         boolean shouldNotify = lastMatchByRule.put(rule.name(), now.epochMillis()) == null;
@@ -274,8 +290,8 @@ final class ServicePicks {
         silence.excludeFromSilence(blockedMillis, time.monotonicMillis());
         rules.excludeFromSilence(blockedMillis, time.monotonicMillis());
         // The callback may set `changed`, so `changed |= rules.checkSilence(...)` could overwrite that update.
-        boolean needsSave =
-                rules.checkSilence(time.monotonicMillis(), rule -> pickEvent("rule " + rule.name(), PickReasons.forRule(rule), rule));
+        boolean needsSave = rules.checkSilence(
+                time.monotonicMillis(), rule -> pickEvent("rule " + rule.name(), PickReasons.forRule(rule), rule));
         changed |= needsSave;
         if (shared.limits().onlyRules()) {
             return;
@@ -331,9 +347,10 @@ final class ServicePicks {
             MessageGroup group = classify(output.entry());
             RatedReason rated = PickReasons.forCrash(group, exitCode);
             // Here an entry has a rule name only if that rule suppresses it.
-            boolean isUnsuppressedError = output.entry().isError() && output.entry().ruleName().isEmpty();
-            boolean isAlreadyCounted =
-                    group.pickHistory().lastEventTime() >= exitTime - CAUSE_WINDOW_MILLIS && (isUnsuppressedError || unpickedEntries.wasPicked(group, mainLine.sequence()));
+            boolean isUnsuppressedError =
+                    output.entry().isError() && output.entry().ruleName().isEmpty();
+            boolean isAlreadyCounted = group.pickHistory().lastEventTime() >= exitTime - CAUSE_WINDOW_MILLIS
+                    && (isUnsuppressedError || unpickedEntries.wasPicked(group, mainLine.sequence()));
             if (isAlreadyCounted || (isUnsuppressedError && mainLine.sequence() > lastSequence)) {
                 // onEntry has counted the entry, or will count it when its line arrives, so only add the reason.
                 pickedCount++;

@@ -9,7 +9,11 @@ import java.util.Optional;
 
 /** The limits, rules and caches that all services share for picking important log lines. */
 record SharedPickState(
-        PickLimits limits, List<PickRule> rules, GroupCache groupCache, LineTokenizer tokenizer, RuleTimeBudget budget) {
+        PickLimits limits,
+        List<PickRule> rules,
+        GroupCache groupCache,
+        LineTokenizer tokenizer,
+        RuleTimeBudget budget) {
 
     Optional<PickRule> findRule(String name) {
         return name.isEmpty()

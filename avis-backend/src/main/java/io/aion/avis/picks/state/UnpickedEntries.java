@@ -20,6 +20,7 @@ final class UnpickedEntries {
     private static final class GroupCounts {
         /** The number of entries since the last picked one. */
         private long unpickedCount;
+
         private long lastPickedSequence;
     }
 

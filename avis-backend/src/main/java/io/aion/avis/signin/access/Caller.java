@@ -51,8 +51,8 @@ public record Caller(boolean remote, boolean proxied, boolean encrypted, String 
      * @param isTrustedProxy tests whether an address is a trusted proxy; loopback is always trusted
      */
     public static Caller of(Request request, Predicate<String> isTrustedProxy) {
-        boolean hasProxyHeader =
-                request.headerNames().stream().anyMatch(name -> PROXY_HEADERS.contains(name) || name.startsWith(FORWARDED_PREFIX));
+        boolean hasProxyHeader = request.headerNames().stream()
+                .anyMatch(name -> PROXY_HEADERS.contains(name) || name.startsWith(FORWARDED_PREFIX));
         boolean remote = !isLoopback(request.peerAddress()) || !request.hasLoopbackNames() || hasProxyHeader;
         Predicate<String> isTrusted = address -> isLoopback(address) || isTrustedProxy.test(address);
         boolean isPeerTrusted = isTrusted.test(request.peerAddress());

@@ -94,9 +94,10 @@ public final class FollowedKanban {
         // Start the positions at the current time. A browser's position from before a restart is then far lower, and is
         // detected as a gap.
         long position = clock.millis() * 1_000;
-        LatestPageData.Stored stored = load().orElse(new LatestPageData.Stored(null, position, List.of(), Map.of(), List.of()));
-        recent =
-                new RecentItems<>(MAX_RECENT_KANBAN, MAX_RECENT_BYTES, kanban -> kanban.json().length(), position);
+        LatestPageData.Stored stored =
+                load().orElse(new LatestPageData.Stored(null, position, List.of(), Map.of(), List.of()));
+        recent = new RecentItems<>(
+                MAX_RECENT_KANBAN, MAX_RECENT_BYTES, kanban -> kanban.json().length(), position);
         latestData = new LatestPageData(stored);
         logPosition = stored.read();
     }
@@ -192,7 +193,8 @@ public final class FollowedKanban {
         }
         Optional<Thing> thing =
                 thingName.flatMap(name -> Thing.of(JsonMapper.shared().valueToTree(name.value())));
-        Optional<FieldValue> previous = thing.flatMap(identified -> latestData.things().value(field, identified));
+        Optional<FieldValue> previous =
+                thing.flatMap(identified -> latestData.things().value(field, identified));
         Optional<FieldValue.FoundValue> found = field.field().path().equals(field.by())
                 ? thingName
                 : FieldValue.find(content.metadata(), field.field().path(), previous, eventTime);
@@ -200,7 +202,8 @@ public final class FollowedKanban {
             return;
         }
         // add returns true for a new thing, which may need a chart.
-        if (latestData.things().add(field, thing.get(), found.get(), eventTime, clock.millis()) && thingCurveFields.contains(field)) {
+        if (latestData.things().add(field, thing.get(), found.get(), eventTime, clock.millis())
+                && thingCurveFields.contains(field)) {
             updateCurves();
         }
         found.get()
@@ -248,7 +251,8 @@ public final class FollowedKanban {
             itemPosition++;
             // Only a microservice's first kanban after a gap gets the gap flag.
             if (subscribedServices.contains(kanban.service())) {
-                items.add(new PositionedKanban(itemPosition, servicesWithGap.remove(kanban.service()), kanban.withFreshLinks(links, clock)));
+                items.add(new PositionedKanban(
+                        itemPosition, servicesWithGap.remove(kanban.service()), kanban.withFreshLinks(links, clock)));
             }
         }
         // The browser's position is ahead of ours if the clock was set back during a restart.
@@ -264,8 +268,10 @@ public final class FollowedKanban {
     }
 
     public synchronized Optional<LatestPageData.LatestKanban> latestKanban(String service) {
-        return latestData.latestKanban(service)
-                .map(found -> new LatestPageData.LatestKanban(found.position(), found.kanban().withFreshLinks(links, clock)));
+        return latestData
+                .latestKanban(service)
+                .map(found -> new LatestPageData.LatestKanban(
+                        found.position(), found.kanban().withFreshLinks(links, clock)));
     }
 
     /**
@@ -302,7 +308,8 @@ public final class FollowedKanban {
         }
         try {
             series.save();
-            file.write(JsonText.escapeSurrogates(JsonMapper.shared().writeValueAsString(latestData.toStored(logPosition))));
+            file.write(JsonText.escapeSurrogates(
+                    JsonMapper.shared().writeValueAsString(latestData.toStored(logPosition))));
             hasUnsavedChanges = false;
         } catch (IOException e) {
             LOG.warn("the values and curves of the pages can't be saved beside {}: {}", file, e.toString());

@@ -56,18 +56,28 @@ public final class LatestPageData {
     }
 
     Stored toStored(@Nullable LogPosition logPosition) {
-        return new Stored(logPosition, gapPosition, List.copyOf(latestByService.values()), Map.copyOf(valuesByField), things.toStored());
+        return new Stored(
+                logPosition,
+                gapPosition,
+                List.copyOf(latestByService.values()),
+                Map.copyOf(valuesByField),
+                things.toStored());
     }
 
     void keepOnly(Set<String> services, Set<FieldPath> fields) {
         latestByService.keySet().retainAll(services);
-        valuesByField.keySet().retainAll(fields.stream().map(FieldPath::toString).collect(Collectors.toSet()));
+        valuesByField
+                .keySet()
+                .retainAll(fields.stream().map(FieldPath::toString).collect(Collectors.toSet()));
     }
 
     /** Stores a microservice's latest kanban. Drops the largest kanban while the total size exceeds the limit. */
     void add(long position, ShownKanban shown) {
         latestByService.put(shown.service(), new LatestKanban(position, shown));
-        while (latestByService.values().stream().mapToLong(LatestPageData::jsonLength).sum() > MAX_KANBAN_BYTES) {
+        while (latestByService.values().stream()
+                        .mapToLong(LatestPageData::jsonLength)
+                        .sum()
+                > MAX_KANBAN_BYTES) {
             LatestKanban largest = latestByService.values().stream()
                     .max(Comparator.comparingInt(LatestPageData::jsonLength))
                     .orElseThrow();
@@ -104,8 +114,9 @@ public final class LatestPageData {
         for (FieldPath field : fields) {
             valuesByField.computeIfPresent(
                     field.toString(),
-                    (_, value) ->
-                            shouldErase.test(new ShownKanban(field.service(), value.json(), value.at())) ? null : value);
+                    (_, value) -> shouldErase.test(new ShownKanban(field.service(), value.json(), value.at()))
+                            ? null
+                            : value);
         }
     }
 

@@ -8,8 +8,8 @@ import io.aion.kanban.Trail;
 import io.aion.log.LogEntry;
 import io.aion.messaging.message.Receipt;
 import io.aion.spring.DataLinks;
-import io.aion.topology.OutputRoutingKey;
 import io.aion.topology.Names;
+import io.aion.topology.OutputRoutingKey;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +41,9 @@ public record LoggedKanban(
      */
     public static List<LoggedKanban> of(LogEntry entry) {
         Optional<OutputRoutingKey> key = OutputRoutingKey.parse(entry.routingKey());
-        if (!entry.exchange().startsWith(Names.AFTER_PREFIX) || key.isEmpty() || Names.isProgressKey(entry.routingKey())) {
+        if (!entry.exchange().startsWith(Names.AFTER_PREFIX)
+                || key.isEmpty()
+                || Names.isProgressKey(entry.routingKey())) {
             return List.of();
         }
         String service = Names.unescape(entry.exchange().substring(Names.AFTER_PREFIX.length()));
@@ -65,7 +67,8 @@ public record LoggedKanban(
     public Optional<Kanban> content() {
         try {
             return Optional.ofNullable(entry)
-                    .map(logEntry -> KanbanCodec.decode(logEntry.properties().getContentType(), logEntry.body(), KanbanLimits.STANDARD)
+                    .map(logEntry -> KanbanCodec.decode(
+                                    logEntry.properties().getContentType(), logEntry.body(), KanbanLimits.STANDARD)
                             .kanban());
         } catch (BadKanban e) {
             return Optional.empty();

@@ -50,7 +50,8 @@ public final class PictureKanban {
         ArrayNode captionJson = result.putArray("caption");
         for (String field : captionFields) {
             FieldValue.find(metadata, field)
-                    .ifPresent(found -> captionJson.addObject()
+                    .ifPresent(found -> captionJson
+                            .addObject()
                             .put("field", field)
                             .put("json", FieldValue.of(found, sentAt, null).json()));
         }
@@ -60,7 +61,8 @@ public final class PictureKanban {
     private Optional<String> firstPictureUrl() {
         return json.path("files")
                 .valueStream()
-                .filter(file -> PICTURE_FILE_NAME.matcher(file.path("name").asString()).matches())
+                .filter(file ->
+                        PICTURE_FILE_NAME.matcher(file.path("name").asString()).matches())
                 .map(file -> file.path("url").asString())
                 .findFirst();
     }

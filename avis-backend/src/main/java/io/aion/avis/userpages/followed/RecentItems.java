@@ -55,8 +55,9 @@ public final class RecentItems<T> {
     public Slice<T> since(long lastSeenPosition) {
         long unseenCount = position - lastSeenPosition;
         boolean hasGap = unseenCount < 0 || unseenCount > items.size();
-        List<T> newer =
-                items.reversed().stream().limit(hasGap ? items.size() : unseenCount).toList();
+        List<T> newer = items.reversed().stream()
+                .limit(hasGap ? items.size() : unseenCount)
+                .toList();
         return new Slice<>(newer.reversed(), position, hasGap);
     }
 }

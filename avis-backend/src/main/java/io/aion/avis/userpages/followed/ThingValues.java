@@ -39,13 +39,15 @@ public final class ThingValues {
     record Stored(ThingField field, List<Entry> entries) {}
 
     ThingValues(List<Stored> stored) {
-        stored.forEach(storedField -> storedField.entries()
+        stored.forEach(storedField -> storedField
+                .entries()
                 .forEach(entry -> entries(storedField.field()).put(entry.thing().name(), entry)));
     }
 
     List<Stored> toStored() {
         return byField.entrySet().stream()
-                .map(entry -> new Stored(entry.getKey(), List.copyOf(entry.getValue().values())))
+                .map(entry ->
+                        new Stored(entry.getKey(), List.copyOf(entry.getValue().values())))
                 .toList();
     }
 
@@ -66,7 +68,8 @@ public final class ThingValues {
         }
         FieldValue previousValue = existing == null ? null : existing.value();
         entries.put(
-                thing.name(), new Entry(thing, FieldValue.of(found, at, previousValue).withSmoothedPause(previousValue)));
+                thing.name(),
+                new Entry(thing, FieldValue.of(found, at, previousValue).withSmoothedPause(previousValue)));
         return existing == null;
     }
 

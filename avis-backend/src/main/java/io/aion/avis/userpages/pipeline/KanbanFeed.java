@@ -6,9 +6,9 @@ import io.aion.avis.userpages.followed.RecentItems;
 import io.aion.log.LogEntry;
 import io.aion.log.LogFollower;
 import io.aion.log.LogHandler;
+import io.aion.log.LogPosition;
 import io.aion.log.LogReader;
 import io.aion.log.LogReaderSettings;
-import io.aion.log.LogPosition;
 import io.aion.log.LogStart;
 import io.aion.routes.InstanceRoutes;
 import io.aion.services.ServicesFile;
@@ -78,7 +78,8 @@ public final class KanbanFeed implements AutoCloseable {
      * The recent kanban. They are kept because a fast flow may end before its sender has received the flow's id and has
      * called {@link #trackReply}.
      */
-    private final RecentItems<LoggedKanban> recent = new RecentItems<>(MAX_RECENT_KANBAN, MAX_RECENT_BYTES, LoggedKanban::sizeInBytes, 0);
+    private final RecentItems<LoggedKanban> recent =
+            new RecentItems<>(MAX_RECENT_KANBAN, MAX_RECENT_BYTES, LoggedKanban::sizeInBytes, 0);
     /**
      * The replies by page name. They are separate, so that a page can neither read nor evict another page's replies.
      */
@@ -97,7 +98,10 @@ public final class KanbanFeed implements AutoCloseable {
     private volatile boolean readsContinuously;
 
     KanbanFeed(
-            PageDependencies dependencies, Supplier<ServicesFile> servicesFile, FollowedKanban followed, ChangeSignal changes) {
+            PageDependencies dependencies,
+            Supplier<ServicesFile> servicesFile,
+            FollowedKanban followed,
+            ChangeSignal changes) {
         this.dependencies = dependencies;
         this.servicesFile = servicesFile;
         this.followed = followed;
@@ -154,7 +158,9 @@ public final class KanbanFeed implements AutoCloseable {
     public boolean awaitUpToDate() throws InterruptedException {
         long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
         // With a count of -1, the first wait for a change signal returns at once.
-        for (long signalCount = -1; !keepAlive(); signalCount = changes.await(signalCount, Duration.ofNanos(deadline - System.nanoTime()))) {
+        for (long signalCount = -1;
+                !keepAlive();
+                signalCount = changes.await(signalCount, Duration.ofNanos(deadline - System.nanoTime()))) {
             if (System.nanoTime() - deadline >= 0) {
                 return false;
             }
@@ -273,7 +279,8 @@ public final class KanbanFeed implements AutoCloseable {
             LogPosition savedPosition = followed.logPosition();
             return savedPosition == null
                     ? initialStart
-                    : new LogStart.After(savedPosition, new LogStart.Since(clock.instant().minus(LOOK_BACK)));
+                    : new LogStart.After(
+                            savedPosition, new LogStart.Since(clock.instant().minus(LOOK_BACK)));
         }
 
         @Override

@@ -40,7 +40,8 @@ public record PlantAlarm(
     private static final List<String> PRIORITIES = List.of("high", "normal", "low");
 
     /** Sorts raised alarms first, then unacknowledged ones, then by priority, and then newest first. */
-    static final Comparator<PlantAlarm> MOST_URGENT_FIRST = Comparator.comparing((PlantAlarm alarm) -> !alarm.isRaised())
+    static final Comparator<PlantAlarm> MOST_URGENT_FIRST = Comparator.comparing(
+                    (PlantAlarm alarm) -> !alarm.isRaised())
             .thenComparing(alarm -> alarm.seen != null)
             .thenComparingInt(alarm -> PRIORITIES.indexOf(alarm.priority))
             .thenComparing(PlantAlarm::since, Comparator.reverseOrder());

@@ -89,7 +89,8 @@ public final class PlantWatch implements AutoCloseable {
                 .filter(connector -> connector.settings().containsKey("machines"))
                 .isPresent();
         return trouble.figures().getOrDefault("number", 0.0) == 1
-                && (trouble.kind() == PipelineTrouble.DOWN || (trouble.kind() == PipelineTrouble.OUTAGE && !hasMachineList));
+                && (trouble.kind() == PipelineTrouble.DOWN
+                        || (trouble.kind() == PipelineTrouble.OUTAGE && !hasMachineList));
     }
 
     /** Returns this device's health alerts, most severe first. */
@@ -99,7 +100,8 @@ public final class PlantWatch implements AutoCloseable {
 
     /** Returns the reason if a rule can't evaluate its readings, in which case the absence of alarms proves nothing. */
     public Optional<String> blindReason(String rule) {
-        return Optional.ofNullable(blindReasons.get(rule)).or(() -> firstReason(trouble -> trouble.kind() == PipelineTrouble.BLOCKED));
+        return Optional.ofNullable(blindReasons.get(rule))
+                .or(() -> firstReason(trouble -> trouble.kind() == PipelineTrouble.BLOCKED));
     }
 
     /** Returns which limits each rule is checking, as {@code GET /api/board/coverage} does. */
@@ -177,9 +179,13 @@ public final class PlantWatch implements AutoCloseable {
 
     private void pollHealth() {
         try {
-            for (List<DeviceTrouble> allTroubles = troubleReader.read(); !Thread.interrupted(); allTroubles = troubleReader.read()) {
+            for (List<DeviceTrouble> allTroubles = troubleReader.read();
+                    !Thread.interrupted();
+                    allTroubles = troubleReader.read()) {
                 // Keep only this device's own alerts. The others name the worker device that they concern.
-                troubles = allTroubles.stream().filter(trouble -> trouble.worker().isEmpty()).toList();
+                troubles = allTroubles.stream()
+                        .filter(trouble -> trouble.worker().isEmpty())
+                        .toList();
                 Thread.sleep(HEALTH_POLL_INTERVAL);
             }
         } catch (InterruptedException e) {

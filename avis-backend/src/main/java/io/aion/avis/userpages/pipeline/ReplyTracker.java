@@ -26,6 +26,7 @@ public final class ReplyTracker {
     private final Set<Step> handledSteps = new HashSet<>();
     /** Whether the lack of a reply can no longer be detected, because the flow is too long or has left this device. */
     private boolean untrackable;
+
     private boolean firstStepOnly;
 
     /**
@@ -80,7 +81,8 @@ public final class ReplyTracker {
             } else if (receivers.isEmpty() && (replyService.isEmpty() || replyService.equals(kanban.service()))) {
                 return FlowOutcome.ANSWER;
             } else if (!untrackable) {
-                receivers.forEach(receiver -> expectedSteps.add(new Step(kanban.trail().id(), receiver.service(), receiver.instanceNumber())));
+                receivers.forEach(receiver -> expectedSteps.add(
+                        new Step(kanban.trail().id(), receiver.service(), receiver.instanceNumber())));
             }
         }
         // A handled step is normally in both sets, hence the factor 2.

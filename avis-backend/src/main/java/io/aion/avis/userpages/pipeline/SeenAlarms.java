@@ -33,7 +33,8 @@ final class SeenAlarms {
         try {
             String text = file.read();
             if (!text.isEmpty()) {
-                acksByAlarmId.putAll(JsonMapper.shared().readValue(text, new TypeReference<Map<String, StoredAck>>() {}));
+                acksByAlarmId.putAll(
+                        JsonMapper.shared().readValue(text, new TypeReference<Map<String, StoredAck>>() {}));
             }
         } catch (IOException | JacksonException e) {
             LOG.warn("no alarm counts as seen, because {} can't be read: {}", file, e.getClass());
@@ -43,6 +44,8 @@ final class SeenAlarms {
     /** Adds an acknowledgement from before the upgrade to the alarm, if there is one. */
     PlantAlarm withLegacyAck(PlantAlarm alarm) {
         StoredAck ack = acksByAlarmId.get(alarm.id());
-        return ack == null ? alarm : alarm.withSeen(new PlantAlarm.Acknowledgement(ack.user(), Instant.ofEpochMilli(ack.at())));
+        return ack == null
+                ? alarm
+                : alarm.withSeen(new PlantAlarm.Acknowledgement(ack.user(), Instant.ofEpochMilli(ack.at())));
     }
 }

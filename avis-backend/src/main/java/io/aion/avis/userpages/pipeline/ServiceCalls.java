@@ -4,8 +4,8 @@ import io.aion.avis.signin.ProblemResponses;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.spring.ProblemException;
-import io.aion.spring.ServiceResponse;
 import io.aion.spring.ServiceRequest;
+import io.aion.spring.ServiceResponse;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -51,7 +51,10 @@ public final class ServiceCalls {
 
     /** Sends a kanban, waits for RabbitMQ's confirm, and returns the id of its flow. */
     public String send(String service, int instanceNumber, Kanban kanban) throws InterruptedException {
-        return callStatusKanban("POST", "/api/services/" + service + "/" + instanceNumber + "/kanban", KanbanCodec.toJson(kanban))
+        return callStatusKanban(
+                        "POST",
+                        "/api/services/" + service + "/" + instanceNumber + "/kanban",
+                        KanbanCodec.toJson(kanban))
                 .path("flow")
                 .asString();
     }
@@ -86,7 +89,8 @@ public final class ServiceCalls {
     /**
      * Requests a file by the query of its signed link, with any range headers. The response may have an error status.
      */
-    public ServiceResponse fetchFile(String method, String query, Map<String, String> headers) throws InterruptedException {
+    public ServiceResponse fetchFile(String method, String query, Map<String, String> headers)
+            throws InterruptedException {
         return send(SERVICE_BROKER, method, "/api/data?" + query, headers, NO_BODY);
     }
 
@@ -97,7 +101,8 @@ public final class ServiceCalls {
 
     /** Queues the action {@code seen}, {@code shelve}, {@code unshelve} or {@code forget} for a rule. */
     public void sendAlarmAction(String action, JsonNode body) throws InterruptedException {
-        callStatusKanban("POST", "/api/board/alarms/" + action, JsonMapper.shared().writeValueAsBytes(body));
+        callStatusKanban(
+                "POST", "/api/board/alarms/" + action, JsonMapper.shared().writeValueAsBytes(body));
     }
 
     /** Returns which limits each alarm rule is currently able to check. */
@@ -122,7 +127,8 @@ public final class ServiceCalls {
 
     private static String queryString(Map<String, String> parameters) {
         return parameters.entrySet().stream()
-                .map(parameter -> parameter.getKey() + "=" + URLEncoder.encode(parameter.getValue(), StandardCharsets.UTF_8))
+                .map(parameter ->
+                        parameter.getKey() + "=" + URLEncoder.encode(parameter.getValue(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining("&", "?", ""));
     }
 
@@ -143,7 +149,8 @@ public final class ServiceCalls {
         return readJson(sendOrThrow(STATUS_KANBAN, method, path, body));
     }
 
-    private ServiceResponse sendOrThrow(String service, String method, String path, byte[] body) throws InterruptedException {
+    private ServiceResponse sendOrThrow(String service, String method, String path, byte[] body)
+            throws InterruptedException {
         ServiceResponse response = send(service, method, path, Map.of("Content-Type", "application/json"), body);
         if (response.isError()) {
             throw ProblemResponses.of(
@@ -155,8 +162,10 @@ public final class ServiceCalls {
 
     private ServiceResponse send(String service, String method, String path, Map<String, String> headers, byte[] body)
             throws InterruptedException {
-        URI address =
-                dependencies.serviceLocations().addressOf(service).orElseThrow(() -> ProblemException.unavailable("AION is starting"));
+        URI address = dependencies
+                .serviceLocations()
+                .addressOf(service)
+                .orElseThrow(() -> ProblemException.unavailable("AION is starting"));
         try {
             ServiceRequest request = new ServiceRequest(method, address + path, REQUEST_TIMEOUT)
                     .readTimeout(READ_TIMEOUT)

@@ -18,6 +18,7 @@ public final class TopicWatches implements AutoCloseable {
 
     /** The polling interval. Polling detects deletions, for which status-kanban sends no event. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
     private static final Duration MIN_READ_INTERVAL = Duration.ofMillis(50);
     /**
      * A watch stops if {@link #current} is not called for this long. Each WebSocket calls that method with every
@@ -112,7 +113,8 @@ public final class TopicWatches implements AutoCloseable {
             try {
                 return new TopicListing(calls.listStatic(topic).toString(), "");
             } catch (ErrorResponseException e) {
-                return new TopicListing("", "topic '" + topic + "': " + e.getBody().getDetail());
+                return new TopicListing(
+                        "", "topic '" + topic + "': " + e.getBody().getDetail());
             }
         }
 

@@ -1,8 +1,8 @@
 package io.aion.avis.userpages.sending;
 
 import io.aion.avis.signin.ProblemResponses;
-import io.aion.avis.userpages.pipeline.ReplyTracker;
 import io.aion.avis.userpages.pipeline.PipelineAccess;
+import io.aion.avis.userpages.pipeline.ReplyTracker;
 import io.aion.catalog.Trait;
 import io.aion.kanban.Kanban;
 import io.aion.services.UserPage;
@@ -70,7 +70,8 @@ public final class PageSending {
         if (!page.sends().contains(service)) {
             throw PageMetadata.notListedError(page, "sends", service);
         }
-        int instanceNumber = parseInstanceNumber(service, Objects.requireNonNullElse(request.getParameter("number"), "1"));
+        int instanceNumber =
+                parseInstanceNumber(service, Objects.requireNonNullElse(request.getParameter("number"), "1"));
         long contentLength = request.getContentLengthLong();
         if (contentLength < 0) {
             throw ProblemResponses.of(
@@ -86,7 +87,8 @@ public final class PageSending {
         // page's JavaScript API, this option is called `from`.
         @Nullable String replyService = request.getParameter("ask");
         if (replyService != null) {
-            if (!replyService.isEmpty() && pipeline.feed().servicesFile().microservice(replyService).isEmpty()) {
+            if (!replyService.isEmpty()
+                    && pipeline.feed().servicesFile().microservice(replyService).isEmpty()) {
                 throw ProblemException.badRequest("'from' must name a microservice of services.yml");
             }
             if (!pipeline.feed().awaitUpToDate()) {
@@ -95,7 +97,8 @@ public final class PageSending {
         }
         if (!sendPermits.tryAcquire(PERMIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             throw ProblemResponses.of(
-                    HttpStatus.TOO_MANY_REQUESTS, MAX_CONCURRENT_SENDS + " kanban of this page are on their way already");
+                    HttpStatus.TOO_MANY_REQUESTS,
+                    MAX_CONCURRENT_SENDS + " kanban of this page are on their way already");
         }
         try {
             InputStream body = new BufferedInputStream(request.getInputStream());
@@ -104,7 +107,8 @@ public final class PageSending {
             if (replyService != null) {
                 pipeline.feed().trackReply(page, new ReplyTracker(flowId, service, instanceNumber, replyService));
             }
-            return new SentPageKanban(flowId, service + " " + instanceNumber + ", flow " + flowId + auditedValues(service, header));
+            return new SentPageKanban(
+                    flowId, service + " " + instanceNumber + ", flow " + flowId + auditedValues(service, header));
         } finally {
             sendPermits.release();
         }
@@ -137,7 +141,8 @@ public final class PageSending {
         return instanceNumber;
     }
 
-    private String send(String service, int instanceNumber, String user, JsonNode header, InputStream body, long contentLength)
+    private String send(
+            String service, int instanceNumber, String user, JsonNode header, InputStream body, long contentLength)
             throws IOException, InterruptedException {
         if (header.path("metadata") instanceof ObjectNode metadata) {
             PageMetadata.addSender(metadata, page, user);

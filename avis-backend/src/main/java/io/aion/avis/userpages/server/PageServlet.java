@@ -73,6 +73,7 @@ public final class PageServlet extends HttpServlet {
     private final PageShow show;
     /** Supplies the version of the page's code. Open browsers reload when it changes. */
     private final Supplier<String> versionSupplier;
+
     private final SignInForm signInForm;
     private final CallRateLimiter rateLimiter;
     /** Limits the page's open WebSockets. */
@@ -191,7 +192,8 @@ public final class PageServlet extends HttpServlet {
             }
             case "POST static/", "PUT static/" ->
                 writeJson(response, authorizeChanges(request).writeStatic(statics, name));
-            case "DELETE static/" -> writeJson(response, authorizeChanges(request).deleteStatic(statics, name, parameter(request, "id")));
+            case "DELETE static/" ->
+                writeJson(response, authorizeChanges(request).deleteStatic(statics, name, parameter(request, "id")));
             case "GET history/" -> {
                 requireUser(request);
                 ShowItem.FieldPath field = new ShowItem.FieldPath(name, parameter(request, "field"));
@@ -218,7 +220,9 @@ public final class PageServlet extends HttpServlet {
             case "POST show/" -> writeJson(response, authorizeChanges(request).operateControl(show, name));
             case "POST lookup/" -> {
                 String user = requireWriter(request);
-                writeJson(response, Map.of("flow", show.lookUp(name, PageMetadata.parse(request.getInputStream()), user)));
+                writeJson(
+                        response,
+                        Map.of("flow", show.lookUp(name, PageMetadata.parse(request.getInputStream()), user)));
             }
             case "POST seen" -> writeJson(response, authorizeChanges(request).acknowledge(show));
             case "POST shelve" -> writeJson(response, authorizeChanges(request).shelve(show));
@@ -272,8 +276,8 @@ public final class PageServlet extends HttpServlet {
         Map<String, String> rangeHeaders = Stream.of("Range", "If-Range")
                 .filter(name -> request.getHeader(name) != null)
                 .collect(Collectors.toMap(name -> name, request::getHeader));
-        try (ServiceResponse file =
-                pipeline.calls().fetchFile(request.getMethod(), String.valueOf(request.getQueryString()), rangeHeaders)) {
+        try (ServiceResponse file = pipeline.calls()
+                .fetchFile(request.getMethod(), String.valueOf(request.getQueryString()), rangeHeaders)) {
             response.setStatus(file.status());
             RELAYED_FILE_HEADERS.forEach(name -> file.header(name).ifPresent(value -> response.setHeader(name, value)));
             file.body().transferTo(response.getOutputStream());

@@ -57,6 +57,7 @@ final class PageSocket extends Endpoint {
     private final PipelineAccess pipeline;
     /** Limits the page's open sockets. Each socket holds one permit. */
     private final Semaphore browserPermits;
+
     private final Supplier<PageUpdates> updatesFactory;
     private final CallRateLimiter messageLimiter;
     private volatile @Nullable JsonNode subscriptions;
@@ -89,7 +90,8 @@ final class PageSocket extends Endpoint {
 
                     /** Disables compression, which would be repeated for every browser. */
                     @Override
-                    public List<Extension> getNegotiatedExtensions(List<Extension> installed, List<Extension> requested) {
+                    public List<Extension> getNegotiatedExtensions(
+                            List<Extension> installed, List<Extension> requested) {
                         return List.of();
                     }
                 })

@@ -134,7 +134,8 @@ final class PageUpdates implements AutoCloseable {
             sentStateJson = newState;
             // Until kanban have been sent on this connection, echo the browser's own position.
             long reportedPosition = position == 0 ? request.path("position").asLong(0) : withGapSign(position);
-            addToFrame("{\"type\":\"state\",\"position\":" + reportedPosition + ",\"state\":" + sentStateJson + "}", out);
+            addToFrame(
+                    "{\"type\":\"state\",\"position\":" + reportedPosition + ",\"state\":" + sentStateJson + "}", out);
         }
         flush(out);
         return hasSentKanban && !awaitsReply;
@@ -144,7 +145,8 @@ final class PageUpdates implements AutoCloseable {
     private void sendFlowResults(Set<String> flows, FrameSender out) throws IOException {
         answeredFlows.retainAll(flows);
         for (String flow : flows) {
-            Optional<FlowReplies.FlowResult> result = answeredFlows.contains(flow) ? Optional.empty() : feed.flowResult(page, flow);
+            Optional<FlowReplies.FlowResult> result =
+                    answeredFlows.contains(flow) ? Optional.empty() : feed.flowResult(page, flow);
             if (result.isPresent()) {
                 answeredFlows.add(flow);
                 String members = result.get()
@@ -168,7 +170,9 @@ final class PageUpdates implements AutoCloseable {
             if (!listing.problem().isEmpty()) {
                 reportProblem("unavailable", listing.problem());
             } else if (!listing.entriesJson().isEmpty() && !listing.equals(sentTopics.put(topic, listing))) {
-                addToFrame("{\"type\":\"static\",\"topic\":\"" + topic + "\",\"entries\":" + listing.entriesJson() + "}", out);
+                addToFrame(
+                        "{\"type\":\"static\",\"topic\":\"" + topic + "\",\"entries\":" + listing.entriesJson() + "}",
+                        out);
             }
         }
     }
@@ -206,8 +210,8 @@ final class PageUpdates implements AutoCloseable {
             // A negative position means that the browser had a gap. The gap remains for each microservice that has no
             // latest kanban.
             services.stream()
-                    .filter(service ->
-                            resumePosition < 0 && pipeline.followed().latestKanban(service).isEmpty())
+                    .filter(service -> resumePosition < 0
+                            && pipeline.followed().latestKanban(service).isEmpty())
                     .forEach(servicesWithGap::add);
         }
         FollowedKanban.Updates updates = pipeline.followed().since(position, services);
@@ -249,7 +253,9 @@ final class PageUpdates implements AutoCloseable {
     private void reportNotListed(String settingName, String name) {
         reportProblem(
                 "forbidden",
-                String.valueOf(PageMetadata.notListedError(page, settingName, name).getBody().getDetail()));
+                String.valueOf(PageMetadata.notListedError(page, settingName, name)
+                        .getBody()
+                        .getDetail()));
     }
 
     private void reportProblem(String code, String message) {

@@ -64,7 +64,9 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
     public Part read(ServiceCalls calls, String thing, String from, String to) throws InterruptedException {
         String fields = Stream.concat(
                         Stream.of("alarm", "tag", "level", "value", "machine.source"),
-                        rules.stream().flatMap(rule -> Stream.concat(Stream.of(thingField(rule)), comparedTag(rule).stream())))
+                        rules.stream()
+                                .flatMap(
+                                        rule -> Stream.concat(Stream.of(thingField(rule)), comparedTag(rule).stream())))
                 .distinct()
                 .collect(Collectors.joining(","));
         JsonNode response = calls.queryLog(
@@ -92,7 +94,10 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
                 rule,
                 alarm.path("source").asString(fields.path("machine.source").asString(thing.replaceFirst("/.*", ""))));
         // A request may name the machine as "broker/press1" or just "press1". An alarm without a thing is always kept.
-        if (!requestedThing.isEmpty() && !thing.isEmpty() && !requestedThing.equals(thing) && !requestedThing.equals(MachineId.unitOf(thing))) {
+        if (!requestedThing.isEmpty()
+                && !thing.isEmpty()
+                && !requestedThing.equals(thing)
+                && !requestedThing.equals(MachineId.unitOf(thing))) {
             return Optional.empty();
         }
         long raisedAt = Instant.parse(alarm.path("since").asString()).toEpochMilli();
@@ -122,11 +127,13 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
     }
 
     /** Returns the trend that shows the cause of an alarm with these fields, if the caller may see it. */
-    Optional<Evidence> evidence(String rule, String sender, JsonNode fields, long measuredAt, @Nullable JsonNode value) {
+    Optional<Evidence> evidence(
+            String rule, String sender, JsonNode fields, long measuredAt, @Nullable JsonNode value) {
         String number = value != null && value.isNumber() ? value.toString() : "";
         return (hasLimitsFile(rule) ? Optional.of(asName(fields.path("tag"))) : comparedTag(rule))
                 .filter(field -> !sender.isEmpty() && !field.isEmpty() && mayRead.test(sender, field))
-                .map(field -> new Evidence(sender, field, thingField(rule), asName(fields.path(thingField(rule))), measuredAt, number));
+                .map(field -> new Evidence(
+                        sender, field, thingField(rule), asName(fields.path(thingField(rule))), measuredAt, number));
     }
 
     /**
@@ -136,8 +143,9 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
     private String selectSender(String rule, String connector) {
         List<String> candidates = sendersTo(rule);
         List<String> matching = candidates.stream()
-                .filter(candidate ->
-                        candidates.size() == 1 || candidate.equals(connector) || sendersTo(candidate).contains(connector))
+                .filter(candidate -> candidates.size() == 1
+                        || candidate.equals(connector)
+                        || sendersTo(candidate).contains(connector))
                 .toList();
         return matching.size() == 1 ? matching.getFirst() : "";
     }

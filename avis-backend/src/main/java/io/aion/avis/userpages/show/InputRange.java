@@ -25,7 +25,8 @@ record InputRange(boolean isText, String min, String max) {
 
     private static final String NUMBER_REGEX = "-?[0-9]{1,40}(?:\\.[0-9]{1,40})?";
     /** Matches the limits at the end of an address, such as {@code 0..100}. */
-    private static final Pattern TRAILING_LIMITS = Pattern.compile("\\s(" + NUMBER_REGEX + ")\\s*\\.\\.\\s*(" + NUMBER_REGEX + ")\\s*$");
+    private static final Pattern TRAILING_LIMITS =
+            Pattern.compile("\\s(" + NUMBER_REGEX + ")\\s*\\.\\.\\s*(" + NUMBER_REGEX + ")\\s*$");
 
     static InputRange of(Optional<Microservice> service, ShowItem.Input input) {
         String address = writeAddress(service, input.field().path()).orElse("");

@@ -84,7 +84,9 @@ public final class PageShow {
         }
         ShowControls.Control control = item instanceof ShowItem.Repeat repeat
                 ? new ShowControls.Control(
-                        itemAt(ShowJson.withoutTags(repeat.show()), body.path("item").asString("")),
+                        itemAt(
+                                ShowJson.withoutTags(repeat.show()),
+                                body.path("item").asString("")),
                         Map.of(repeat.by(), requireThing(things(repeat), body)))
                 : ShowControls.Control.standalone(item);
         return controls.send(control, body.path("value").asString(""), user);

@@ -2,8 +2,8 @@ package io.aion.avis.userpages.show;
 
 import io.aion.avis.userpages.followed.PictureKanban;
 import io.aion.avis.userpages.followed.Thing;
-import io.aion.avis.userpages.pipeline.ReplyTracker;
 import io.aion.avis.userpages.pipeline.PipelineAccess;
+import io.aion.avis.userpages.pipeline.ReplyTracker;
 import io.aion.avis.userpages.sending.PageMetadata;
 import io.aion.avis.userpages.sending.SentPageKanban;
 import io.aion.kanban.Kanban;
@@ -82,7 +82,9 @@ final class ShowControls {
         ObjectNode metadata = JsonMapper.shared().createObjectNode();
         String service = switch (control.item()) {
             case ShowItem.Input input -> {
-                var target = pipeline.feed().servicesFile().microservice(input.field().service());
+                var target = pipeline.feed()
+                        .servicesFile()
+                        .microservice(input.field().service());
                 putField(metadata, input.field(), InputRange.of(target, input).parse(typedValue));
                 yield input.field().service();
             }
@@ -123,14 +125,16 @@ final class ShowControls {
                         ProblemException.notFound("AION no longer has the kanban of this picture; nothing was sent"));
         ObjectNode metadata = JsonMapper.shared().createObjectNode();
         button.metadata().forEach(metadata::putPOJO);
-        String subject = button.service() + " " + SentPageKanban.formatForAudit(metadata) + ", picture of kanban " + kanbanId;
+        String subject =
+                button.service() + " " + SentPageKanban.formatForAudit(metadata) + ", picture of kanban " + kanbanId;
         PageMetadata.addSender(metadata.set("shown", shown.metadata()), page, user);
         Kanban kanban = PageMetadata.toKanban(metadata).withFiles("", shown.files(dataDir));
         return new SentPageKanban(sendAndTrack(Control.standalone(picture), button.service(), kanban), subject);
     }
 
     /** Sends a lookup request, and returns its flow id. Only a browser that knows this id receives the reply. */
-    String lookUp(ShowItem.Lookup lookup, JsonNode typedFields, boolean asCsv, String user) throws InterruptedException {
+    String lookUp(ShowItem.Lookup lookup, JsonNode typedFields, boolean asCsv, String user)
+            throws InterruptedException {
         ObjectNode metadata = JsonMapper.shared().createObjectNode();
         lookup.fields()
                 .keySet()
@@ -233,7 +237,9 @@ final class ShowControls {
 
     private void setOutcome(Control control, String flowId, String state, String reason) {
         lastWrites.computeIfPresent(
-                control, (_, current) -> current.flow().equals(flowId) ? new Write(flowId, state, clock.millis(), reason) : current);
+                control,
+                (_, current) ->
+                        current.flow().equals(flowId) ? new Write(flowId, state, clock.millis(), reason) : current);
         pipeline.changes().raise();
     }
 }

@@ -163,7 +163,9 @@ final class ShowJson {
         for (ShowItem.Tags tags : ShowItem.ofType(ShowItem.Tags.class, repeat.show())) {
             // Every kanban about a thing contains the thing's name. The name field's time is therefore the time of the
             // thing's last kanban.
-            things.value(thing, ThingField.nameField(tags.service(), repeat.by()).field())
+            things.value(
+                            thing,
+                            ThingField.nameField(tags.service(), repeat.by()).field())
                     .ifPresent(nameValue -> json.withArray("tags")
                             .addObject()
                             .put("service", tags.service())
@@ -190,7 +192,9 @@ final class ShowJson {
     }
 
     private boolean isDown(String service) {
-        return pipeline.plant().outageReason(service, pipeline.feed().servicesFile()).isPresent();
+        return pipeline.plant()
+                .outageReason(service, pipeline.feed().servicesFile())
+                .isPresent();
     }
 
     private static void putField(ObjectNode json, ShowItem.FieldPath field, String label, String unit) {

@@ -79,7 +79,8 @@ public final class ShowTrends {
                 .filter(ThingField.nameField(service, requestParam.apply("by"))::equals)
                 .findAny()
                 .map(nameField -> pipeline.followed().values(nameField).get(requestParam.apply("thing")))
-                .ifPresent(lastReading -> query.put("to", Long.toString(lastReading.value().at())));
+                .ifPresent(lastReading ->
+                        query.put("to", Long.toString(lastReading.value().at())));
         ObjectNode response = pipeline.calls().queryLog("tags", query);
         JsonNode tagMetadata = fetchTagMetadata(service, requestParam);
         Map<String, List<JsonNode>> limits = limitsByField(tagMetadata);
@@ -95,7 +96,11 @@ public final class ShowTrends {
     /** Returns the past alarms of the page's rules, as {@code AlarmHistory} in clients/web defines them. */
     public AlarmHistory.Part alarms(UnaryOperator<String> requestParam) throws InterruptedException {
         return alarmHistory(this::mayReadTag)
-                .read(pipeline.calls(), requestParam.apply("thing"), requestParam.apply("from"), requestParam.apply("to"));
+                .read(
+                        pipeline.calls(),
+                        requestParam.apply("thing"),
+                        requestParam.apply("from"),
+                        requestParam.apply("to"));
     }
 
     /** Adds the field that raised an alarm, and a link to its trend, if the page may show them. */
@@ -111,7 +116,8 @@ public final class ShowTrends {
                         measuredAt,
                         alarm.value())
                 .ifPresent(evidence -> {
-                    json.put("field", evidence.service() + "." + evidence.field()).put("value", evidence.value());
+                    json.put("field", evidence.service() + "." + evidence.field())
+                            .put("value", evidence.value());
                     if (mayReadTag(evidence.service(), evidence.field())) {
                         json.putPOJO("trend", evidence);
                     }
@@ -158,7 +164,8 @@ public final class ShowTrends {
 
     /** Returns the limits of this page's rules, by field. */
     private Map<String, List<JsonNode>> limitsByField(JsonNode tagMetadata) {
-        return tagMetadata.path("limits")
+        return tagMetadata
+                .path("limits")
                 .valueStream()
                 .filter(limit -> rules.contains(limit.path("rule").asString()))
                 .collect(Collectors.groupingBy(limit -> limit.path("field").asString()));

@@ -134,8 +134,9 @@ public final class ShownThings {
             Thing.of(alarm.by().path(repeat.by())).ifPresent(this::add);
         }
         thingNameOf(alarm.by(), thingsByName.keySet())
-                .ifPresent(name ->
-                        alarmsByThing.computeIfAbsent(name, _ -> new ArrayList<>()).add(alarm));
+                .ifPresent(name -> alarmsByThing
+                        .computeIfAbsent(name, _ -> new ArrayList<>())
+                        .add(alarm));
     }
 
     /**
@@ -147,7 +148,8 @@ public final class ShownThings {
                 .findFirst()
                 .flatMap(Thing::of)
                 .map(Thing::name)
-                .map(name -> by.has(LimitTable.MACHINE_FIELD) && !knownNames.contains(name) ? MachineId.unitOf(name) : name)
+                .map(name ->
+                        by.has(LimitTable.MACHINE_FIELD) && !knownNames.contains(name) ? MachineId.unitOf(name) : name)
                 .filter(knownNames::contains);
     }
 }

@@ -28,7 +28,8 @@ class LevelDetectorTest {
                 Map.entry("an error: the usual one", LineLevel.NONE),
                 Map.entry("read INFO.txt and error.log", LineLevel.NONE),
                 Map.entry("", LineLevel.NONE));
-        lines.forEach((line, level) -> assertThat(LevelDetector.detect(line)).as(line).isEqualTo(level));
+        lines.forEach(
+                (line, level) -> assertThat(LevelDetector.detect(line)).as(line).isEqualTo(level));
     }
 
     /** {@code ~} stands for the escape character. */
@@ -37,7 +38,8 @@ class LevelDetectorTest {
         Map<String, LineLevel> lines = Map.ofEntries(
                 Map.entry("~[31merror~[39m: winston", LineLevel.ERROR),
                 Map.entry(
-                        "~[2m2026-01-31T10:20:30.1Z~[0m ~[33m WARN~[0m ~[2mscale~[0m~[2m:~[0m tracing", LineLevel.WARNING),
+                        "~[2m2026-01-31T10:20:30.1Z~[0m ~[33m WARN~[0m ~[2mscale~[0m~[2m:~[0m tracing",
+                        LineLevel.WARNING),
                 Map.entry(
                         "~[32m2026-01-31 10:20:30.123~[0m | ~[31m~[1mERROR   ~[0m | ~[36mmain~[0m - loguru",
                         LineLevel.ERROR),
@@ -50,7 +52,8 @@ class LevelDetectorTest {
                 Map.entry("~[38;5;196m~[KERROR~(B~[m tput", LineLevel.ERROR),
                 Map.entry("{\"level\":\"\\u001b[31merror\\u001b[39m\",\"message\":\"x\"}", LineLevel.ERROR),
                 Map.entry("~[31mno level~[0m", LineLevel.NONE));
-        lines.forEach((line, level) ->
-                assertThat(LevelDetector.detect(line.replace('~', '\u001B'))).as(line).isEqualTo(level));
+        lines.forEach((line, level) -> assertThat(LevelDetector.detect(line.replace('~', '\u001B')))
+                .as(line)
+                .isEqualTo(level));
     }
 }

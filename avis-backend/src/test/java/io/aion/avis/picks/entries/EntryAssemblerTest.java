@@ -2,8 +2,8 @@ package io.aion.avis.picks.entries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LevelDetector;
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
 import io.aion.avis.logs.lines.StandardStream;
 import io.aion.avis.logs.lines.StoredLine;

@@ -86,7 +86,8 @@ class MessageGroupsTest {
 
     private static void pick(MessageGroup group, int number, long now) {
         PickReason reason = new PickReason(PickReason.ReasonCode.ERROR, Map.of());
-        group.pick(new Pick(PickSeverity.ERROR, reason, List.of(number), now, now, "", List.of(), "", Map.of(), Map.of()));
+        group.pick(
+                new Pick(PickSeverity.ERROR, reason, List.of(number), now, now, "", List.of(), "", Map.of(), Map.of()));
     }
 
     @Test

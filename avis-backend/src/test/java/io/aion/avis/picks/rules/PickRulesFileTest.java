@@ -25,7 +25,10 @@ class PickRulesFileTest {
     private static boolean fits(String rule, LineLevel level, String text) {
         PickRulesFile.ParseResult parsed = parse("rules:\n  - {name: a, " + rule + "}");
         assertThat(parsed.faults()).isEmpty();
-        return parsed.rules().orElseThrow().getFirst().matches(new LogLine("reader", 1, StandardStream.ANY, level, 0, text));
+        return parsed.rules()
+                .orElseThrow()
+                .getFirst()
+                .matches(new LogLine("reader", 1, StandardStream.ANY, level, 0, text));
     }
 
     @Test
@@ -44,7 +47,10 @@ class PickRulesFileTest {
                 .isTrue();
         assertThat(fits("pattern: '(?i)NO LABEL', level: warning", LineLevel.INFO, "no label"))
                 .isFalse();
-        assertThat(fits("field: {status: 5.., path: /api.*}", LineLevel.NONE, "{\"status\": 503, \"path\": \"/api/x\"}"))
+        assertThat(fits(
+                        "field: {status: 5.., path: /api.*}",
+                        LineLevel.NONE,
+                        "{\"status\": 503, \"path\": \"/api/x\"}"))
                 .isTrue();
         assertThat(fits("field: {status: 5..}", LineLevel.NONE, "path=/a status=5030"))
                 .isFalse();
@@ -101,7 +107,8 @@ class PickRulesFileTest {
     @Test
     void aPatternThatOthersChokeOnNeedsNoTime() {
         long begun = System.nanoTime();
-        assertThat(fits("pattern: '(a*)*b'", LineLevel.NONE, "a".repeat(30_000))).isFalse();
+        assertThat(fits("pattern: '(a*)*b'", LineLevel.NONE, "a".repeat(30_000)))
+                .isFalse();
         assertThat(System.nanoTime() - begun).isLessThan(5_000_000_000L);
     }
 

@@ -151,7 +151,15 @@ class PickReasonsTest extends PicksFixture {
     void anErrorThatComesAfterItsEndCountsOnce() {
         say("reader", "loading labels.onnx");
         StoredLine error = new StoredLine(
-                ++place, 1, new LogLine("reader", 1, StandardStream.ANY, LevelDetector.detect("ERROR no labels"), now, "ERROR no labels"));
+                ++place,
+                1,
+                new LogLine(
+                        "reader",
+                        1,
+                        StandardStream.ANY,
+                        LevelDetector.detect("ERROR no labels"),
+                        now,
+                        "ERROR no labels"));
         picks.recordCrash("reader", 1, 1, now, List.of(error), moment());
         picks.add(error, moment());
         assertThat(all())

@@ -40,7 +40,8 @@ abstract class PicksFixture {
     }
 
     void say(String service, String text) {
-        StoredLine line = new StoredLine(++place, 1, new LogLine(service, 1, StandardStream.ANY, LevelDetector.detect(text), now, text));
+        StoredLine line = new StoredLine(
+                ++place, 1, new LogLine(service, 1, StandardStream.ANY, LevelDetector.detect(text), now, text));
         said.add(line);
         picks.add(line, moment());
     }

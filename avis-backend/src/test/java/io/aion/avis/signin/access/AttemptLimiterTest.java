@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 class AttemptLimiterTest {
 
     private Instant now = Instant.EPOCH;
-    private final AttemptLimiter attempts = new AttemptLimiter(new AttemptLimiter.AttemptLimits(2, Duration.ofMinutes(15), 8), () -> now);
+    private final AttemptLimiter attempts =
+            new AttemptLimiter(new AttemptLimiter.AttemptLimits(2, Duration.ofMinutes(15), 8), () -> now);
 
     @Test
     void anAddressWaitsAfterTooManyWrongPasswords() {

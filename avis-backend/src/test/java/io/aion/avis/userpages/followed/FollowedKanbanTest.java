@@ -216,7 +216,12 @@ class FollowedKanbanTest {
                 KanbanId.newFlowId(Clock.offset(clock, sinceFlowBegan.negated())), service, 1, clock.millis() * 1_000);
         byte[] body = ("{'metadata':" + metadata + "}").replace('\'', '"').getBytes(StandardCharsets.UTF_8);
         LogEntry entry = new LogEntry(
-                ++offset, 0, TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), "after." + service, "default.1", body);
+                ++offset,
+                0,
+                TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE),
+                "after." + service,
+                "default.1",
+                body);
         followed.add(LoggedKanban.of(entry), LogPosition.of(entry), true);
     }
 }

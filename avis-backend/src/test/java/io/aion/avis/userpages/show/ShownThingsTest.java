@@ -26,6 +26,7 @@ class ShownThingsTest {
     }
 
     private static Optional<String> owner(String field, String... tiles) {
-        return ShownThings.thingNameOf(JsonMapper.shared().createObjectNode().put(field, "broker/press1"), Set.of(tiles));
+        return ShownThings.thingNameOf(
+                JsonMapper.shared().createObjectNode().put(field, "broker/press1"), Set.of(tiles));
     }
 }

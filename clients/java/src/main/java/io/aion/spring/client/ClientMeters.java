@@ -32,13 +32,15 @@ final class ClientMeters implements MeterBinder {
                 registry, "refused.by.full.queue", "to be sent again, because a queue was full", SenderStats::nacked);
     }
 
-    private void registerReaderCounter(MeterRegistry registry, String name, String description, ToDoubleFunction<ReaderStats> count) {
+    private void registerReaderCounter(
+            MeterRegistry registry, String name, String description, ToDoubleFunction<ReaderStats> count) {
         FunctionCounter.builder(PREFIX + name, client, source -> readerValue(source, count))
                 .description(description)
                 .register(registry);
     }
 
-    private void registerSenderCounter(MeterRegistry registry, String name, String description, ToDoubleFunction<SenderStats> count) {
+    private void registerSenderCounter(
+            MeterRegistry registry, String name, String description, ToDoubleFunction<SenderStats> count) {
         FunctionCounter.builder(PREFIX + name, client, source -> count.applyAsDouble(source.sent()))
                 .description(description)
                 .register(registry);

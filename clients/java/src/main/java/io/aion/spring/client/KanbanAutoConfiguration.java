@@ -55,7 +55,8 @@ public class KanbanAutoConfiguration {
     @ConditionalOnMissingBean
     InstanceEnvironment instanceEnvironment(ConfigurableEnvironment environment) {
         boolean isTest = TestIsolation.isRunningInTest();
-        boolean useAllProperties = !isTest || environment.getProperty("aion.microservice.connect-in-tests", Boolean.class, false);
+        boolean useAllProperties =
+                !isTest || environment.getProperty("aion.microservice.connect-in-tests", Boolean.class, false);
         PropertyResolver properties = useAllProperties ? environment : TestIsolation.propertiesForTest(environment);
         if (!StringUtils.hasText(properties.getProperty("AION_AMQP_URL"))) {
             String home = Path.of(System.getProperty("java.io.tmpdir"), "aion").toString();

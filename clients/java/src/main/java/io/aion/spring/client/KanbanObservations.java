@@ -29,8 +29,9 @@ final class KanbanObservations {
 
     /** Calls the handler in an observation that continues the kanban's trace. */
     void observeReceive(Work work, Handler handler) throws Exception {
-        ReceiverContext<Work> context = new ReceiverContext<>((carrier, key) ->
-                key.equals(TRACEPARENT_HEADER) ? TraceContext.of(carrier.trail()).traceparent() : null);
+        ReceiverContext<Work> context = new ReceiverContext<>((carrier, key) -> key.equals(TRACEPARENT_HEADER)
+                ? TraceContext.of(carrier.trail()).traceparent()
+                : null);
         context.setCarrier(work);
         Observation.createNotStarted("aion.microservice.listener", () -> context, registry.get())
                 .contextualName("kanban receive")

@@ -37,7 +37,8 @@ final class ListenerDetector implements BeanPostProcessor {
         }
         // A scope replaces its target beans, so use the scoped proxy as the listener.
         if (!ScopedProxyUtils.isScopedTarget(name)) {
-            listenerMethods(AopUtils.getTargetClass(bean)).forEach(method -> candidates.add(new ListenerCandidate(name, bean, method)));
+            listenerMethods(AopUtils.getTargetClass(bean))
+                    .forEach(method -> candidates.add(new ListenerCandidate(name, bean, method)));
         }
         return bean;
     }
@@ -55,12 +56,14 @@ final class ListenerDetector implements BeanPostProcessor {
         // Instantiate a lazy or scoped listener bean, which nothing else would request.
         for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
             Class<?> type = beans.containsSingleton(name) ? null : beans.getType(name, false);
-            String exposedName = ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
+            String exposedName =
+                    ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
             if (type != null && !listenerMethods(type).isEmpty() && isUnrecorded(exposedName)) {
                 Object bean = beans.getBean(exposedName);
                 // Spring Cloud marks its proxies as synthetic, so no post-processor sees them. Record such a bean here.
                 if (isUnrecorded(exposedName)) {
-                    listenerMethods(type).forEach(method -> candidates.add(new ListenerCandidate(exposedName, bean, method)));
+                    listenerMethods(type)
+                            .forEach(method -> candidates.add(new ListenerCandidate(exposedName, bean, method)));
                 }
             }
         }
@@ -73,7 +76,9 @@ final class ListenerDetector implements BeanPostProcessor {
                                     .toList())
                     + "; an instance has one queue and so one listener: keep one, or make two microservices");
         }
-        return candidates.stream().findFirst().map(candidate -> new ListenerMethod(candidate.bean(), candidate.method(), beans));
+        return candidates.stream()
+                .findFirst()
+                .map(candidate -> new ListenerMethod(candidate.bean(), candidate.method(), beans));
     }
 
     /** Returns whether no listener method has been recorded for the bean yet. */

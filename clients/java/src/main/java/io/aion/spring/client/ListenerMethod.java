@@ -77,8 +77,9 @@ final class ListenerMethod implements Handler {
         }
         Class<?> returnType = declaredMethod.getReturnType();
         if (returnType != void.class && !Iterable.class.isAssignableFrom(returnType) && !canHoldMetadata(returnType)) {
-            throw new IllegalStateException("@KanbanListener " + qualifiedName(method) + " returns " + returnType.getName()
-                    + "; it may return nothing, a record of yours, a Kanban, or an Iterable of them");
+            throw new IllegalStateException(
+                    "@KanbanListener " + qualifiedName(method) + " returns " + returnType.getName()
+                            + "; it may return nothing, a record of yours, a Kanban, or an Iterable of them");
         }
         if (AopUtils.isAopProxy(bean)
                 && (AnnotatedElementUtils.hasAnnotation(declaredMethod, Async.class)

@@ -75,8 +75,11 @@ final class MetadataMapper {
      * @param detail the explanation to use if the expected type is unknown
      */
     static GiveUp mismatchError(String fieldPath, @Nullable Class<?> expectedType, @Nullable String detail) {
-        return new GiveUp("its metadata do not fit the listener: " + (fieldPath.isEmpty() ? "" : fieldPath.substring(1) + " ")
-                + (expectedType == null ? "can't be read: " + detail : "is not a valid " + expectedType.getSimpleName()));
+        return new GiveUp(
+                "its metadata do not fit the listener: " + (fieldPath.isEmpty() ? "" : fieldPath.substring(1) + " ")
+                        + (expectedType == null
+                                ? "can't be read: " + detail
+                                : "is not a valid " + expectedType.getSimpleName()));
     }
 
     @SuppressWarnings("unchecked") // the keys of a JSON object are strings

@@ -47,6 +47,8 @@ record SpringSendHook(
                 };
         // Return a completed future for a deferred kanban, or a caller that awaits the confirm inside its transaction
         // would deadlock. The commit waits for the confirm instead.
-        return SPRING_TX_PRESENT && SendAfterCommit.tryDefer(effectivePublication) ? CompletableFuture.completedFuture(null) : effectivePublication.publish();
+        return SPRING_TX_PRESENT && SendAfterCommit.tryDefer(effectivePublication)
+                ? CompletableFuture.completedFuture(null)
+                : effectivePublication.publish();
     }
 }

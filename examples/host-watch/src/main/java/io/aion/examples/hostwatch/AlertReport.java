@@ -21,8 +21,8 @@ public final class AlertReport {
     /** Handles alerts, and exits when none has arrived for two seconds. */
     public static void main(String[] args) throws Exception {
         try (MicroserviceClient client = MicroserviceClient.connect()) {
-            RotatedFile report =
-                    new RotatedFile(client.environment().dataPath().resolve("report.txt"), MAX_FILE_BYTES, MAX_ROTATED_FILES);
+            RotatedFile report = new RotatedFile(
+                    client.environment().dataPath().resolve("report.txt"), MAX_FILE_BYTES, MAX_ROTATED_FILES);
             client.receive(work -> write(report, work));
             client.awaitIdle(IDLE_TIMEOUT);
         }

@@ -37,7 +37,10 @@ public final class HostSensor {
             HostSensor sensor = new HostSensor(client.environment().number());
             // Sending blocks during an outage. With a fixed rate, all missed runs would then follow in a burst.
             var samplingTask = timer.scheduleWithFixedDelay(
-                    () -> sensor.sampleAndSend(client), SAMPLE_INTERVAL.toMillis(), SAMPLE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                    () -> sensor.sampleAndSend(client),
+                    SAMPLE_INTERVAL.toMillis(),
+                    SAMPLE_INTERVAL.toMillis(),
+                    TimeUnit.MILLISECONDS);
             client.await();
             samplingTask.cancel(false);
         }

@@ -51,7 +51,8 @@ public final class LoadWatch {
 
     private void checkMetric(String name, double value, Map<String, Object> unusualMetrics) {
         boolean isFraction = name.endsWith(".busy") || name.startsWith("memory.");
-        MetricBaseline baseline = baselines.computeIfAbsent(name, key -> new MetricBaseline(isFraction ? MIN_FRACTION_DEVIATION : MIN_BYTES_DEVIATION));
+        MetricBaseline baseline = baselines.computeIfAbsent(
+                name, key -> new MetricBaseline(isFraction ? MIN_FRACTION_DEVIATION : MIN_BYTES_DEVIATION));
         double previousMean = baseline.mean();
         double deviations = baseline.scoreAndLearn(value);
         if (MetricBaseline.isUnusual(deviations)) {

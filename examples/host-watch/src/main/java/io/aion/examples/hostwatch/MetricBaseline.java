@@ -37,7 +37,8 @@ final class MetricBaseline {
      * to the baseline. Returns 0 during the warm-up.
      */
     double scoreAndLearn(double value) {
-        double deviations = valueCount < WARM_UP_COUNT ? 0 : (value - mean) / Math.max(minDeviation, Math.sqrt(variance));
+        double deviations =
+                valueCount < WARM_UP_COUNT ? 0 : (value - mean) / Math.max(minDeviation, Math.sqrt(variance));
         learn(value);
         return deviations;
     }

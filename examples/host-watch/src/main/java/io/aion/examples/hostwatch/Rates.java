@@ -34,6 +34,9 @@ final class Rates {
             String busyKey, double previousBusyTicks, Map<String, Double> before, Map<String, Double> after) {
         String totalKey = busyKey.replace(".busy", ".total");
         double elapsedTicks = after.getOrDefault(totalKey, 0.0) - before.getOrDefault(totalKey, 0.0);
-        return elapsedTicks <= 0 ? OptionalDouble.empty() : OptionalDouble.of((after.getOrDefault(busyKey, previousBusyTicks) - previousBusyTicks) / elapsedTicks);
+        return elapsedTicks <= 0
+                ? OptionalDouble.empty()
+                : OptionalDouble.of(
+                        (after.getOrDefault(busyKey, previousBusyTicks) - previousBusyTicks) / elapsedTicks);
     }
 }

@@ -15,8 +15,8 @@ public final class Recorder {
     /** Runs until AION stops the process. */
     public static void main(String[] args) throws Exception {
         try (MicroserviceClient client = MicroserviceClient.connect()) {
-            RotatedFile file =
-                    new RotatedFile(client.environment().dataPath().resolve("record.jsonl"), MAX_FILE_BYTES, MAX_ROTATED_FILES);
+            RotatedFile file = new RotatedFile(
+                    client.environment().dataPath().resolve("record.jsonl"), MAX_FILE_BYTES, MAX_ROTATED_FILES);
             client.receive(work -> file.append(new String(KanbanCodec.toJson(work.kanban()), StandardCharsets.UTF_8)));
             client.await();
         }

@@ -59,7 +59,8 @@ final class ContainerCauses {
             case "", "PodInitializing", "ContainerCreating" -> diagnoseCreating();
             case "CrashLoopBackOff" -> lastTermination().flatMap(this::diagnoseTerminated);
             case "CreateContainerConfigError" ->
-                Optional.of(ReferenceCauses.diagnose(instanceName, message).orElseGet(() -> creationFailedCause(message)));
+                Optional.of(
+                        ReferenceCauses.diagnose(instanceName, message).orElseGet(() -> creationFailedCause(message)));
             case "CreateContainerError", "RunContainerError" ->
                 Optional.of(StartErrors.diagnose(instanceName, message).orElseGet(() -> creationFailedCause(message)));
             default ->
@@ -83,15 +84,18 @@ final class ContainerCauses {
 
     /** Diagnoses a container that is being created. This is a problem only if an event reports a failure. */
     private Optional<Cause> diagnoseCreating() {
-        Optional<String> mountError =
-                latestEvent("FailedMount").or(() -> latestEvent("FailedAttachVolume")).map(Event::getMessage);
-        return mountError.map(message -> ReferenceCauses.diagnose(instanceName, message)
+        Optional<String> mountError = latestEvent("FailedMount")
+                .or(() -> latestEvent("FailedAttachVolume"))
+                .map(Event::getMessage);
+        return mountError
+                .map(message -> ReferenceCauses.diagnose(instanceName, message)
                         .orElseGet(() -> VolumeCauses.diagnose(instanceName, pod, message)))
                 .or(() -> latestEvent("FailedCreatePodSandBox").map(event -> creationFailedCause(event.getMessage())));
     }
 
     private Optional<Event> latestEvent(String reason) {
-        return eventsWithReason(reason).max(Comparator.comparing(event -> Objects.toString(event.getLastTimestamp(), "")));
+        return eventsWithReason(reason)
+                .max(Comparator.comparing(event -> Objects.toString(event.getLastTimestamp(), "")));
     }
 
     private Stream<Event> eventsWithReason(String reason) {
@@ -108,7 +112,8 @@ final class ContainerCauses {
     private Optional<Cause> diagnoseRunning() {
         boolean hasJustRestarted = lastTermination()
                 .flatMap(termination -> Containers.parseTime(termination.getFinishedAt()))
-                .filter(finishedAt -> finishedAt.plus(PodCauses.RECENT_FAILURE_PERIOD).isAfter(facts.now()))
+                .filter(finishedAt ->
+                        finishedAt.plus(PodCauses.RECENT_FAILURE_PERIOD).isAfter(facts.now()))
                 .isPresent();
         if (hasJustRestarted) {
             return lastTermination().flatMap(this::diagnoseTerminated);
@@ -121,7 +126,8 @@ final class ContainerCauses {
                     CauseCode.NOT_READY,
                     instanceName + ": it runs, but is not ready"
                             + readinessFailure
-                                    .map(event -> ": " + KubernetesMessages.oneLine(event.getMessage()) + repeatCountClause(event))
+                                    .map(event -> ": " + KubernetesMessages.oneLine(event.getMessage())
+                                            + repeatCountClause(event))
                                     .orElse(""),
                     "Check what it waits for: " + logCommand));
         }
@@ -141,7 +147,8 @@ final class ContainerCauses {
         int exitCode = termination.getExitCode() == null ? -1 : termination.getExitCode();
         String message = Objects.toString(termination.getMessage(), "");
         if ("StartError".equals(termination.getReason()) || "ContainerCannotRun".equals(termination.getReason())) {
-            return Optional.of(StartErrors.diagnose(instanceName, message).orElseGet(() -> creationFailedCause(message)));
+            return Optional.of(
+                    StartErrors.diagnose(instanceName, message).orElseGet(() -> creationFailedCause(message)));
         }
         Optional<Cause> execError = StartErrors.diagnoseExecError(instanceName, message);
         if (execError.isPresent()) {
@@ -153,7 +160,8 @@ final class ContainerCauses {
         if (livenessFailure.isPresent()) {
             return Optional.of(new Cause(
                     CauseCode.NOT_LIVE,
-                    instanceName + ": Kubernetes ended it because its liveness probe failed" + repeatCountClause(livenessFailure.get())
+                    instanceName + ": Kubernetes ended it because its liveness probe failed"
+                            + repeatCountClause(livenessFailure.get())
                             + KubernetesMessages.lastLines(termination.getMessage()),
                     "Check why it does not answer: " + logCommand));
         }

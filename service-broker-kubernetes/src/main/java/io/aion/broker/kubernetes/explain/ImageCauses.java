@@ -54,7 +54,8 @@ final class ImageCauses {
     private ImageCauses() {}
 
     /** Returns the cause, or empty if the waiting reason is unrelated to the image. */
-    static Optional<Cause> diagnose(String instanceName, String image, String reason, String message, List<Event> events) {
+    static Optional<Cause> diagnose(
+            String instanceName, String image, String reason, String message, List<Event> events) {
         return diagnoseWaitingReason(instanceName, image, reason, message, events)
                 .map(cause -> image.contains("/aion-ready-made:")
                         ? new Cause(cause.code(), cause.problem(), READY_MADE_HINT + cause.advice())
@@ -74,7 +75,8 @@ final class ImageCauses {
                             + " and -_./ are valid."));
         }
         if (reason.equals("ErrImageNeverPull")) {
-            return Optional.of(imageMissingCause(instanceName, image, "it is not on the node, and pulling is not allowed"));
+            return Optional.of(
+                    imageMissingCause(instanceName, image, "it is not on the node, and pulling is not allowed"));
         }
         // A message without ": " only reports the backoff. The reason is then in the event of the last failed pull.
         String error = message.contains(": ")
@@ -144,8 +146,9 @@ final class ImageCauses {
                                 + " this about images that do not exist.")
                 : new Cause(
                         CauseCode.PULL_SECRET_MISSING,
-                        instanceName + ": there is no Secret " + missingSecrets + ", and without it the registry denies access to "
-                                + image + ": " + innermostReason(error),
+                        instanceName + ": there is no Secret " + missingSecrets
+                                + ", and without it the registry denies access to " + image + ": "
+                                + innermostReason(error),
                         "Create it: kubectl create secret docker-registry " + missingSecrets + " --docker-server=...");
     }
 

@@ -40,7 +40,9 @@ public final class PodCauses {
      */
     public static List<Cause> diagnose(PodFacts facts) {
         return new PodCauses(facts)
-                .findRootCause().map(cause -> facts.nodes().isPresent() ? cause : NodeCauses.withPermissionHint(cause)).stream()
+                        .findRootCause()
+                        .map(cause -> facts.nodes().isPresent() ? cause : NodeCauses.withPermissionHint(cause))
+                        .stream()
                         .toList();
     }
 
@@ -60,7 +62,8 @@ public final class PodCauses {
         Optional<Cause> offlineCause = predecessor.flatMap(this::diagnoseOfflineNode);
         return current.isPresent()
                 ? offlineCause.or(() -> diagnosePod(current.get()))
-                : offlineCause.or(this::diagnoseNotCreated)
+                : offlineCause
+                        .or(this::diagnoseNotCreated)
                         .or(() -> predecessor.map(pod -> new Cause(
                                 CauseCode.ENDING,
                                 instanceName + ": its pod " + pod.getMetadata().getName() + " is stopping",
@@ -81,7 +84,8 @@ public final class PodCauses {
                         && Boolean.TRUE.equals(job.getSpec().getSuspend()))
                 .map(job -> new Cause(
                         CauseCode.SUSPENDED,
-                        instanceName + ": somebody suspended Job " + job.getMetadata().getName(),
+                        instanceName + ": somebody suspended Job "
+                                + job.getMetadata().getName(),
                         "Resume it: kubectl patch job " + job.getMetadata().getName()
                                 + " -p '{\"spec\":{\"suspend\":false}}'"));
     }
@@ -89,8 +93,9 @@ public final class PodCauses {
     /** Returns why Kubernetes could not create a pod. */
     private Optional<Cause> diagnoseNotCreated() {
         Optional<String> failure = facts.deployment().flatMap(Containers::replicaFailure);
-        return failure.or(() ->
-                        eventsWithReason("FailedCreate").max(PodCauses::compareByTime).map(Event::getMessage))
+        return failure.or(() -> eventsWithReason("FailedCreate")
+                        .max(PodCauses::compareByTime)
+                        .map(Event::getMessage))
                 .map(message -> RefusalCauses.diagnose(instanceName, message));
     }
 
@@ -131,7 +136,9 @@ public final class PodCauses {
                 : hasCondition(pod, "Ready", "False")
                         && (hasCondition(pod, "ContainersReady", "True") && !hasReadinessGates(pod)
                                 || eventsWithReason("NodeNotReady").findAny().isPresent());
-        return isOffline ? Optional.of(NodeCauses.offlineCause(instanceName, nodeName, findNode(nodeName))) : Optional.empty();
+        return isOffline
+                ? Optional.of(NodeCauses.offlineCause(instanceName, nodeName, findNode(nodeName)))
+                : Optional.empty();
     }
 
     private static boolean hasReadinessGates(Pod pod) {
@@ -162,7 +169,8 @@ public final class PodCauses {
      */
     private Optional<Cause> diagnoseRecentEviction(Pod pod) {
         Optional<Instant> startTime = Containers.parseTime(pod.getStatus().getStartTime());
-        boolean isNew = startTime.isEmpty() || startTime.get().plus(RECENT_FAILURE_PERIOD).isAfter(facts.now());
+        boolean isNew = startTime.isEmpty()
+                || startTime.get().plus(RECENT_FAILURE_PERIOD).isAfter(facts.now());
         return isNew
                 ? facts.pods().stream()
                         .filter(other -> !other.isMarkedForDeletion() && other != pod)

@@ -10,8 +10,10 @@ import java.util.regex.Pattern;
 final class ReferenceCauses {
 
     private static final Pattern MISSING_OBJECT = Pattern.compile("\\b(secret|configmap) \"([^\"]+)\" not found");
-    private static final Pattern MISSING_ENV_KEY = Pattern.compile("couldn't find key (\\S+) in (Secret|ConfigMap) (\\S+)");
-    private static final Pattern MISSING_VOLUME_KEY = Pattern.compile("references non-existent (secret|config) key: (\\S+)");
+    private static final Pattern MISSING_ENV_KEY =
+            Pattern.compile("couldn't find key (\\S+) in (Secret|ConfigMap) (\\S+)");
+    private static final Pattern MISSING_VOLUME_KEY =
+            Pattern.compile("references non-existent (secret|config) key: (\\S+)");
 
     private ReferenceCauses() {}
 
@@ -30,7 +32,8 @@ final class ReferenceCauses {
             boolean isSecret = missingEnvKey.group(2).equals("Secret");
             return Optional.of(cause(
                     isSecret,
-                    instanceName + ": " + missingEnvKey.group(2) + " " + missingEnvKey.group(3) + " has no key " + missingEnvKey.group(1),
+                    instanceName + ": " + missingEnvKey.group(2) + " " + missingEnvKey.group(3) + " has no key "
+                            + missingEnvKey.group(1),
                     missingEnvKey.group(3)));
         }
         Matcher missingVolumeKey = MISSING_VOLUME_KEY.matcher(message);

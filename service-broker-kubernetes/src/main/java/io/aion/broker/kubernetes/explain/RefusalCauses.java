@@ -68,7 +68,8 @@ final class RefusalCauses {
                     "Create the namespace, or wait until it is deleted and apply AION again.");
         }
         if (error.contains("that AION has not made")) {
-            return new Cause(CauseCode.NAME_TAKEN, instanceName + ": " + error, "Rename or delete it. AION does not touch it.");
+            return new Cause(
+                    CauseCode.NAME_TAKEN, instanceName + ": " + error, "Rename or delete it. AION does not touch it.");
         }
         if (error.contains("is forbidden") || error.contains("denied the request")) {
             return new Cause(

@@ -25,7 +25,8 @@ final class SchedulingCauses {
     private static final String HOSTNAME_LABEL = "kubernetes.io/hostname";
     private static final Pattern MISSING_CLAIM = Pattern.compile("persistentvolumeclaim \"([^\"]+)\" not found");
     private static final Pattern NODE_COUNT = Pattern.compile("^0/(\\d+) nodes");
-    private static final Pattern UNMATCHED_NODE_COUNT = Pattern.compile("(\\d+) node\\(s\\) didn't match Pod's node affinity");
+    private static final Pattern UNMATCHED_NODE_COUNT =
+            Pattern.compile("(\\d+) node\\(s\\) didn't match Pod's node affinity");
     private static final Pattern INSUFFICIENT_RESOURCE = Pattern.compile("Insufficient ([^\\s,.]+(?:\\.[^\\s,.]+)*)");
     private static final Pattern UNTOLERATED_TAINT = Pattern.compile("untolerated taint \\{([^}]*)}");
     private static final String OFFLINE_TAINT = "node.kubernetes.io/(unreachable|not-ready)";
@@ -73,8 +74,10 @@ final class SchedulingCauses {
     }
 
     private Cause missingTargetCause() {
-        String nodeNames = nodes.map(allNodes ->
-                        allNodes.stream().map(SchedulingCauses::hostname).sorted().collect(Collectors.joining(", ")))
+        String nodeNames = nodes.map(allNodes -> allNodes.stream()
+                        .map(SchedulingCauses::hostname)
+                        .sorted()
+                        .collect(Collectors.joining(", ")))
                 .map(names -> "; the nodes are called " + names)
                 .orElse("");
         return new Cause(
@@ -92,7 +95,8 @@ final class SchedulingCauses {
                 .filter(taint -> !Objects.equals(taint.getEffect(), "PreferNoSchedule") && !isTolerated(taint))
                 .findFirst()
                 .map(taint -> diagnoseTaint(
-                        taint.getKey() + (taint.getValue() == null ? "" : "=" + taint.getValue()), "node " + targetName));
+                        taint.getKey() + (taint.getValue() == null ? "" : "=" + taint.getValue()),
+                        "node " + targetName));
     }
 
     private boolean isTolerated(Taint taint) {
@@ -144,19 +148,23 @@ final class SchedulingCauses {
             return missingTargetCause();
         }
         // Convert the scheduler's "key: value" to "key=value", or to "key" if there is no value.
-        String taint =
-                KubernetesMessages.firstGroup(UNTOLERATED_TAINT, schedulerMessage).replace(": ", "=").replaceAll("=$", "");
+        String taint = KubernetesMessages.firstGroup(UNTOLERATED_TAINT, schedulerMessage)
+                .replace(": ", "=")
+                .replaceAll("=$", "");
         // Report the taint only if it must be the target's. If some nodes failed the node selector, the taint may
         // belong to one of them.
-        if (!taint.isEmpty() && (targetName.isEmpty() || !schedulerMessage.contains("didn't match Pod's node affinity"))) {
+        if (!taint.isEmpty()
+                && (targetName.isEmpty() || !schedulerMessage.contains("didn't match Pod's node affinity"))) {
             return diagnoseTaint(taint, targetName.isEmpty() ? "every node" : "node " + targetName);
         }
         if (schedulerMessage.contains("were unschedulable")) {
-            return diagnoseTaint("node.kubernetes.io/unschedulable", targetName.isEmpty() ? "every node" : "node " + targetName);
+            return diagnoseTaint(
+                    "node.kubernetes.io/unschedulable", targetName.isEmpty() ? "every node" : "node " + targetName);
         }
         return new Cause(
                 CauseCode.NO_NODE_FITS,
-                instanceName + ": no node accepts it" + (targetName.isEmpty() ? "" : " (it must run on " + targetName + ")") + ": "
+                instanceName + ": no node accepts it"
+                        + (targetName.isEmpty() ? "" : " (it must run on " + targetName + ")") + ": "
                         + schedulerMessage,
                 "Check the nodes: kubectl describe node " + targetName);
     }

@@ -40,7 +40,8 @@ final class StartErrors {
                     "Correct its command in services.yml, or remove it to run the image's own."));
         }
         return reason.contains("permission denied") || reason.contains("exec format error")
-                ? Optional.of(notExecutableCause(instanceName, execFailure.group(1), reason.replaceAll(": unknown$", "")))
+                ? Optional.of(
+                        notExecutableCause(instanceName, execFailure.group(1), reason.replaceAll(": unknown$", "")))
                 : Optional.empty();
     }
 
@@ -57,7 +58,8 @@ final class StartErrors {
         return missingInterpreter.find()
                 ? Optional.of(new Cause(
                         CauseCode.COMMAND_NOT_FOUND,
-                        instanceName + ": the interpreter that " + programName(missingInterpreter) + " needs is missing in its image",
+                        instanceName + ": the interpreter that " + programName(missingInterpreter)
+                                + " needs is missing in its image",
                         "If the script has Windows line ends, save it with those of Unix (LF). Otherwise add the"
                                 + " interpreter to the image."))
                 : Optional.empty();

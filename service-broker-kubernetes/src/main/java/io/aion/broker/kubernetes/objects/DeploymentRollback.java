@@ -55,7 +55,8 @@ public final class DeploymentRollback {
                 .map(previous -> withTemplateOf(deployment, previous, failedFingerprint, reason));
     }
 
-    private static Deployment withTemplateOf(Deployment deployment, ReplicaSet previous, String failedFingerprint, String reason) {
+    private static Deployment withTemplateOf(
+            Deployment deployment, ReplicaSet previous, String failedFingerprint, String reason) {
         Map<String, String> annotations = new HashMap<>();
         annotations.put(Labels.FINGERPRINT, annotations(previous).getOrDefault(Labels.FINGERPRINT, ""));
         annotations.put(Labels.ROLLED_BACK, failedFingerprint);

@@ -21,8 +21,8 @@ public record EndedRun(Pod pod, boolean restarted) {
     /** Returns the latest terminated container of the instance, taken from the newest pod that has such a container. */
     public static Optional<EndedRun> newest(Collection<Pod> pods, InstanceId id) {
         List<Pod> podsWithEndedRun = pods.stream()
-                .filter(pod ->
-                        isTerminated(pod, ContainerStatus::getState) || isTerminated(pod, ContainerStatus::getLastState))
+                .filter(pod -> isTerminated(pod, ContainerStatus::getState)
+                        || isTerminated(pod, ContainerStatus::getLastState))
                 .toList();
         return RunObservation.newestPod(podsWithEndedRun, id)
                 .map(pod -> new EndedRun(pod, !isTerminated(pod, ContainerStatus::getState)));

@@ -52,7 +52,8 @@ public final class Jobs {
     /** Returns the finished Jobs of an instance. */
     public static List<Job> finished(Collection<Job> jobs, InstanceId id) {
         return jobs.stream()
-                .filter(job -> Labels.instanceIdOf(job.getMetadata().getLabels()).equals(Optional.of(id)) && isFinished(job))
+                .filter(job ->
+                        Labels.instanceIdOf(job.getMetadata().getLabels()).equals(Optional.of(id)) && isFinished(job))
                 .toList();
     }
 

@@ -25,7 +25,8 @@ public final class ObjectNames {
     /** The length of an instance suffix such as {@code -001}. */
     private static final int INSTANCE_SUFFIX_LENGTH = 4;
 
-    private static final int RUN_SUFFIX_LENGTH = 1 + Integer.toString(MAX_RUN_NUMBER).length();
+    private static final int RUN_SUFFIX_LENGTH =
+            1 + Integer.toString(MAX_RUN_NUMBER).length();
     private static final Pattern DNS_1123 = Pattern.compile("[a-z0-9]([a-z0-9-]*[a-z0-9])?");
 
     private ObjectNames() {}
@@ -66,7 +67,8 @@ public final class ObjectNames {
         if (!service.always() || service.multiple()) {
             int maxLength = MAX_NAME_LENGTH - INSTANCE_SUFFIX_LENGTH - RUN_SUFFIX_LENGTH;
             if (name.length() > maxLength) {
-                return Optional.of(tooLongMessage(name, maxLength, "its Jobs are called " + name + "-001-" + MAX_RUN_NUMBER));
+                return Optional.of(
+                        tooLongMessage(name, maxLength, "its Jobs are called " + name + "-001-" + MAX_RUN_NUMBER));
             }
         }
         if (!service.ports().isEmpty()) {

@@ -71,7 +71,8 @@ public record PendingRequestOverlay(List<Run> runs, List<PendingRequest> complet
     private static boolean mayTimeOut(PendingRequest request, @Nullable ObservedRun observed) {
         boolean isSameObject = observed != null && observed.uid().equals(request.uid());
         return switch (request.kind()) {
-            case START -> request.accepted() && (observed == null || !isSameObject || !isUpToDate(request, observed.run()));
+            case START ->
+                request.accepted() && (observed == null || !isSameObject || !isUpToDate(request, observed.run()));
             case CHANGE -> request.accepted();
             case STOP -> request.accepted() || !isSameObject;
         };

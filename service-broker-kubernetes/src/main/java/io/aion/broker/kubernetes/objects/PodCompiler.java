@@ -77,7 +77,9 @@ public final class PodCompiler {
         // Node.js programs may need a preload script, which lets aion-core's client connect to RabbitMQ 4.1 and newer.
         boolean needsPreload = NodePreload.isNeeded(service);
         PodEnvironment environment = PodEnvironment.of(
-                service, instanceNumber, needsPreload ? NodePreload.withPreloadOption(variables, PodStorage.PRELOAD_FOLDER) : variables);
+                service,
+                instanceNumber,
+                needsPreload ? NodePreload.withPreloadOption(variables, PodStorage.PRELOAD_FOLDER) : variables);
         PodTemplateSpec template = new PodTemplateSpecBuilder()
                 .withNewMetadata()
                 .withLabels(Labels.of(new InstanceNumber(service.name(), instanceNumber)))
@@ -195,8 +197,8 @@ public final class PodCompiler {
                 && settings.readyMadeImage().startsWith(settings.repositoryPrefix() + "/")) {
             return settings.readyMadeImage();
         }
-        return settings.repositoryPrefix() + "/" + (usesSharedImage ? ServiceImages.READY_MADE_IMAGE : service.name()) + ":"
-                + service.tag();
+        return settings.repositoryPrefix() + "/" + (usesSharedImage ? ServiceImages.READY_MADE_IMAGE : service.name())
+                + ":" + service.tag();
     }
 
     private static SecurityContext restrictedSecurityContext() {

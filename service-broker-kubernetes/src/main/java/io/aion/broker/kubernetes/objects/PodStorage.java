@@ -77,8 +77,10 @@ record PodStorage(PodSettings settings, Microservice service) {
                 new ArrayList<>(List.of(homeMount(DATA_VOLUME, "Data").build()));
         if (shouldMountServicesDir()) {
             // A user's own program may always write to the config folder.
-            boolean isWritable = service.builtInConnector().map(WRITING_CONNECTORS::contains).orElse(true);
-            mounts.add(homeMount(CONFIG_VOLUME, "config").withReadOnly(!isWritable).build());
+            boolean isWritable =
+                    service.builtInConnector().map(WRITING_CONNECTORS::contains).orElse(true);
+            mounts.add(
+                    homeMount(CONFIG_VOLUME, "config").withReadOnly(!isWritable).build());
         }
         List<Microservice.VolumeMount> customMounts = service.volumeMountPathList();
         for (int i = 0; i < customMounts.size(); i++) {

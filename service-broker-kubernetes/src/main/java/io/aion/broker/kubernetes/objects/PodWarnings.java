@@ -2,9 +2,9 @@ package io.aion.broker.kubernetes.objects;
 
 import io.aion.broker.runtime.CyclePriority;
 import io.aion.services.Fault;
+import io.aion.services.HostVariables;
 import io.aion.services.Microservice;
 import io.aion.services.NamedFiles;
-import io.aion.services.HostVariables;
 import io.aion.services.ReadyMade;
 import io.aion.services.ServicesFile;
 import java.nio.file.Path;
@@ -57,7 +57,8 @@ public final class PodWarnings {
      */
     public static List<Fault> ofWorker(ServicesFile workerFile, PodSettings settings) {
         String masterServiceName = "aion-sendanything." + settings.namespace();
-        if (workerFile.devices().values().stream().noneMatch(device -> device.addr().startsWith(masterServiceName))) {
+        if (workerFile.devices().values().stream()
+                .noneMatch(device -> device.addr().startsWith(masterServiceName))) {
             return List.of();
         }
         return workerFile.microservices().values().stream()
@@ -84,7 +85,8 @@ public final class PodWarnings {
                         "for a microservice NAME with 'ports', write $(AION_HOST_NAME); for the node, write its address");
             }
         });
-        if (connectorSettings.containsKey("listen") && !InstanceServices.isWildcardAddress(connectorSettings.getOrDefault("address", ""))) {
+        if (connectorSettings.containsKey("listen")
+                && !InstanceServices.isWildcardAddress(connectorSettings.getOrDefault("address", ""))) {
             add("listens on an address that nobody outside its pod reaches", "set 'address: 0.0.0.0'");
         }
         for (Microservice other : HostVariables.referencedBy(file, service)) {

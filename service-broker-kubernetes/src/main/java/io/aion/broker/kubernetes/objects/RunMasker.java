@@ -23,6 +23,9 @@ public final class RunMasker {
                 run.isStopping(),
                 run.exit()
                         .map(exit -> new Exit(
-                                exit.code(), exit.endedAt(), exit.stopRequested(), Variables.mask(exit.lastLines(), secrets))));
+                                exit.code(),
+                                exit.endedAt(),
+                                exit.stopRequested(),
+                                Variables.mask(exit.lastLines(), secrets))));
     }
 }

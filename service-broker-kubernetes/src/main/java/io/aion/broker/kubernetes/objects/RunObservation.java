@@ -69,7 +69,8 @@ public final class RunObservation {
     /** Returns the newest pod of an instance, whether running or terminated. */
     public static Optional<Pod> newestPod(Collection<Pod> pods, InstanceId id) {
         return pods.stream()
-                .filter(pod -> Labels.instanceIdOf(pod.getMetadata().getLabels()).equals(Optional.of(id)))
+                .filter(pod ->
+                        Labels.instanceIdOf(pod.getMetadata().getLabels()).equals(Optional.of(id)))
                 .max(Comparator.comparing(Containers::creationTime));
     }
 

@@ -39,11 +39,13 @@ public record SecretPlan(Map<String, String> data, Map<InstanceNumber, String> r
     public static SecretPlan of(
             Map<String, String> current, Set<InstanceNumber> runningInstances, Collection<PodLaunch> desired) {
         Map<String, String> data = new HashMap<>(entriesInUse(current, runningInstances));
-        long totalBytes = data.values().stream().mapToLong(SecretPlan::utf8Length).sum();
+        long totalBytes =
+                data.values().stream().mapToLong(SecretPlan::utf8Length).sum();
         Map<InstanceNumber, String> rejected = new HashMap<>();
         for (PodLaunch launch : existingFirst(desired, current)) {
             long addedBytes = launch.secretData().entrySet().stream()
-                    .mapToLong(entry -> utf8Length(entry.getValue()) - utf8Length(data.getOrDefault(entry.getKey(), "")))
+                    .mapToLong(
+                            entry -> utf8Length(entry.getValue()) - utf8Length(data.getOrDefault(entry.getKey(), "")))
                     .sum();
             if (totalBytes + addedBytes <= MAX_BYTES || addedBytes <= 0) {
                 data.putAll(launch.secretData());

@@ -69,9 +69,11 @@ public final class Workloads {
      * @param runNumber the run number, which is part of the name, so that two service brokers can't both create the same run
      * @param waitingAtStart the number of kanban in the instance's queue at the start, if known
      */
-    public static Job job(PodLaunch launch, InstanceId id, int runNumber, OptionalInt waitingAtStart, String namespace) {
+    public static Job job(
+            PodLaunch launch, InstanceId id, int runNumber, OptionalInt waitingAtStart, String namespace) {
         return new JobBuilder()
-                .withMetadata(metadata(ObjectNames.job(id.service(), id.number(), runNumber), namespace, launch, id, waitingAtStart))
+                .withMetadata(metadata(
+                        ObjectNames.job(id.service(), id.number(), runNumber), namespace, launch, id, waitingAtStart))
                 .withNewSpec()
                 .withBackoffLimit(0)
                 .withTemplate(new PodTemplateSpecBuilder(withLabels(launch.template(), Labels.of(id)))

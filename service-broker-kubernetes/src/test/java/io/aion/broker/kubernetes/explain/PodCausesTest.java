@@ -68,7 +68,9 @@ class PodCausesTest {
     @CsvSource(delimiter = '!', quoteCharacter = '`', nullValues = "-", textBlock = TABLE)
     void isRecognised(String recorded, String code, String what) throws IOException {
         List<Cause> causes = PodCauses.diagnose(Recorded.facts(recorded));
-        assertThat(causes).extracting(cause -> cause.code().apiName()).isEqualTo(code == null ? List.of() : List.of(code));
+        assertThat(causes)
+                .extracting(cause -> cause.code().apiName())
+                .isEqualTo(code == null ? List.of() : List.of(code));
         for (Cause cause : causes) {
             assertThat(cause.problem()).startsWith("camera-001: ").contains(what);
             assertThat(cause.advice()).isNotBlank().doesNotContain("null");

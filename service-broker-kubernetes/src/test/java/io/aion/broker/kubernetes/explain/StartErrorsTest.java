@@ -23,11 +23,13 @@ class StartErrorsTest {
         for (String message : List.of(
                 "exec /app/run: no such file or directory",
                 "standard_init_linux.go:228: exec user process caused: no such file or directory")) {
-            assertThat(StartErrors.diagnoseExecError("camera-001", message)).get().satisfies(cause -> {
-                assertThat(cause.code()).isEqualTo(CauseCode.COMMAND_NOT_FOUND);
-                assertThat(cause.problem()).contains("interpreter");
-                assertThat(cause.advice()).contains("Windows line ends");
-            });
+            assertThat(StartErrors.diagnoseExecError("camera-001", message))
+                    .get()
+                    .satisfies(cause -> {
+                        assertThat(cause.code()).isEqualTo(CauseCode.COMMAND_NOT_FOUND);
+                        assertThat(cause.problem()).contains("interpreter");
+                        assertThat(cause.advice()).contains("Windows line ends");
+                    });
         }
     }
 

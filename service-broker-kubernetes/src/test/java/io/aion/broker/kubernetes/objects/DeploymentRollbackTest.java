@@ -25,7 +25,9 @@ class DeploymentRollbackTest {
     void itIsDueWhenKubernetesHasWaitedLongEnough() {
         assertThat(DeploymentRollback.isDue(Told.deployment("d", CHANGED))).isFalse();
         assertThat(DeploymentRollback.isDue(stuck(7, "True"))).isFalse();
-        assertThat(DeploymentRollback.isDue(stuck(6, "False"))).as("an earlier one").isFalse();
+        assertThat(DeploymentRollback.isDue(stuck(6, "False")))
+                .as("an earlier one")
+                .isFalse();
         assertThat(DeploymentRollback.isDue(stuck(7, "False"))).isTrue();
     }
 

@@ -77,12 +77,13 @@ class FolderInPodTest {
 
     @Test
     void onlyANodePortOpensTheNodes() {
-        List<UserPage> pages = PageResources.pagesWithService(ServicesParser.parse("""
+        List<UserPage> pages =
+                PageResources.pagesWithService(ServicesParser.parse("""
                 microservices: {}
                 pages: {own: {port: 8100}, inside: {port: 8101, listen: 0.0.0.0}, hall: {port: 8102, nodePort: 30810}}
                 """.getBytes(StandardCharsets.UTF_8), "")
-                .file()
-                .orElseThrow());
+                        .file()
+                        .orElseThrow());
         assertThat(pages)
                 .map(page -> PageResources.buildService(page).getSpec().getType())
                 .containsExactly("ClusterIP", "NodePort");

@@ -51,7 +51,8 @@ class PendingRequestOverlayTest {
     @Test
     void whatIsNeverSeenCountsAsGone() {
         PendingRequest taken = start("scale: 1", "").asAccepted("j1", NOW);
-        assertThat(PendingRequestOverlay.of(List.of(), List.of(taken), later(30), WITHIN).completedRequests())
+        assertThat(PendingRequestOverlay.of(List.of(), List.of(taken), later(30), WITHIN)
+                        .completedRequests())
                 .isEmpty();
         PendingRequestOverlay late = PendingRequestOverlay.of(List.of(), List.of(taken), later(31), WITHIN);
         assertThat(late.completedRequests()).containsExactly(taken);
@@ -132,7 +133,8 @@ class PendingRequestOverlayTest {
         List<ObservedRun> seen = RunObservation.of(List.of(), List.of(Told.job("j1", 1, "scale: 1")), List.of());
         assertThat(only(overlay(seen, stop)).runId()).isEqualTo("j1");
         assertThat(only(overlay(seen, stop)).isStopping()).isTrue();
-        assertThat(PendingRequestOverlay.of(List.of(), List.of(stop), later(31), WITHIN).completedRequests())
+        assertThat(PendingRequestOverlay.of(List.of(), List.of(stop), later(31), WITHIN)
+                        .completedRequests())
                 .containsExactly(stop);
     }
 
@@ -147,8 +149,10 @@ class PendingRequestOverlayTest {
 
     @Test
     void servicesThatDifferAreAppliedAndThoseOfNobodyGo() {
-        Service wanted = Compiled.launch("ports: [{port: 80}]").kubernetesService().orElseThrow();
-        Service other = Compiled.launch("ports: [{port: 81}]").kubernetesService().orElseThrow();
+        Service wanted =
+                Compiled.launch("ports: [{port: 80}]").kubernetesService().orElseThrow();
+        Service other =
+                Compiled.launch("ports: [{port: 81}]").kubernetesService().orElseThrow();
         assertThat(KubernetesServicePlan.plan(List.of(wanted), List.of(), Set.of())
                         .toApply())
                 .containsExactly(wanted);
@@ -169,7 +173,8 @@ class PendingRequestOverlayTest {
 
     /** The wall clock has been set back by an hour meanwhile. */
     private static ClockReading later(int seconds) {
-        return new ClockReading(Duration.ofSeconds(seconds).toNanos(), NOW.wallTime().minusSeconds(3600 - seconds));
+        return new ClockReading(
+                Duration.ofSeconds(seconds).toNanos(), NOW.wallTime().minusSeconds(3600 - seconds));
     }
 
     private static PendingRequest start(String keys, String ended) {

@@ -152,7 +152,8 @@ class PodCompilerTest {
                 .containsExactly(
                         org.assertj.core.groups.Tuple.tuple("http", 8080, "TCP"),
                         org.assertj.core.groups.Tuple.tuple(null, 53, "UDP"));
-        assertThat(launch.kubernetesService().orElseThrow().getMetadata().getName()).isEqualTo("camera-001-srv");
+        assertThat(launch.kubernetesService().orElseThrow().getMetadata().getName())
+                .isEqualTo("camera-001-srv");
         assertThat(launch.kubernetesService().orElseThrow().getSpec().getPorts())
                 .extracting(ServicePort::getName)
                 .containsExactly("http", "udp-53");

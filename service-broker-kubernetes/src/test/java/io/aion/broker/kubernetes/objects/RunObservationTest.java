@@ -42,7 +42,8 @@ class RunObservationTest {
         Run run = kept(Told.running(0));
         assertThat(run.isUp()).isTrue();
         assertThat(run.startedAt()).isEqualTo(Instant.parse("2026-01-01T10:00:05Z"));
-        assertThat(kept(Told.waiting("ContainerCreating", "")).startingReason()).contains("its container is being created");
+        assertThat(kept(Told.waiting("ContainerCreating", "")).startingReason())
+                .contains("its container is being created");
         assertThat(kept(Told.waiting("ErrImagePull", "no such image")).startingReason())
                 .contains("its container is waiting: ErrImagePull, no such image");
     }
@@ -84,7 +85,8 @@ class RunObservationTest {
                 .withDeletionTimestamp("2026-01-01T10:10:00Z")
                 .endMetadata()
                 .build();
-        assertThat(only(List.of(KEPT), List.of(), List.of(going)).startingReason()).contains("its pod is being created");
+        assertThat(only(List.of(KEPT), List.of(), List.of(going)).startingReason())
+                .contains("its pod is being created");
         Pod next = Told.pod("new", "ReplicaSet", "rs", "2026-01-01T10:09:00Z", Told.running(0));
         assertThat(only(List.of(KEPT), List.of(), List.of(next, going)).runId()).isEqualTo("new/0");
     }
@@ -204,7 +206,9 @@ class RunObservationTest {
         assertThat(Jobs.nextRunNumber(all, CAMERA.withoutCopy())).isEqualTo(9);
         assertThat(Jobs.finishedExceptNewest(all, CAMERA.withoutCopy(), 1)).containsExactly(before);
         assertThat(only(List.of(), all, List.of()).runId()).isEqualTo("j8");
-        assertThat(Jobs.compareRunNumbers(ObjectNames.MAX_RUN_NUMBER, 1)).as("begins again").isNegative();
+        assertThat(Jobs.compareRunNumbers(ObjectNames.MAX_RUN_NUMBER, 1))
+                .as("begins again")
+                .isNegative();
     }
 
     @Test

@@ -1,10 +1,10 @@
 package io.aion.broker.api.data;
 
 import io.aion.spring.AionHome;
-import io.aion.spring.ResponseType;
 import io.aion.spring.ApiToken;
 import io.aion.spring.DataLinks;
 import io.aion.spring.ProblemException;
+import io.aion.spring.ResponseType;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;

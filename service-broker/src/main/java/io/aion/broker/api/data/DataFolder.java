@@ -95,7 +95,9 @@ final class DataFolder {
     private Path relativize(String path) throws IOException {
         try {
             Path resolved = root.resolve(path).normalize();
-            if (resolved.startsWith(root) && !resolved.equals(root) && resolved.getNameCount() - root.getNameCount() <= MAX_DEPTH) {
+            if (resolved.startsWith(root)
+                    && !resolved.equals(root)
+                    && resolved.getNameCount() - root.getNameCount() <= MAX_DEPTH) {
                 return root.relativize(resolved);
             }
         } catch (InvalidPathException e) {

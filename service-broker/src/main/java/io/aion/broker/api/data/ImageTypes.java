@@ -29,7 +29,8 @@ final class ImageTypes {
     /** Returns the media type of an image, or an empty string for other content. */
     static String mediaTypeOf(ByteBuffer bytes) {
         // ISO 8859-1 maps each byte to the character with the same value, so the patterns can match bytes.
-        String prefix = new String(bytes.array(), 0, Math.min(MAX_SIGNATURE_BYTES, bytes.limit()), StandardCharsets.ISO_8859_1);
+        String prefix =
+                new String(bytes.array(), 0, Math.min(MAX_SIGNATURE_BYTES, bytes.limit()), StandardCharsets.ISO_8859_1);
         return SIGNATURES.stream()
                 .filter(signature -> signature.prefix().matcher(prefix).lookingAt())
                 .map(Signature::mediaType)

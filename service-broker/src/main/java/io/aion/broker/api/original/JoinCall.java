@@ -40,7 +40,8 @@ final class JoinCall implements StreamObserver<ByteString>, OriginalWorkers.Conn
         }
         if (!joined) {
             joined = true;
-            workers.join((String) nodeMeta.getOrDefault("name", ""), (String) nodeMeta.getOrDefault("address", ""), this);
+            workers.join(
+                    (String) nodeMeta.getOrDefault("name", ""), (String) nodeMeta.getOrDefault("address", ""), this);
         }
         Map<String, Boolean> runningByService = new TreeMap<>();
         ((Map<?, ?>) nodeMeta.getOrDefault("started", Map.of()))
@@ -69,7 +70,8 @@ final class JoinCall implements StreamObserver<ByteString>, OriginalWorkers.Conn
      */
     @Override
     public synchronized void send(ServicesFile part) {
-        ByteString message = OriginalMessages.APPLY.serialize(Map.of("setting", OriginalSetting.fromServicesFile(part)));
+        ByteString message =
+                OriginalMessages.APPLY.serialize(Map.of("setting", OriginalSetting.fromServicesFile(part)));
         if (!ended && !message.equals(lastSentMessage)) {
             lastSentMessage = message;
             responses.onNext(message);

@@ -25,7 +25,8 @@ final class OriginalMessages {
             new Member(3, "port", NUMBER),
             new Member(4, "nodePort", NUMBER));
 
-    private static final Message RESOURCE_AMOUNTS = new Message(new Member(1, "memory", TEXT), new Member(2, "cpu", TEXT));
+    private static final Message RESOURCE_AMOUNTS =
+            new Message(new Member(1, "memory", TEXT), new Member(2, "cpu", TEXT));
 
     private static final Message MICROSERVICE = new Message(
             new Member(1, "command", new Repeated(TEXT)),
@@ -49,7 +50,8 @@ final class OriginalMessages {
             new Member(
                     19,
                     "resources",
-                    new Message(new Member(1, "requests", RESOURCE_AMOUNTS), new Member(2, "limits", RESOURCE_AMOUNTS))));
+                    new Message(
+                            new Member(1, "requests", RESOURCE_AMOUNTS), new Member(2, "limits", RESOURCE_AMOUNTS))));
 
     /** A device. Field 4, the SSH password, is deliberately not read. */
     private static final Message DEVICE = new Message(

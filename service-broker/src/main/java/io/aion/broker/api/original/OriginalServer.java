@@ -125,7 +125,8 @@ public final class OriginalServer implements AutoCloseable {
                 "the original's aionctl and workers need no token on {}: whoever reaches it can run any program here",
                 endpoint);
         long intervalMillis = DELIVERY_INTERVAL.toMillis();
-        deliveryExecutor.scheduleWithFixedDelay(this::deliverConfigurations, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
+        deliveryExecutor.scheduleWithFixedDelay(
+                this::deliverConfigurations, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
     }
 
     /** Returns the port that the server is bound to. */
@@ -189,7 +190,8 @@ public final class OriginalServer implements AutoCloseable {
         };
     }
 
-    private static MethodDescriptor<ByteString, ByteString> methodDescriptor(MethodType type, String service, String name) {
+    private static MethodDescriptor<ByteString, ByteString> methodDescriptor(
+            MethodType type, String service, String name) {
         return MethodDescriptor.newBuilder(RAW_MARSHALLER, RAW_MARSHALLER)
                 .setType(type)
                 .setFullMethodName(service + "/" + name)

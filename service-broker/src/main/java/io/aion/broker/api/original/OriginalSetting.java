@@ -40,7 +40,8 @@ final class OriginalSetting {
                 "deviceName", part.deviceName(),
                 "debug", part.debug() ? "true" : "",
                 "devices", mapValues(part.devices(), device -> Map.of("addr", device.addr())),
-                "microservices", mapValues(part.microservices(), service -> toMicroserviceMessage(service, part.deviceName())));
+                "microservices",
+                        mapValues(part.microservices(), service -> toMicroserviceMessage(service, part.deviceName())));
     }
 
     private static Map<String, Object> toMicroserviceMessage(Microservice service, String workerName) {
@@ -55,7 +56,9 @@ final class OriginalSetting {
                 entry("startup", service.startup()),
                 entry(
                         "ports",
-                        service.ports().stream().map(OriginalSetting::toPortMessage).toList()),
+                        service.ports().stream()
+                                .map(OriginalSetting::toPortMessage)
+                                .toList()),
                 entry("directoryPath", service.directoryPath()),
                 entry("serviceAccount", service.serviceAccount()),
                 entry("network", service.network() == Microservice.Network.NODE_PORT ? "NodePort" : "ClusterIP"),

@@ -1,8 +1,8 @@
 package io.aion.broker.api.original;
 
 import io.aion.broker.explain.InstanceFacts;
-import io.aion.fleet.desired.ApplyResult;
 import io.aion.fleet.desired.ApplyException;
+import io.aion.fleet.desired.ApplyResult;
 import io.aion.fleet.desired.Author;
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.master.OriginalWorkers;
@@ -35,7 +35,10 @@ final class ProjectCalls {
     private final Supplier<List<InstanceFacts>> instances;
 
     ProjectCalls(
-            DesiredFile file, ProgramApplier programApplier, OriginalWorkers workers, Supplier<List<InstanceFacts>> instances) {
+            DesiredFile file,
+            ProgramApplier programApplier,
+            OriginalWorkers workers,
+            Supplier<List<InstanceFacts>> instances) {
         this.file = file;
         this.programApplier = programApplier;
         this.workers = workers;
@@ -105,8 +108,9 @@ final class ProjectCalls {
      * never seen the generated text.
      */
     private static String formatFault(String yamlPath, Fault fault) {
-        return (yamlPath.isEmpty() ? "" : yamlPath + ": ") + fault.severity().name().toLowerCase(Locale.ROOT) + ": "
-                + fault.message() + (fault.hint().isEmpty() ? "" : " (" + fault.hint() + ")");
+        return (yamlPath.isEmpty() ? "" : yamlPath + ": ")
+                + fault.severity().name().toLowerCase(Locale.ROOT) + ": " + fault.message()
+                + (fault.hint().isEmpty() ? "" : " (" + fault.hint() + ")");
     }
 
     private static Set<String> microserviceNames(Map<String, Object> setting) {

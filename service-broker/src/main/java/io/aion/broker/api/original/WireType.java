@@ -122,7 +122,8 @@ sealed interface WireType {
         public Object read(Field field) throws InvalidProtocolBufferException {
             List<Object> items = new ArrayList<>();
             for (ByteString bytes : field.getLengthDelimitedList()) {
-                items.add(itemType.read(Field.newBuilder().addLengthDelimited(bytes).build()));
+                items.add(itemType.read(
+                        Field.newBuilder().addLengthDelimited(bytes).build()));
             }
             return items;
         }

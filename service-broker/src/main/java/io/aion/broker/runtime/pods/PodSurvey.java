@@ -1,8 +1,8 @@
 package io.aion.broker.runtime.pods;
 
 import io.aion.spring.AionService;
-import io.aion.spring.ServiceResponse;
 import io.aion.spring.ServiceRequest;
+import io.aion.spring.ServiceResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

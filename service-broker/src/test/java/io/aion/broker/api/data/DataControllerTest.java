@@ -168,7 +168,8 @@ class DataControllerTest {
         Files.writeString(data.resolve("camera_1/other"), "other");
         String path = "camera_1/other";
         DataLinks foreign = new DataLinks(ApiToken.readOrCreate(new AionHome(elsewhere)), Clock.systemUTC());
-        DataLinks old = new DataLinks(ApiToken.readOrCreate(new AionHome(home)), Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
+        DataLinks old =
+                new DataLinks(ApiToken.readOrCreate(new AionHome(home)), Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
         assertThat(send(request(links.urlFor(path))).statusCode()).isEqualTo(200);
         assertThat(send(request(foreign.urlFor(path))).statusCode()).isEqualTo(404);
         assertThat(send(request(old.urlFor(path))).statusCode()).isEqualTo(404);

@@ -10,8 +10,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.aion.broker.api.original.OriginalClient.Joined;
-import io.aion.fleet.desired.ApplyResult;
 import io.aion.fleet.desired.ApplyException;
+import io.aion.fleet.desired.ApplyResult;
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.DesiredSettings;
 import io.aion.fleet.master.FleetStore;
@@ -107,7 +107,8 @@ class OriginalToolsTest {
     private void open() throws IOException {
         DesiredSettings settings = new DesiredSettings(folder.resolve("config"), 1 << 20, 5, Duration.ofHours(1));
         FleetStore store = new FleetStore(settings.folder());
-        file = DesiredFile.open(settings.createFolderSource(), settings, store, _ -> List.of(), () -> true, Clock.systemUTC());
+        file = DesiredFile.open(
+                settings.createFolderSource(), settings, store, _ -> List.of(), () -> true, Clock.systemUTC());
         workers = new OriginalWorkers(file, store);
         server = new OriginalServer(
                 new InetSocketAddress("127.0.0.1", 0),

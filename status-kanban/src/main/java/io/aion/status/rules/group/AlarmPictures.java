@@ -73,8 +73,9 @@ final class AlarmPictures {
      * @param received the kanban that caused the step, or {@code null} if a timer did
      */
     List<RuleOutput> saveAndAttach(@Nullable Kanban received, Step step) {
-        List<RuleOutput> outputs =
-                step.outputs().stream().map(output -> withPictureFile(output, received)).toList();
+        List<RuleOutput> outputs = step.outputs().stream()
+                .map(output -> withPictureFile(output, received))
+                .toList();
         if (received != null && picturePath(received) instanceof String path) {
             // An entry that stores this frame's path may raise its alarm later, so keep the picture for it.
             step.written().forEach((name, entry) -> {
@@ -84,7 +85,10 @@ final class AlarmPictures {
                     readPicture(received, path).ifPresent(picture -> pendingPictures.putLast(name, picture));
                 }
             });
-            while (pendingPictures.values().stream().mapToLong(picture -> picture.jpeg().length).sum() > MAX_BYTES) {
+            while (pendingPictures.values().stream()
+                            .mapToLong(picture -> picture.jpeg().length)
+                            .sum()
+                    > MAX_BYTES) {
                 pendingPictures.pollFirstEntry();
             }
         }
@@ -100,7 +104,9 @@ final class AlarmPictures {
         pendingPictures.values().stream()
                 .filter(picture -> picture.path().equals(path))
                 .findAny()
-                .or(() -> received != null && path.equals(picturePath(received)) ? readPicture(received, path) : Optional.empty())
+                .or(() -> received != null && path.equals(picturePath(received))
+                        ? readPicture(received, path)
+                        : Optional.empty())
                 .ifPresent(picture -> write(file, picture.jpeg()));
         // Forget the picture. Otherwise a later output could write it again after a user has erased the file.
         pendingPictures.values().removeIf(picture -> picture.path().equals(path));
@@ -126,7 +132,8 @@ final class AlarmPictures {
             return null;
         }
         // Prefer the directory of the instance that produced the frame, which the reference's of() names.
-        String producerDir = Payloads.usable(kanban).getOrDefault("frame", picture).of();
+        String producerDir =
+                Payloads.usable(kanban).getOrDefault("frame", picture).of();
         String folder = rule.pictureFolders().contains(producerDir)
                 ? producerDir
                 : rule.pictureFolders().getFirst();

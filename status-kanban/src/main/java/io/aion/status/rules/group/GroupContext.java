@@ -60,7 +60,8 @@ public record GroupContext(
         try {
             storedFields = rules.stream().map(store::load).toList();
         } catch (DataAccessException e) {
-            if (rules.stream().anyMatch(rule -> rule.createRule().keepsState() || feedsStatefulRule.test(rule.instance()))) {
+            if (rules.stream()
+                    .anyMatch(rule -> rule.createRule().keepsState() || feedsStatefulRule.test(rule.instance()))) {
                 throw e;
             }
             storedFields = Collections.nCopies(rules.size(), Map.of());

@@ -3,8 +3,8 @@ package io.aion.status.rules.group;
 import io.aion.kanban.Trail;
 import io.aion.log.GzippedBody;
 import io.aion.messaging.message.LogBatch;
-import io.aion.messaging.message.Receipt;
 import io.aion.messaging.message.PublishTarget;
+import io.aion.messaging.message.Receipt;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.topology.Names;
 import io.aion.topology.Names.Instance;
@@ -146,7 +146,10 @@ final class GroupLog implements AutoCloseable {
         PublishTarget target = new PublishTarget(Names.afterExchange(from.service()), routingKey);
         String sentType = shouldCompress ? contentType + GzippedBody.CONTENT_TYPE_SUFFIX : contentType;
         byte[] sentBody = shouldCompress ? GzippedBody.compress(body) : body;
-        send(from, sentBody.length, kanbanSender -> kanbanSender.sendNotice(target, from.service(), from.number(), sentType, sentBody));
+        send(
+                from,
+                sentBody.length,
+                kanbanSender -> kanbanSender.sendNotice(target, from.service(), from.number(), sentType, sentBody));
     }
 
     /**

@@ -152,8 +152,10 @@ final class GroupMember implements LinkedRule.RuleRuntime, AutoCloseable {
         }
         // A slow rule pauses only to leave time for the other rules of its group.
         boolean isAlone = nextMembers.isEmpty() && previousMembers.isEmpty();
-        stalled =
-                (!isAlone && health.isPaused(now)) || outbox.toNext.isFullAndStalled() || outbox.toDeadLetters.isFullAndStalled() || isUnrouted();
+        stalled = (!isAlone && health.isPaused(now))
+                || outbox.toNext.isFullAndStalled()
+                || outbox.toDeadLetters.isFullAndStalled()
+                || isUnrouted();
         ready = !stalled && !outbox.toNext.isFull() && !outbox.toDeadLetters.isFull();
         // If a removed rule's backlog were diverted to a stalled rule's queue, it would end up behind newer kanban. The
         // removed rule therefore waits, unless that would hold up another rule.
@@ -161,7 +163,9 @@ final class GroupMember implements LinkedRule.RuleRuntime, AutoCloseable {
         for (GroupMember nextMember : nextMembers) {
             // Each next rule must be able to take an output: in its queue if it is stalled, and otherwise directly.
             stalled |= nextMember.stalled && nextMember.outbox.toOwnQueue.isFullAndStalled();
-            ready &= nextMember.stalled ? mayDivert && !nextMember.outbox.toOwnQueue.isFull() : nextMember.ready && !nextMember.behind;
+            ready &= nextMember.stalled
+                    ? mayDivert && !nextMember.outbox.toOwnQueue.isFull()
+                    : nextMember.ready && !nextMember.behind;
             // A removed rule's backlog must not overtake older kanban that are still being moved to the next rule.
             if (ready && isDraining() && inbox.unhandledCount() > 0 && nextMember.inbox.unhandledCount() == 0) {
                 ready = !nextMember.isAwaitingMove();
@@ -267,7 +271,8 @@ final class GroupMember implements LinkedRule.RuleRuntime, AutoCloseable {
         // After a start, a sender's stored outputs may be meant for this queue.
         if (divertedCount > 0
                 || !outbox.toOwnQueue.isEmpty()
-                || previousMembers.stream().anyMatch(sender -> !sender.outbox.toNext.isEmpty() && !sender.outbox.toNext.isStalled())
+                || previousMembers.stream()
+                        .anyMatch(sender -> !sender.outbox.toNext.isEmpty() && !sender.outbox.toNext.isStalled())
                 || isAwaitingMove()) {
             inbox.expectMore();
         }
@@ -295,7 +300,8 @@ final class GroupMember implements LinkedRule.RuleRuntime, AutoCloseable {
                 ? entry
                 : new StateEntry(entry.value(), entry.due() + clockOffset, entry.evictable()));
         Map<String, Long> lastSentAt = new HashMap<>();
-        lastSentAtBySender.forEach((sender, sentAt) -> lastSentAt.put(sender.service() + "." + sender.number(), sentAt));
+        lastSentAtBySender.forEach(
+                (sender, sentAt) -> lastSentAt.put(sender.service() + "." + sender.number(), sentAt));
         return new RuleSnapshot(definition.instance(), definition.kind(), entries, lastSentAt);
     }
 

@@ -155,7 +155,11 @@ final class GroupRun implements AutoCloseable {
         members.values().forEach(member -> member.onTurnEnded(Uptime.millis()));
         acknowledgeSynced();
         // Wake up early to poll an inbox that is filling, or to see whether Redis has synced a commit.
-        sleepMillis = Math.min(sleepMillis, isAwaitingBacklog() ? MAX_TURN_MILLIS : unacked.hasCommitted() ? RedisSyncTracker.POLL_INTERVAL_MILLIS : sleepMillis);
+        sleepMillis = Math.min(
+                sleepMillis,
+                isAwaitingBacklog()
+                        ? MAX_TURN_MILLIS
+                        : unacked.hasCommitted() ? RedisSyncTracker.POLL_INTERVAL_MILLIS : sleepMillis);
         sleepMillis = Math.min(Math.min(sleepMillis, log.sendDue()), nextCommitAt - now);
         return nextMember == null ? sleepMillis : 0;
     }
@@ -237,7 +241,9 @@ final class GroupRun implements AutoCloseable {
      */
     private boolean isAwaitingBacklog() {
         return hasRemovedRule
-                && members.values().stream().anyMatch(member -> member.isReady() && !member.isBehind() && member.inbox.isAwaitingDelivery());
+                && members.values().stream()
+                        .anyMatch(
+                                member -> member.isReady() && !member.isBehind() && member.inbox.isAwaitingDelivery());
     }
 
     /**
@@ -338,10 +344,13 @@ final class GroupRun implements AutoCloseable {
                 outputConfirms.add(groupMember.outbox.send(output, groupMember.journal));
                 // A refused output is not resent, so mark it as confirmed too. Its input is dead-lettered below.
                 confirms.track(
-                        outputConfirms.getLast(), () -> groupMember.journal.markConfirmed(sequence), _ -> groupMember.journal.markConfirmed(sequence));
+                        outputConfirms.getLast(),
+                        () -> groupMember.journal.markConfirmed(sequence),
+                        _ -> groupMember.journal.markConfirmed(sequence));
             }
         }
-        CompletableFuture<Void> allConfirmed = CompletableFuture.allOf(outputConfirms.toArray(CompletableFuture<?>[]::new));
+        CompletableFuture<Void> allConfirmed =
+                CompletableFuture.allOf(outputConfirms.toArray(CompletableFuture<?>[]::new));
         Consumer<String> onRefusal = reason -> {
             member.journal.unmarkHandled(delivery.trail().id());
             delivery.deadLetter("its output was refused: " + reason);
@@ -352,7 +361,8 @@ final class GroupRun implements AutoCloseable {
 
     private void onOutputConfirmed(GroupMember member, long sequence) {
         member.journal.markConfirmed(sequence);
-        // Commit soon, so that a crash does not repeat the output. With the setting hasInMemoryRule, only alarms get this
+        // Commit soon, so that a crash does not repeat the output. With the setting hasInMemoryRule, only alarms get
+        // this
         // extra write.
         if (!hasInMemoryRule || member.definition.has(Trait.RAISES_ALARMS)) {
             commitWithin(SHORT_COMMIT_DELAY_MILLIS);

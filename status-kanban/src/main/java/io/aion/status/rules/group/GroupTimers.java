@@ -101,9 +101,11 @@ final class GroupTimers {
                 // No timer is due yet, so sleep at most until the next one.
                 backlogSince.remove(member.definition.instance());
                 sleepMillis = Math.min(cutoffTime + sleepMillis, nextTimerAt) - cutoffTime;
-            } else if (member.inbox.isReading() && (isSchedule(member) || hasNoOlderKanban(member, cutoffTime - nextTimerAt))) {
+            } else if (member.inbox.isReading()
+                    && (isSchedule(member) || hasNoOlderKanban(member, cutoffTime - nextTimerAt))) {
                 for (int i = 0; member.rule.fireNextTimer(cutoffTime); i++) {
-                    if (i == MAX_TIMERS_PER_CALL || members.values().stream().anyMatch(other -> other.journal.hasLargeOutputs())) {
+                    if (i == MAX_TIMERS_PER_CALL
+                            || members.values().stream().anyMatch(other -> other.journal.hasLargeOutputs())) {
                         // Continue in the next turn. The downstream rules must receive the remaining outputs before
                         // their own timers fire.
                         return 0;
@@ -116,7 +118,8 @@ final class GroupTimers {
             }
             // A rule that passes on each kanban, such as compute, uses timers only to expire its state.
             boolean timersSendOutputs = !member.definition.has(Trait.HANDS_ON_EACH);
-            member.health.setOverdue(timersSendOutputs && member.journal.nextTimerAt() < cutoffTime - MAX_ALARM_HOLD_MILLIS, now);
+            member.health.setOverdue(
+                    timersSendOutputs && member.journal.nextTimerAt() < cutoffTime - MAX_ALARM_HOLD_MILLIS, now);
             // The downstream rules must know about the windows that were opened in this turn.
             member.windows.add(member.openWindowEnds());
         }

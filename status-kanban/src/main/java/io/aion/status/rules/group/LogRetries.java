@@ -55,7 +55,8 @@ final class LogRetries implements AutoCloseable {
 
     /** Returns whether the rule must pause until its messages are confirmed. */
     boolean mustPause(Instance rule) {
-        return buffers.get(rule) instanceof SendBuffer buffer && (buffer.isFull() || buffer.oldestAgeMillis() >= MAX_WAIT_MILLIS);
+        return buffers.get(rule) instanceof SendBuffer buffer
+                && (buffer.isFull() || buffer.oldestAgeMillis() >= MAX_WAIT_MILLIS);
     }
 
     /** Waits until each rule's messages are confirmed, or the oldest of them has waited for 10 s. */

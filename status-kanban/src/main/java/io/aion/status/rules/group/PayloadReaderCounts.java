@@ -28,7 +28,8 @@ final class PayloadReaderCounts {
             return new RuleOutput(Payloads.without(kanban), output.time());
         }
         // The reader count is the number of microservices to which the output's connection key leads.
-        int readerCount = rule.targetCountByKey().getOrDefault(output.key(), rule.targetCountByKey().getOrDefault(Kanban.DEFAULT_KEY, 1));
+        int readerCount = rule.targetCountByKey()
+                .getOrDefault(output.key(), rule.targetCountByKey().getOrDefault(Kanban.DEFAULT_KEY, 1));
         if (readerCount <= 1) {
             return output;
         }
@@ -37,14 +38,16 @@ final class PayloadReaderCounts {
             Payloads.usable(kanban).forEach((name, ref) -> {
                 // This rule is the only reader, so the count can simply be replaced.
                 if (ref.readers() == 1) {
-                    forwarded.put(name, new PayloadReference(ref.place(), ref.of(), ref.key(), ref.bytes(), readerCount));
+                    forwarded.put(
+                            name, new PayloadReference(ref.place(), ref.of(), ref.key(), ref.bytes(), readerCount));
                 } else if (kanban.metadata().containsKey("camera")) {
                     // The camera sent this frame to other microservices too, and counted this rule as one reader.
                     // That shared count can't be changed, so forward a copy with its own count.
                     forwarded.put(name, Payload.of(payloads.read(kanban, name)).forReaders(readerCount));
                 }
             });
-            return new RuleOutput(payloads.write(payloads.attach(kanban, forwarded)).kanban(), output.time());
+            return new RuleOutput(
+                    payloads.write(payloads.attach(kanban, forwarded)).kanban(), output.time());
         } catch (RuntimeException e) {
             // Forward the kanban unchanged. A microservice that needs the payload will report the error, and the others
             // must still get the kanban.

@@ -100,8 +100,9 @@ public final class QueueProber implements ChannelRecovery.ChannelUser, AutoClose
             }
             probeChannel = sharedChannel.getConnection().createChannel();
             return depths.read(probeChannel, queue)
-                    .map(depth ->
-                            depth.ready() > 0 ? QueueState.WAITING : depth.consumers() > 0 ? QueueState.CONSUMED : QueueState.EMPTY)
+                    .map(depth -> depth.ready() > 0
+                            ? QueueState.WAITING
+                            : depth.consumers() > 0 ? QueueState.CONSUMED : QueueState.EMPTY)
                     .orElse(QueueState.UNKNOWN);
         } catch (IOException e) {
             return BrokerConnection.isNotFound(e) ? QueueState.MISSING : QueueState.UNKNOWN;

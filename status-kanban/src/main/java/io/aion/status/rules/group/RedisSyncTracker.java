@@ -30,6 +30,7 @@ final class RedisSyncTracker {
 
     /** The times of the recent polls that found no sync running, oldest first. */
     private final Deque<Long> idlePollTimes = new ArrayDeque<>();
+
     private long lastPollAt;
     /** Since when every poll has found a sync running, or {@link Long#MAX_VALUE} if the last poll found none. */
     private long syncingSince = Long.MAX_VALUE;

@@ -113,12 +113,14 @@ public final class RuleGroup implements AutoCloseable {
     public Optional<Long> waitingCount(Instance instance, long unackedCount) {
         return findMember(instance)
                 .filter(_ -> failure == null)
-                .map(member -> Math.min(unackedCount, member.inbox.unhandledCount()) + member.outbox.unconfirmedCount());
+                .map(member ->
+                        Math.min(unackedCount, member.inbox.unhandledCount()) + member.outbox.unconfirmedCount());
     }
 
     /** Returns whether the instance is in this group and has been idle for a few seconds. */
     public boolean isIdle(Instance instance) {
-        return failure == null && findMember(instance).filter(GroupMember::isIdle).isPresent();
+        return failure == null
+                && findMember(instance).filter(GroupMember::isIdle).isPresent();
     }
 
     /** Returns the problem of each instance that currently can't evaluate its input. */
@@ -147,7 +149,8 @@ public final class RuleGroup implements AutoCloseable {
         return callOnGroupThread(groupRun -> {
             int changedCount = 0;
             for (GroupMember member : groupRun.members.values()) {
-                ErasureFilter filter = filterForRule.apply(member.definition.instance().service());
+                ErasureFilter filter =
+                        filterForRule.apply(member.definition.instance().service());
                 Step step = member.journal.read((rule, state) -> rule.erase(state, filter));
                 changedCount += step.written().size() + step.removed().size();
                 if (!dryRun) {
@@ -200,8 +203,9 @@ public final class RuleGroup implements AutoCloseable {
                 while (!closed && !started) {
                     started = runOnce(inboxes);
                     // Use the long delay only after more errors than it takes to identify a kanban that causes them.
-                    long retryAt =
-                            Uptime.millis() + (errorCount > 2 * PoisonKanbanDetector.MAX_ATTEMPTS ? LONG_RETRY_DELAY : RETRY_DELAY).toMillis();
+                    long retryAt = Uptime.millis()
+                            + (errorCount > 2 * PoisonKanbanDetector.MAX_ATTEMPTS ? LONG_RETRY_DELAY : RETRY_DELAY)
+                                    .toMillis();
                     while (!closed && Uptime.millis() < retryAt) {
                         Thread.sleep(RETRY_DELAY);
                     }
@@ -246,7 +250,8 @@ public final class RuleGroup implements AutoCloseable {
         return started;
     }
 
-    private void runTurns(GroupRun groupRun, BlockingQueue<Runnable> tasks) throws InterruptedException, ExecutionException {
+    private void runTurns(GroupRun groupRun, BlockingQueue<Runnable> tasks)
+            throws InterruptedException, ExecutionException {
         long errorResetAt = Uptime.millis() + LONG_RETRY_DELAY.toMillis();
         while (!closed) {
             lastTurnAt = Uptime.millis();
@@ -262,7 +267,9 @@ public final class RuleGroup implements AutoCloseable {
                 call.get();
             }
             // A kanban that arrived under the new services.yml must not be routed by the old one.
-            long sleepMillis = context.isUpToDate().getAsBoolean() && !closed ? groupRun.runTurn() : REGROUP_POLL_INTERVAL.toMillis();
+            long sleepMillis = context.isUpToDate().getAsBoolean() && !closed
+                    ? groupRun.runTurn()
+                    : REGROUP_POLL_INTERVAL.toMillis();
             if (wakeUpSignal.tryAcquire(sleepMillis, TimeUnit.MILLISECONDS)) {
                 wakeUpSignal.drainPermits();
             }

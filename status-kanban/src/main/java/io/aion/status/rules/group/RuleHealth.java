@@ -119,9 +119,11 @@ final class RuleHealth {
         }
         // An alarm that has never accepted a kanban is reported at its first rejection.
         if (rejectedStreak >= (hasSucceeded || !definition.has(Trait.RAISES_ALARMS) ? STREAK_THRESHOLD : 1)) {
-            return troubleOf(RuleTrouble.Cause.GIVES_UP, "it gives up each kanban (aionctl dead list): " + lastRejection);
+            return troubleOf(
+                    RuleTrouble.Cause.GIVES_UP, "it gives up each kanban (aionctl dead list): " + lastRejection);
         }
-        if (now - startedAt > REPORT_AFTER_MILLIS || (slowStreak >= STREAK_THRESHOLD && inbox.unhandledCount() >= STREAK_THRESHOLD)) {
+        if (now - startedAt > REPORT_AFTER_MILLIS
+                || (slowStreak >= STREAK_THRESHOLD && inbox.unhandledCount() >= STREAK_THRESHOLD)) {
             return troubleOf(
                     RuleTrouble.Cause.SLOW,
                     "it takes " + Math.max(lastDurationMillis, now - startedAt)

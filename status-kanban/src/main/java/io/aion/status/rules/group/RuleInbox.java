@@ -66,7 +66,12 @@ final class RuleInbox implements AutoCloseable {
         KanbanReader.DeferringConsumer consumer = this::add;
         // With null as its dead-letter sender, the reader opens its own on demand.
         reader = KanbanReader.open(
-                context.connections().receiveConnection, null, definition.queueName(), settings, consumer, context.clock());
+                context.connections().receiveConnection,
+                null,
+                definition.queueName(),
+                settings,
+                consumer,
+                context.clock());
     }
 
     /**

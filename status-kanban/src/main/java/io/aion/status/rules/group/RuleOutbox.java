@@ -49,12 +49,16 @@ final class RuleOutbox implements AutoCloseable {
         boolean strictOrder = definition.strictOrder();
         // Only a rule that passes on each input may send in memory, that is, as transient messages. The outputs of
         // other rules, such as alarms, are always persistent.
-        boolean inMemory = definition.inMemoryKeys().entries().containsValue(true) && definition.has(Trait.HANDS_ON_EACH);
+        boolean inMemory =
+                definition.inMemoryKeys().entries().containsValue(true) && definition.has(Trait.HANDS_ON_EACH);
         toNext = new SendBuffer(
                 unconfirmedBytes,
                 () -> inMemory
                         ? OutputSender.inMemory(
-                                context.openSender(strictOrder), context.openBatchSender(), definition.inMemoryKeys(), instance)
+                                context.openSender(strictOrder),
+                                context.openBatchSender(),
+                                definition.inMemoryKeys(),
+                                instance)
                         : OutputSender.persistent(context.openSender(strictOrder)));
         // The boolean argument selects strict order.
         toOwnQueue = new SendBuffer(unconfirmedBytes, () -> OutputSender.persistent(context.openSender(true)));
@@ -82,7 +86,8 @@ final class RuleOutbox implements AutoCloseable {
         };
         return send(output, body)
                 .exceptionallyCompose(failure -> failure.getCause() instanceof KanbanRefused refused
-                        ? toDeadLetters.add(body.length, _ -> inbox.deadLetter(trail, body, reasonPrefix + refused.getMessage()))
+                        ? toDeadLetters.add(
+                                body.length, _ -> inbox.deadLetter(trail, body, reasonPrefix + refused.getMessage()))
                         : CompletableFuture.failedFuture(failure));
     }
 
@@ -97,13 +102,20 @@ final class RuleOutbox implements AutoCloseable {
             case NEXT ->
                 toNext.add(
                         body.length,
-                        outputSender -> outputSender.send(PublishTarget.onAfterExchange(instance.service(), key, instance.number()), body, trail)
+                        outputSender -> outputSender
+                                .send(
+                                        PublishTarget.onAfterExchange(instance.service(), key, instance.number()),
+                                        body,
+                                        trail)
                                 .logged());
             case OWN_QUEUE ->
                 toOwnQueue.add(
                         body.length,
-                        outputSender -> outputSender.sender().send(PublishTarget.forInstance(instance.service(), instance.number()), body, trail));
-            case DEAD -> deadLetter(TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), body, output.reason());
+                        outputSender -> outputSender
+                                .sender()
+                                .send(PublishTarget.forInstance(instance.service(), instance.number()), body, trail));
+            case DEAD ->
+                deadLetter(TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), body, output.reason());
         };
     }
 
@@ -119,7 +131,13 @@ final class RuleOutbox implements AutoCloseable {
         DeadHeaders.FailureInfo failureInfo =
                 new DeadHeaders.FailureInfo(reason, queue, instance.service(), instance.number(), clock.instant());
         return toDeadLetters.add(
-                body.length, outputSender -> outputSender.sender().forward(PublishTarget.forDeadLetters(queue), DeadHeaders.toDeadLetterProperties(properties, failureInfo), body));
+                body.length,
+                outputSender -> outputSender
+                        .sender()
+                        .forward(
+                                PublishTarget.forDeadLetters(queue),
+                                DeadHeaders.toDeadLetterProperties(properties, failureInfo),
+                                body));
     }
 
     int unconfirmedCount() {

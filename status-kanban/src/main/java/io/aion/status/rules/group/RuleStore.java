@@ -47,7 +47,8 @@ public final class RuleStore {
      * arrives after its caller has timed out. Redis checks its memory limit only before a script's first write. All
      * HSET calls therefore precede the HDEL calls, so that a full Redis rejects the whole commit.
      */
-    private static final RedisScript<Long> COMMIT_SCRIPT = RedisScript.of("""
+    private static final RedisScript<Long> COMMIT_SCRIPT =
+            RedisScript.of("""
             local commits = cjson.decode(ARGV[1])
             local function call(command, key, values)
               for i = 1, #values, 1000 do redis.call(command, key, unpack(values, i, math.min(i + 999, #values))) end
@@ -110,7 +111,8 @@ public final class RuleStore {
      * two reasons. The wall clock may jump. And after a downgrade, an earlier release of AION would use the hash again
      * without clearing the expiry.
      */
-    private static final RedisScript<Long> AGE_SCRIPT = RedisScript.of("""
+    private static final RedisScript<Long> AGE_SCRIPT =
+            RedisScript.of("""
             if redis.call('EXISTS', KEYS[1]) == 1 and redis.call('HINCRBY', KEYS[1], 'unused', ARGV[1]) > %d then
               return redis.call('DEL', KEYS[1])
             end
@@ -221,7 +223,8 @@ public final class RuleStore {
 
     /** Increments and returns the number of attempts on a kanban. */
     long incrementAttempts(Instance instance, String kanbanId) {
-        return Objects.requireNonNull(redis.execute(COUNT_ATTEMPT_SCRIPT, List.of(key(instance) + ":attempts:" + kanbanId)));
+        return Objects.requireNonNull(
+                redis.execute(COUNT_ATTEMPT_SCRIPT, List.of(key(instance) + ":attempts:" + kanbanId)));
     }
 
     void forgetAttempts(Instance instance, String kanbanId) {
@@ -262,7 +265,8 @@ public final class RuleStore {
      *
      * @param filterForRule returns what to erase, given a rule's name
      */
-    public int eraseUnused(Collection<Instance> usedInstances, Function<String, ErasureFilter> filterForRule, boolean dryRun) {
+    public int eraseUnused(
+            Collection<Instance> usedInstances, Function<String, ErasureFilter> filterForRule, boolean dryRun) {
         int changedCount = 0;
         for (String key : unusedKeys(usedInstances)) {
             Map<String, String> stored = redis.<String, String>opsForHash().entries(key);
@@ -271,7 +275,8 @@ public final class RuleStore {
             String service = stored.getOrDefault(
                     "service", key.substring(prefix.length()).replaceFirst("-[0-9]+$", ""));
             JournalCommit commit = RuleJournal.erasureCommit(stored, filterForRule.apply(service));
-            changedCount += commit.writtenFields().size() + commit.removedFields().size();
+            changedCount +=
+                    commit.writtenFields().size() + commit.removedFields().size();
             if (!dryRun) {
                 write(Map.of(key, commit));
             }

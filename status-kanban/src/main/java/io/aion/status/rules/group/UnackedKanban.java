@@ -82,7 +82,8 @@ final class UnackedKanban {
                                     || totalBytes > MAX_BATCHES * BATCH_BYTES)
                     ? BATCH_MESSAGES
                     : 0;
-            while (!committed.isEmpty() && (earlyAckCount-- > 0 || committed.getFirst().committedAt() < syncedUntil)) {
+            while (!committed.isEmpty()
+                    && (earlyAckCount-- > 0 || committed.getFirst().committedAt() < syncedUntil)) {
                 UnackedMessage message = committed.remove().message();
                 totalBytes -= message.bytes();
                 message.ackActions().forEach(Runnable::run);

@@ -41,7 +41,9 @@ public final class UpstreamTracker {
      * @param detours supplies a map from each detour's queue name to the receiving microservice
      */
     public UpstreamTracker(
-            QueueProber queueProber, ToLongFunction<Instance> oldestUnfinishedFlowStart, Supplier<Map<String, String>> detours) {
+            QueueProber queueProber,
+            ToLongFunction<Instance> oldestUnfinishedFlowStart,
+            Supplier<Map<String, String>> detours) {
         this.queueProber = queueProber;
         this.oldestUnfinishedFlowStart = oldestUnfinishedFlowStart;
         this.detours = detours;
@@ -67,7 +69,8 @@ public final class UpstreamTracker {
         return rule.awaitedPrograms().stream().allMatch(other -> oldestUnfinishedFlowStart.applyAsLong(other) > dueAt)
                 && rule.upstreamRules().stream()
                         .filter(other -> !group.contains(other))
-                        .allMatch(other -> runningMembers.get(other) instanceof GroupMember member && member.isKeepingUp())
+                        .allMatch(other ->
+                                runningMembers.get(other) instanceof GroupMember member && member.isKeepingUp())
                 && isMoveComplete(rule::isReachableFrom)
                 && rule.upstream().stream().allMatch(this::isQueueDrained);
     }

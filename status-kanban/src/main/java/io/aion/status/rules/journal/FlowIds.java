@@ -59,7 +59,8 @@ final class FlowIds {
                         .sorted()
                         .toList()
                         .toString();
-            case List<?> list -> list.stream().map(FlowIds::canonicalText).toList().toString();
+            case List<?> list ->
+                list.stream().map(FlowIds::canonicalText).toList().toString();
             case String text -> '"' + text + '"';
             case null, default -> String.valueOf(value);
         };

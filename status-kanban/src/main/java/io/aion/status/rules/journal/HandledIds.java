@@ -36,7 +36,8 @@ final class HandledIds {
         String key = isBatch ? serialized.substring(0, serialized.lastIndexOf('=')) : serialized;
         keyBySlot.put(slot, key);
         entryByKey.put(
-                key, new Entry(slot, isBatch ? HexFormat.fromHexDigitsToLong(serialized.substring(key.length() + 1)) : 0));
+                key,
+                new Entry(slot, isBatch ? HexFormat.fromHexDigitsToLong(serialized.substring(key.length() + 1)) : 0));
     }
 
     /** Serializes a slot: an ID, {@code batch <shared part>=<bits in hex>}, or an empty string if it is unused. */
@@ -51,7 +52,9 @@ final class HandledIds {
     /** Returns whether the kanban was handled. It is recognized whether it arrives alone or in a batch. */
     boolean contains(String id) {
         return entryByKey.containsKey(id)
-                || (ordinalMask(id) != 0 && entryByKey.get(batchKey(id)) instanceof Entry batch && (batch.ordinalBits() & ordinalMask(id)) != 0);
+                || (ordinalMask(id) != 0
+                        && entryByKey.get(batchKey(id)) instanceof Entry batch
+                        && (batch.ordinalBits() & ordinalMask(id)) != 0);
     }
 
     /** Adds an ID, and returns the slot that has changed. */
@@ -70,7 +73,8 @@ final class HandledIds {
 
     void remove(String id) {
         if (entryByKey.remove(id) == null && ordinalMask(id) != 0) {
-            entryByKey.computeIfPresent(batchKey(id), (_, batch) -> new Entry(batch.slot(), batch.ordinalBits() & ~ordinalMask(id)));
+            entryByKey.computeIfPresent(
+                    batchKey(id), (_, batch) -> new Entry(batch.slot(), batch.ordinalBits() & ~ordinalMask(id)));
         }
     }
 
@@ -81,7 +85,8 @@ final class HandledIds {
     /** Returns the bit mask for the ID's ordinal, or 0 for an ID that cannot belong to a batch. */
     private static long ordinalMask(String id) {
         int ordinal = id.length() == ID_LENGTH
-                ? (Character.digit(id.charAt(ORDINAL_OFFSET), 16) << 4) | Character.digit(id.charAt(ORDINAL_OFFSET + 1), 16)
+                ? (Character.digit(id.charAt(ORDINAL_OFFSET), 16) << 4)
+                        | Character.digit(id.charAt(ORDINAL_OFFSET + 1), 16)
                 : -1;
         return ordinal >= 0 && ordinal < Long.SIZE ? 1L << ordinal : 0;
     }

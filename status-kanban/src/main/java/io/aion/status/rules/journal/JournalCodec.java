@@ -38,7 +38,8 @@ public final class JournalCodec {
         Map<String, @Nullable Object> fields = fromJson(stored).metadata();
         return Map.entry(
                 (String) requiredField(fields, "name"),
-                new StateEntry(objectField(fields, "value"), (Long) requiredField(fields, "due"), (Boolean) requiredField(fields, "evictable")));
+                new StateEntry(objectField(fields, "value"), (Long) requiredField(fields, "due"), (Boolean)
+                        requiredField(fields, "evictable")));
     }
 
     /** Serializes an output. */
@@ -75,12 +76,14 @@ public final class JournalCodec {
         long handlerStart = (Long) requiredField(fields, "entered");
         // The field "way" is the destination. Earlier releases did not store it, because all their outputs went to the
         // next services.
-        UnsentOutput.OutputDestination destination =
-                fields.get("way") instanceof String name ? UnsentOutput.OutputDestination.valueOf(name) : UnsentOutput.OutputDestination.NEXT;
+        UnsentOutput.OutputDestination destination = fields.get("way") instanceof String name
+                ? UnsentOutput.OutputDestination.valueOf(name)
+                : UnsentOutput.OutputDestination.NEXT;
         // An output for the next services is sent under the rule's current name. Any other keeps its original sender.
         Instance sender = destination == UnsentOutput.OutputDestination.NEXT
                 ? instance
-                : new Instance((String) requiredField(fields, "service"), ((Long) requiredField(fields, "number")).intValue());
+                : new Instance(
+                        (String) requiredField(fields, "service"), ((Long) requiredField(fields, "number")).intValue());
         Trail trail = new Trail(
                 (String) requiredField(fields, "id"),
                 (String) requiredField(fields, "flow"),

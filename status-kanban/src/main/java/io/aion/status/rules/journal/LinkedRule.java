@@ -11,9 +11,9 @@ import io.aion.kanban.Trail;
 import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.message.LogBatch;
 import io.aion.messaging.message.PublishTarget;
-import io.aion.rules.RuleOutput;
 import io.aion.rules.Rule;
 import io.aion.rules.RuleInput;
+import io.aion.rules.RuleOutput;
 import io.aion.rules.RuleRefusalException;
 import io.aion.rules.Step;
 import io.aion.rules.UpstreamWindows;
@@ -134,7 +134,11 @@ public final class LinkedRule {
      *
      * @param ruleLookup looks up the downstream rules
      */
-    public LinkedRule(RuleDefinition definition, RuleJournal journal, Function<Instance, LinkedRule> ruleLookup, RuleRuntime runtime) {
+    public LinkedRule(
+            RuleDefinition definition,
+            RuleJournal journal,
+            Function<Instance, LinkedRule> ruleLookup,
+            RuleRuntime runtime) {
         this.definition = definition;
         this.journal = journal;
         this.ruleLookup = ruleLookup;
@@ -218,7 +222,8 @@ public final class LinkedRule {
             // Strip the payloads, unless the rule forwards each input at once. The payloads are freed when the input is
             // acknowledged, and an alarm may forward the kanban long after that.
             Kanban inputKanban = forwardsEachInput ? kanban : Payloads.without(runtime.annotatePayloads(kanban));
-            RuleInput input = new RuleInput(inputKanban, trail.service(), flowStart, handlerStartMicros / 1_000, isRerouted);
+            RuleInput input =
+                    new RuleInput(inputKanban, trail.service(), flowStart, handlerStartMicros / 1_000, isRerouted);
             step = (isInOrder ? journal.rule : outOfOrderRule).receive(journal.state, input, now);
             if (forwardsEachInput && step.outputs().size() > 1) {
                 checkBudgetByDryRun(step, input, now);
@@ -229,7 +234,9 @@ public final class LinkedRule {
             int ordinal = forwardsEachInput ? 0 : 1;
             for (RuleOutput output : step.outputs()) {
                 // An output with another event time, such as a closed window, starts a flow of its own.
-                Trail outputTrail = output.time() == flowStart ? childTrail(trail, ordinal++, handlerStartMicros) : newFlowTrail(output);
+                Trail outputTrail = output.time() == flowStart
+                        ? childTrail(trail, ordinal++, handlerStartMicros)
+                        : newFlowTrail(output);
                 if (forwardsEachInput) {
                     encodedOutputs.add(encode(output, outputTrail));
                 } else {
@@ -271,7 +278,8 @@ public final class LinkedRule {
                 LinkedRule next = ruleLookup.apply(target);
                 try {
                     if (next.forwardsEachInput) {
-                        next.checkBudgetByDryRun(next.journal.rule.receive(next.journal.state, forwarded, now), forwarded, now);
+                        next.checkBudgetByDryRun(
+                                next.journal.rule.receive(next.journal.state, forwarded, now), forwarded, now);
                     }
                 } catch (RuleRefusalException e) {
                     // Rethrow only if the budget is exhausted. Any other error affects just this output.
@@ -311,8 +319,10 @@ public final class LinkedRule {
         }
     }
 
-    private void addToJournal(EncodedOutput output, Trail trail, UnsentOutput.OutputDestination destination, String reason) {
-        journal.addOutput(output.kanban(), trail, destination, reason, output.copy().body().length);
+    private void addToJournal(
+            EncodedOutput output, Trail trail, UnsentOutput.OutputDestination destination, String reason) {
+        journal.addOutput(
+                output.kanban(), trail, destination, reason, output.copy().body().length);
     }
 
     /**
@@ -325,7 +335,10 @@ public final class LinkedRule {
         return new EncodedOutput(
                 kanban,
                 output.time(),
-                new LogBatch.KanbanCopy(routingKey, trail.withSent(runtime.nowMicros()), KanbanCodec.toJson(kanban, KanbanLimits.GRPC)));
+                new LogBatch.KanbanCopy(
+                        routingKey,
+                        trail.withSent(runtime.nowMicros()),
+                        KanbanCodec.toJson(kanban, KanbanLimits.GRPC)));
     }
 
     /** Passes an output to its targets in the group, or else stores it in the journal to be sent to RabbitMQ. */

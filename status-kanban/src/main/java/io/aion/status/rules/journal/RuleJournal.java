@@ -153,7 +153,8 @@ public final class RuleJournal {
         if (stored.get(KIND_FIELD) instanceof String kind) {
             Step step = Rule.eraseStateOfRemoved(kind, state, erasure);
             step.removed().forEach(name -> removed.add(ENTRY_PREFIX + name));
-            step.written().forEach((name, entry) -> written.put(ENTRY_PREFIX + name, JournalCodec.encodeEntry(name, entry)));
+            step.written()
+                    .forEach((name, entry) -> written.put(ENTRY_PREFIX + name, JournalCodec.encodeEntry(name, entry)));
         }
         return new JournalCommit(longField(stored, VERSION_FIELD), written, removed);
     }
@@ -283,7 +284,8 @@ public final class RuleJournal {
         String reason = output.reason();
         pendingWrites.put(
                 OUTPUT_PREFIX + sequence,
-                () -> JournalCodec.encodeOutput(new UnsentOutput(sequence, JournalCodec.fromJson(body), trail, destination, reason)));
+                () -> JournalCodec.encodeOutput(
+                        new UnsentOutput(sequence, JournalCodec.fromJson(body), trail, destination, reason)));
     }
 
     /** Records that RabbitMQ has confirmed an output, so that the next commit removes it. */

@@ -55,7 +55,8 @@ public final class Leftovers {
             }
         }
         removedRules.keySet().removeIf(instance -> renamedServices.containsKey(instance.service()));
-        detours.replaceAll((_, name) -> renamedServices.get(name) instanceof Microservice renamed ? renamed.name() : name);
+        detours.replaceAll(
+                (_, name) -> renamedServices.get(name) instanceof Microservice renamed ? renamed.name() : name);
         for (Microservice current : file.microservices().values()) {
             for (int number = 1; number <= current.scale(); number++) {
                 removedRules.remove(new Instance(current.name(), number));
@@ -90,7 +91,9 @@ public final class Leftovers {
     /** Forgets a queue that does not exist. */
     public void forget(String queue) {
         detours.remove(queue);
-        removedRules.keySet()
-                .removeIf(instance -> Names.beforeQueue(instance.service(), instance.number()).equals(queue));
+        removedRules
+                .keySet()
+                .removeIf(instance ->
+                        Names.beforeQueue(instance.service(), instance.number()).equals(queue));
     }
 }

@@ -133,8 +133,8 @@ public record RuleDefinition(
      */
     public Optional<List<Instance>> targetsInGroup(String key) {
         // A key without an entry of its own falls back to 'default'. Some kinds of rule have keys that never fall back.
-        boolean hasEntry =
-                targetCountByKey.containsKey(key) || Rule.optInKeys(readyMade.name()).contains(key);
+        boolean hasEntry = targetCountByKey.containsKey(key)
+                || Rule.optInKeys(readyMade.name()).contains(key);
         return Optional.ofNullable(internalRoutes.get(hasEntry ? key : Kanban.DEFAULT_KEY));
     }
 

@@ -45,7 +45,10 @@ public final class RuleGroupPlanner {
     private final Map<Instance, Microservice> serviceByInstance = new LinkedHashMap<>();
     private final Map<Instance, Set<Instance>> sendersByReceiver = new HashMap<>();
 
-    private RuleGroupPlanner(ServicesFile file, Map<Instance, ServicesFile> leavingRules, Function<Microservice, LimitTable> limitsLookup) {
+    private RuleGroupPlanner(
+            ServicesFile file,
+            Map<Instance, ServicesFile> leavingRules,
+            Function<Microservice, LimitTable> limitsLookup) {
         this.file = file;
         renamedServices = file.servicesByFormerName();
         this.limitsLookup = limitsLookup;
@@ -55,12 +58,14 @@ public final class RuleGroupPlanner {
                 serviceByInstance.put(new Instance(service.name(), number), service);
             }
         }
-        leavingRules.forEach((instance, lastFile) ->
-                serviceByInstance.put(instance, lastFile.microservice(instance.service()).orElseThrow()));
+        leavingRules.forEach((instance, lastFile) -> serviceByInstance.put(
+                instance, lastFile.microservice(instance.service()).orElseThrow()));
         serviceByInstance.forEach((sender, service) -> service.nextService().keySet().stream()
-                .flatMap(key -> localTargets(routesOf(sender).destinationsOfEntry(service, key, sender.number())).stream())
-                .forEach(target ->
-                        sendersByReceiver.computeIfAbsent(target, _ -> new HashSet<>()).add(sender)));
+                .flatMap(key ->
+                        localTargets(routesOf(sender).destinationsOfEntry(service, key, sender.number())).stream())
+                .forEach(target -> sendersByReceiver
+                        .computeIfAbsent(target, _ -> new HashSet<>())
+                        .add(sender)));
     }
 
     /**
@@ -74,7 +79,8 @@ public final class RuleGroupPlanner {
             Map<Instance, ServicesFile> leavingRules,
             Function<Microservice, LimitTable> limitsLookup,
             String defaultDeviceName) {
-        return new RuleGroupPlanner(file, leavingRules, limitsLookup).buildGroups(file.deviceName().isEmpty() ? defaultDeviceName : file.deviceName());
+        return new RuleGroupPlanner(file, leavingRules, limitsLookup)
+                .buildGroups(file.deviceName().isEmpty() ? defaultDeviceName : file.deviceName());
     }
 
     /** Returns the given microservice and all local microservices whose kanban can reach it, directly or indirectly. */
@@ -89,8 +95,8 @@ public final class RuleGroupPlanner {
         // This sorts topologically: outside a loop, a rule always has more upstream rules than any of its senders has.
         List<RuleDefinition> rules = serviceByInstance.keySet().stream()
                 .filter(this::isRule)
-                .sorted(Comparator.comparingInt(
-                        rule -> findReachable(rule, sendersByReceiver, this::isRule).size()))
+                .sorted(Comparator.comparingInt(rule ->
+                        findReachable(rule, sendersByReceiver, this::isRule).size()))
                 .map(rule -> define(rule, deviceName))
                 .toList();
         // A group is a connected component of the routes that need no queue.
@@ -122,8 +128,9 @@ public final class RuleGroupPlanner {
         Microservice service = serviceOf(rule);
         // Exclude the rules that are in a loop with this one.
         Set<Instance> upstreamRules = upstream.stream()
-                .filter(other ->
-                        isRule(other) && !findReachable(other, sendersByReceiver, this::forwardsQueuedKanban).contains(rule))
+                .filter(other -> isRule(other)
+                        && !findReachable(other, sendersByReceiver, this::forwardsQueuedKanban)
+                                .contains(rule))
                 .collect(Collectors.toSet());
         // Where routes join, at this rule or upstream, kanban can arrive out of order.
         boolean hasMergingRoutes = Stream.concat(Stream.of(rule), upstream.stream())
@@ -141,7 +148,12 @@ public final class RuleGroupPlanner {
                 routesOf(rule).inMemoryKeys(service),
                 routesOf(rule).receiverCounts(service, rule.number()),
                 // The sources, such as cameras, whose outage leaves the rule without input.
-                findReachable(rule, sendersByReceiver, other -> forwardsQueuedKanban(other) || serviceOf(other).has(Trait.SENDS_PAYLOADS)).stream()
+                findReachable(
+                                rule,
+                                sendersByReceiver,
+                                other -> forwardsQueuedKanban(other)
+                                        || serviceOf(other).has(Trait.SENDS_PAYLOADS))
+                        .stream()
                         .filter(other -> serviceOf(other).has(Trait.SOURCE) && !isRule(other))
                         .collect(Collectors.toSet()),
                 pictureFolders(rule),

@@ -9,8 +9,8 @@ import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
 import io.aion.messaging.message.LogBatch;
 import io.aion.rules.LimitTable;
-import io.aion.rules.RuleOutput;
 import io.aion.rules.RuleInput;
+import io.aion.rules.RuleOutput;
 import io.aion.rules.RuleRunner;
 import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
@@ -51,8 +51,9 @@ class KillPropertyTest {
               silent: {readyMade: {alarm: {silence: 2s, by: m}}}
               sink: {}
             """.getBytes(UTF_8), "services.yml").file().orElseThrow();
-    private static final List<RuleDefinition> GROUP =
-            RuleGroupPlanner.plan(FILE, Map.of(), _ -> LimitTable.NONE, "").iterator().next();
+    private static final List<RuleDefinition> GROUP = RuleGroupPlanner.plan(FILE, Map.of(), _ -> LimitTable.NONE, "")
+            .iterator()
+            .next();
 
     private int kills;
 
@@ -185,7 +186,8 @@ class KillPropertyTest {
             journals.forEach((instance, journal) -> {
                 JournalCommit commit = journal.takeCommit();
                 Map<String, String> hash = new HashMap<>(store.getOrDefault(instance, Map.of()));
-                assertThat(hash.getOrDefault(RuleJournal.VERSION_FIELD, "0")).isEqualTo(Long.toString(commit.version()));
+                assertThat(hash.getOrDefault(RuleJournal.VERSION_FIELD, "0"))
+                        .isEqualTo(Long.toString(commit.version()));
                 hash.putAll(commit.writtenFields());
                 hash.keySet().removeAll(commit.removedFields());
                 store.put(instance, hash);
