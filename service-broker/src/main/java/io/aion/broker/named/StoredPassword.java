@@ -44,6 +44,6 @@ public record StoredPassword(String hash, String algorithm) {
     /** Omits the hash. */
     @Override
     public String toString() {
-        return "Account[" + algorithm + "]";
+        return "StoredPassword[" + algorithm + "]";
     }
 }

@@ -17,12 +17,15 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ResourceBundle;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** Describes AION's records as it writes them: each component is there, and is null only where JSpecify allows it. */
 final class RecordSchemas implements ModelConverter {
+
+    private static final ResourceBundle SCHEMA_NAMES = ResourceBundle.getBundle("schema-names");
 
     private final SourceComments comments;
     private final Map<String, Set<Class<?>>> named = new HashMap<>();
@@ -63,7 +66,10 @@ final class RecordSchemas implements ModelConverter {
     }
 
     private Schema<?> reference(Class<?> record, ModelConverterContext context) {
-        String name = record.getName().replaceAll(".*\\.|\\$|Controller", "");
+        String javaName = record.getName().replaceAll(".*\\.", "");
+        String name = SCHEMA_NAMES.containsKey(javaName)
+                ? SCHEMA_NAMES.getString(javaName)
+                : javaName.replaceAll("\\$|Controller", "");
         named.computeIfAbsent(name, _ -> new HashSet<>()).add(record);
         if (!context.getDefinedModels().containsKey(name)) {
             Comment comment = comments.of(record);

@@ -39,7 +39,7 @@ public final class Sessions {
         /** Omits the secret id. */
         @Override
         public String toString() {
-            return "Opened[***]";
+            return "OpenedSession[***]";
         }
     }
 

@@ -46,6 +46,7 @@ public record PodLaunch(
     /** Omits the secret values. */
     @Override
     public String toString() {
-        return "PodLaunch[" + ObjectNames.instance(service, number) + ", kept=" + alwaysOn + ", " + fingerprint + "]";
+        return "PodLaunch[" + ObjectNames.instance(service, number) + ", alwaysOn=" + alwaysOn + ", " + fingerprint
+                + "]";
     }
 }
