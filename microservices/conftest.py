@@ -24,7 +24,7 @@ from aion import ids
 
 pytest.register_assert_rewrite("tests.contract", "tests.machine_contract")
 
-PATIENCE = 180.0  # seconds to wait for an expected event; generous, because the machine may be busy
+PATIENCE = 180.0  # the timeout for an expected event; generous, because the machine may be busy
 # The range lies above the ports of the Java tests, which run concurrently, and below the system's ephemeral ports. Each port is used once,
 # and parallel test processes get separate ranges.
 FIRST_PORT = 30_000 + 500 * int(os.environ.get("AION_TEST_SLOT", "0"))

@@ -14,7 +14,7 @@ from readymade.mqtt_connection import BrokerRefusalError, Connection
 from readymade.retry import TryLater
 
 API_VERSION, PROVISIONING_VERSION = "2021-04-12", "2019-03-31"
-KEEP_ALIVE = 60  # seconds; the hub allows up to 1,177
+KEEP_ALIVE = 60  # the hub allows up to 1,177
 TOKEN_SECONDS = 86_400  # the hub disconnects when the token expires; each connection creates a new one
 LONG_TOKEN_SECONDS = 400 * 86_400  # for a device whose clock is behind; with a larger error, the hub's certificate is rejected anyway
 AUTH_FAILURES = (134, 135)  # MQTT reason codes: bad user name or password, not authorized
@@ -54,6 +54,7 @@ class Identity:
         settings = {**login, "url": login["url"].rstrip("/") + "/$iothub/websocket", "version": "3.1.1", "keepAlive": KEEP_ALIVE}
         subject = f"{kind} {login['username'].partition('/')[0]}"
         # The hub gives the same error for an expired token and a wrong key. Retrying with a long-lived token distinguishes them.
+        # With a certificate, there is one attempt and no token.
         for seconds in (TOKEN_SECONDS, LONG_TOKEN_SECONDS) if self._key else (0,):
             password = {"password": token(seconds)} if self._key else {}
             try:

@@ -22,8 +22,8 @@ from readymade.service import Service
 from readymade.settings import load
 from topics import name_and_request, properties_of, property_bag
 
-MAX_MESSAGE = 256 * 1024  # bytes of body and properties
-MAX_TOPIC = 65_535  # bytes, MQTT's limit
+MAX_MESSAGE = 256 * 1024  # the body and the properties together
+MAX_TOPIC = 65_535  # MQTT's limit
 MESSAGE_ID = re.compile(r"[A-Za-z0-9_.:-]{1,128}")
 SYSTEM_PROPERTIES = {"$.mid": "messageId", "$.cid": "correlationId"}
 
@@ -101,6 +101,7 @@ class IotHub(MqttBridge):
             raise aion.GiveUp(f"its message has {size} bytes, but an IoT hub takes at most {MAX_MESSAGE}")
         if len(topic) > MAX_TOPIC:
             raise aion.GiveUp(f"its properties make a topic of {len(topic)} bytes, but MQTT allows {MAX_TOPIC}")
+        # QoS 1, not retained.
         return Message(topic, body, 1, False)
 
     def connect(self) -> Connection:

@@ -12,9 +12,9 @@ from readymade import template
 from readymade.mqtt_connection import Connection
 
 CALLS = "$iothub/methods/POST/"
-MAX_ANSWER = 128 * 1024  # bytes
+MAX_ANSWER = 128 * 1024
 MAX_OPEN = 100  # unanswered calls to remember; the hub does not report when a caller times out
-CONFIRM_LIMIT = 2.0  # seconds to wait for RabbitMQ to confirm a call's kanban, since the response can arrive first
+CONFIRM_LIMIT = 2.0  # the wait for RabbitMQ to confirm a call's kanban, since the response can arrive first
 
 
 class Methods:

@@ -18,9 +18,9 @@ from topics import name_and_request, properties_of
 
 GLOBAL_URL = "mqtts://global.azure-devices-provisioning.net"
 TOPICS = "$dps/registrations/"
-POLL = 3  # seconds between two requests, unless the service says otherwise
-REGISTRATION_TIMEOUT = 120  # seconds
-UNREACHABLE = 600  # seconds of failed connections after which the device registers again, because its hub may have been deleted
+POLL = 3  # applies unless the service asks for another interval
+REGISTRATION_TIMEOUT = 120
+UNREACHABLE = 600  # if connections fail for this long, the device registers again, because its hub may have been deleted
 
 
 class Assignment(NamedTuple):

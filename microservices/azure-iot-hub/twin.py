@@ -14,7 +14,7 @@ from topics import name_and_request
 
 ANSWERS = "$iothub/twin/res/"
 CHANGES = "$iothub/twin/PATCH/properties/desired/"
-MAX_PATCH = 256 * 1024  # bytes, the limit for any message. The hub itself checks the twin's 32 KB limit, which it counts differently
+MAX_PATCH = 256 * 1024  # the limit for any message. The hub itself checks the twin's 32 KB limit, which it counts differently
 PERMANENT_ERRORS = ("400", "413")
 
 

@@ -158,6 +158,7 @@
         link.say(why);
       },
     };
+    /** Restarts the timer that reports the connection as lost if no message arrives. */
     function expectMessage() {
       clearTimeout(timer);
       timer = setTimeout(link.fail, QUIET_MS, "offline");
@@ -178,7 +179,12 @@
     return link;
   }
 
-  /** @param {Options} options @param {State} why */
+  /**
+   * Reports that this browser can't be used, and returns a stop function that does nothing.
+   *
+   * @param {Options} options
+   * @param {State} why
+   */
   function refuse(options, why) {
     if (options.onStatus) options.onStatus(SENTENCES[why], why);
     return Object.assign(() => {}, { post: () => false });
@@ -407,6 +413,7 @@
     const use = {
       prepare: (peer) => (video.srcObject = new MediaStream([peer.addTransceiver("video", { direction: "recvonly" }).receiver.track])),
       ended() {
+        // Pictures that arrive during WebRTC get no answer, which pauses them. Ask for the next picture to resume.
         if (unanswered && unanswered.readyState === WebSocket.OPEN) unanswered.send("next");
         [playedAt, announced, unanswered, video.srcObject] = [0, [], null, null];
       },

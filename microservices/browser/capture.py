@@ -25,13 +25,13 @@ if TYPE_CHECKING:
     from incoming import IncomingMedia
     from peer import Peer
 
-JPEG, SAMPLES, MESSAGE = b"F\xff\xd8", b"S", b"M"  # prefixes of binary messages, which start with one letter for their type
+JPEG, SAMPLES, MESSAGE = b"F\xff\xd8", b"S", b"M"  # a binary message starts with one letter for its type
 SAMPLE_RATE = 16_000  # Hz, mono, 16 bits: the input format of most speech and audio models
 FRAMES_IN_PIPELINE = 3  # one queued, one being processed and one being deleted
 SOUNDS_IN_PIPELINE = 30  # audio clips in the pipeline at once; high enough that only a flood is dropped
-FRAME_TIMEOUT = 5.0  # seconds for the browser to send a requested frame; a later frame would be stale
-WINDOW_POLL = 0.02  # seconds between checks while the pipeline holds its maximum of frames
-WEBRTC_POLL = 0.1  # seconds between checks that WebRTC is delivering
+FRAME_TIMEOUT = 5.0  # time for the browser to send a requested frame; a later frame would be stale
+WINDOW_POLL = 0.02  # time between checks while the pipeline holds its maximum of frames
+WEBRTC_POLL = 0.1  # time between checks that WebRTC is delivering
 
 log = logging.getLogger("readymade")
 
@@ -49,7 +49,7 @@ class Capture:
         self._settings = settings
         # Held by the one browser or WebRTC peer that may send.
         self._turn = asyncio.Lock()
-        self._page: ServerConnection | None = None  # the page that is currently sending
+        self._page: ServerConnection | None = None
         self._camera = asyncio.Lock()  # held by the WebSocket for one frame, and by WebRTC while it delivers
         self._by_webrtc = False
         self._frames = PayloadWindow(service.here, "frame", FRAMES_IN_PIPELINE)
@@ -225,6 +225,7 @@ def wav(samples: bytes | bytearray) -> bytes:
     """Wraps the samples in a WAV file."""
     file = io.BytesIO()
     with wave.open(file, "wb") as writer:
+        # One channel, two bytes per sample, no compression.
         writer.setparams((1, 2, SAMPLE_RATE, 0, "NONE", ""))
         writer.writeframes(samples)
     return file.getvalue()

@@ -19,8 +19,8 @@ from sockets import SignallingError, first_of
 
 JPEG_QUANTIZER = 4  # roughly a browser's JPEG quality of 0.8
 MAX_WAITING = 1500  # audio packets (30 s) or messages buffered for RabbitMQ
-MAX_GAP = 2.0  # maximum seconds of lost audio to fill with silence
-STALL = 1.0  # seconds of delay after which a track counts as stalled
+MAX_GAP = 2.0  # the most lost audio to fill with silence
+STALL = 1.0  # the delay after which a track counts as stalled
 
 
 class IncomingMedia:
@@ -34,7 +34,7 @@ class IncomingMedia:
         self._sample_rate = sample_rate
         wanted = {"video": settings["camera"] != "none", "audio": settings["microphone"]}
         self._tracks = [track for kind in wanted if (track := peer.receive(kind, wanted[kind]))]
-        # When each wanted track last delivered. Tracks without an entry are read and discarded.
+        # When each enabled track last delivered. Tracks without an entry are read and discarded.
         self._last_seen = {track.kind: 0.0 for track in self._tracks if wanted[track.kind]}
         # `on_message` registers the handler, and returns whether the peer offers a data channel.
         if not (settings["messages"] and peer.on_message(self._on_message)) and not self._last_seen:

@@ -22,8 +22,8 @@ if TYPE_CHECKING:
     from outgoing import VideoFeed
     from peer import Peer
 
-MAX_AGE = 10  # seconds after which the newest frame no longer counts as live
-IDLE_INTERVAL = 2.0  # seconds between cached frames while nobody watches in the web UI; Redis writes each to disk
+MAX_AGE = 10  # after this time, the newest frame no longer counts as live
+IDLE_INTERVAL = 2.0  # time between cached frames while nobody watches in the web UI; Redis writes each to disk
 
 
 class Frame(NamedTuple):

@@ -8,6 +8,7 @@ registerProcessor(
       super();
       this.rate = processorOptions.rate;
       this.samples = new Int16Array(this.rate / 10);
+      // `phase` grows by the target rate for each input sample. An output sample is due whenever it reaches the input rate.
       this.filled = this.sum = this.count = this.phase = 0;
     }
 

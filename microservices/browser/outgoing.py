@@ -21,12 +21,12 @@ from peer import Peer
 from sockets import tell
 from websockets.asyncio.server import ServerConnection
 
-CLOCK = 90_000  # Hz, the RTP clock rate for video
-MAX_SIDE = 1920  # pixels; a larger frame is scaled down
+CLOCK = 90_000  # the RTP clock rate for video
+MAX_SIDE = 1920  # a larger frame is scaled down
 MAX_PIXELS = 50_000_000  # the largest frame that is decoded
-KEY_FRAME_PAUSE = 0.5  # minimum seconds between key frames, so that one viewer's bad link can't force them on everyone
-KEY_FRAME_EVERY = 2.0  # seconds, for WHEP viewers: a relay such as go2rtc requests no key frame when a player joins
-MAX_WAITING = 30  # frames buffered per viewer
+KEY_FRAME_PAUSE = 0.5  # minimum time between key frames, so that one viewer's bad link can't force them on everyone
+KEY_FRAME_EVERY = 2.0  # for WHEP viewers: a relay such as go2rtc requests no key frame when a player joins
+MAX_WAITING = 30  # the limit for each viewer
 DECODERS = {b"\xff\xd8": "mjpeg", b"\x89P": "png"}
 # Use constant quality instead of a bit rate: frames arrive at any rate, and a still scene should cost almost no bandwidth.
 ENCODERS = {

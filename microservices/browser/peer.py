@@ -18,10 +18,10 @@ from sockets import SignallingError
 from udp_port import Address, SessionTransport, UdpPort, host_candidate
 
 CODECS = {"video": "VP8, or H.264 with the Baseline profile and packetization-mode=1", "audio": "Opus, G.722, PCMU or PCMA"}
-IDLE_TIMEOUT = 12.0  # seconds without a datagram until the peer counts as gone; ICE checks it every 4 to 6 s
-MAX_UNDECODED = 150  # frames; aiortc would queue them without a limit
-POLL_INTERVAL = 0.25  # seconds between checks of the connection
-LOOKUP_LIMIT = 0.5  # seconds allowed for resolving the name in the Host header
+IDLE_TIMEOUT = 12.0  # time without a datagram until the peer counts as gone; ICE checks it every 4 to 6 s
+MAX_UNDECODED = 150  # aiortc would queue them without a limit
+POLL_INTERVAL = 0.25  # time between checks of the connection
+LOOKUP_LIMIT = 0.5  # time allowed for resolving the name in the Host header
 CANDIDATES = re.compile(r"^a=(?:candidate:|end-of-candidates).*\n?", re.MULTILINE)
 
 log = logging.getLogger("readymade")
@@ -62,9 +62,9 @@ class Peer:
             raise SignallingError(HTTPStatus.BAD_REQUEST, f"The offer is not the SDP of a WebRTC connection: {one_line(error)}.") from None
 
     def receive(self, kind: str, wanted: bool) -> MediaStreamTrack | None:
-        """Returns the peer's track of this kind. Raises SignallingError if a wanted track has no supported codec.
+        """Returns the peer's track of this kind. Raises SignallingError if a required track has no supported codec.
 
-        The caller must read even an unwanted track, because aiortc buffers every frame until it is read.
+        The caller must read even a track that it does not need, because aiortc buffers every frame until it is read.
         """
         transceiver = self._transceiver(kind, wanted)
         return transceiver.receiver.track if transceiver else None

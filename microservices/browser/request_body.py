@@ -4,7 +4,7 @@ import re
 
 from websockets.asyncio.server import ServerConnection
 
-MAX_HEAD = MAX_BODY = 64 * 1024  # bytes; a browser's offer is smaller than 10 KiB
+MAX_HEAD = MAX_BODY = 64 * 1024  # a browser's offer is smaller than 10 KiB
 FRAMING = re.compile(rb"\r\n(content-length|transfer-encoding):[ \t]*([^\r\n]*)", re.IGNORECASE)
 
 

@@ -10,7 +10,7 @@ from typing import Any
 from websockets.asyncio.server import ServerConnection
 from websockets.exceptions import ConnectionClosed
 
-MAX_MESSAGE = 4 * 1024 * 1024  # bytes; enough for a JPEG of 1920 x 1920 pixels of noise
+MAX_MESSAGE = 4 * 1024 * 1024  # enough for a JPEG of 1920 x 1920 pixels of noise
 
 
 class SignallingError(Exception):

@@ -12,7 +12,7 @@ from aioice import Candidate, Connection, stun
 from aioice.candidate import candidate_foundation, candidate_priority
 from aioice.ice import StunProtocol
 
-RECEIVE_BUFFER = 1024 * 1024  # bytes; a key frame arrives as one burst. Linux caps this at net.core.rmem_max
+RECEIVE_BUFFER = 1024 * 1024  # a key frame arrives as one burst. Linux caps this at net.core.rmem_max
 BINDING_REQUEST = b"\x00\x01"  # the first bytes of a connectivity check (RFC 8489, section 5)
 
 Address = tuple[Any, ...]
@@ -32,7 +32,8 @@ class UdpPort(asyncio.DatagramProtocol):
     async def at(cls, address: Address) -> "UdpPort":
         """Returns the port for a local address, and opens it permanently on first use. Raises OSError.
 
-        A wildcard socket could reply from a different address than the peer used, and ICE discards such replies.
+        Each address gets its own socket. A wildcard socket could reply from a different address than the peer used, and ICE discards such
+        replies.
         """
         async with cls._opening:
             if address not in cls._open:
@@ -61,7 +62,6 @@ class SessionTransport:
     def __init__(self, port: UdpPort, connection: Connection) -> None:
         """Makes this port the connection's only candidate, so that aioice gathers no others and contacts no STUN server."""
         self.heard = time.monotonic()
-        """When the peer last sent something."""
         self._port = port
         self._connection = connection
         self._protocol = StunProtocol(connection)

@@ -22,9 +22,9 @@ from websockets.asyncio.server import Server, ServerConnection, serve
 from websockets.http11 import Request, Response
 from whip import Signalling
 
-REQUEST_LIMIT = 30.0  # seconds for a request and its response; the first offer has to wait for aiortc to load
-HEARTBEAT = 2.0  # seconds; a page can't see WebSocket pings, and would take minutes to notice a lost network
-PING = 10.0  # seconds; both the ping interval and the ping timeout
+REQUEST_LIMIT = 30.0  # covers a request and its response; the first offer has to wait for aiortc to load
+HEARTBEAT = 2.0  # a page can't see WebSocket pings, and would take minutes to notice a lost network
+PING = 10.0  # both the ping interval and the ping timeout
 FILES = {"/": "page.html", "/live": "page.html"} | {f"/{name}": name for name in ("page.js", "aion-camera.js", "microphone.js")}
 HEADERS = {
     "Cache-Control": "no-cache",

@@ -27,9 +27,9 @@ from readymade.service import Service
 from readymade.settings import load
 from video_source import Frame, Source
 
-QUALITY = 90  # JPEG quality
-RETRY_PAUSE = 0.1  # seconds to wait after an unusable frame; with an HTTP camera, each attempt is a request
-POLL_INTERVAL = 0.5  # seconds between checks for shutdown
+QUALITY = 90
+RETRY_PAUSE = 0.1  # the wait after an unusable frame; with an HTTP camera, each attempt is a request
+POLL_INTERVAL = 0.5  # time between checks for shutdown
 
 
 class CameraSettings(TypedDict):
@@ -60,7 +60,7 @@ class Camera:
 
     def outage(self) -> str:
         """Returns why the camera delivers no frames, only unusable ones, or too few. Empty if it works."""
-        # A connection failure takes precedence over unusable frames, and those over a low frame rate.
+        # A connection failure takes precedence over unusable frames, and unusable frames over a low frame rate.
         if Backoff.outage() or not (fault := self._check.fault):
             return Backoff.outage() or self._rate.fault
         self._fault_log.warning("%s: %s", self._subject, fault)

@@ -2,10 +2,10 @@
 
 import math
 
-JITTER = 0.15  # seconds of extra delay, relative to the fastest frame, that still count as on time
+JITTER = 0.15  # extra delay, relative to the fastest frame, that still counts as on time
 DRIFT = 0.002  # fraction by which the camera's clock may run slow; stamping 29.97 fps as 30 uses half of it
-WARM_UP = 1.0  # seconds that a new stream must keep pace; its first frames may have been buffered for an unknown time
-MAX_LATE = 3.0  # seconds without an on-time frame, after which reconnecting is faster than catching up
+WARM_UP = 1.0  # how long a new stream must keep pace; its first frames may have been buffered for an unknown time
+MAX_LATE = 3.0  # after this long without an on-time frame, reconnecting is faster than catching up
 
 
 class StreamClock:

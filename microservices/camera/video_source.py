@@ -23,14 +23,14 @@ from camera_address import encoded, shown
 from readymade.frame_check import FrameCheck
 from stream_clock import StreamClock
 
-STOP_TIMEOUT = 5.0  # seconds to finish the current frame at shutdown; AION kills the process after 10
-ANSWER = 10_000  # milliseconds for a network camera to answer
+STOP_TIMEOUT = 5.0  # time to finish the current frame at shutdown; AION kills the process after 10 s
+ANSWER = 10_000  # the timeout in milliseconds for opening and reading a network camera
 FIRST_PAUSE, LONGEST_PAUSE = 1.0, 15.0  # seconds between attempts to open the camera
-MAX_LAG = 1.0  # maximum lag of a frame that is offered to `take`, in seconds
-IDLE_CHECK = 10.0  # seconds between requests to an HTTP camera while no pictures are needed
-CHECK_EVERY = 1.0  # seconds between keyframe checks while no frames are needed
+MAX_LAG = 1.0  # `take` gets no frame that is older
+IDLE_CHECK = 10.0  # time between requests to an HTTP camera while no pictures are needed
+CHECK_EVERY = 1.0  # time between keyframe checks while no frames are needed
 USUAL_RATE = 25.0  # frames per second assumed for a file that specifies no rate
-SIZES = (1920, 1080), (1280, 720), (640, 480)  # resolutions to try on a USB camera; the last, OpenCV's default, loses distant people
+SIZES = (1920, 1080), (1280, 720), (640, 480)  # tried in order; the last, OpenCV's default, loses distant people
 USB_RATE = 30.0  # frames per second that most USB cameras support
 STOPPED, UNPLUGGED = "it sends no pictures any more", "look whether the camera is plugged in"
 NO_PICTURE = "it has no picture that can be read"
@@ -188,8 +188,9 @@ class Source:
         return ""
 
     def _read_frames(self, video: cv2.VideoCapture, step: float) -> str:
-        """Reads frames until the stream ends, and returns the problem, if any. ``step`` is a file's frame interval in seconds, or 0 for a
-        camera.
+        """Reads frames until the stream ends, and returns the problem, if any.
+
+        `step` is a file's frame interval in seconds, or 0 for a camera.
         """
         count, started, clock = 0, time.monotonic(), StreamClock()
         while not self._stopping.is_set() and video.grab():
@@ -205,12 +206,13 @@ class Source:
             if self._report and (clock.trusted or (not timed and count > 1)):
                 self._report("")
             self._offer(video, taken, certain=bool(step) or (timed and clock.trusted))
+        # The end of a file is normal. A camera should never end.
         return "" if step and count else STOPPED if count else NO_PICTURE
 
     def _read_pictures(self, video: cv2.VideoCapture, opened: float) -> bool:
         """Reads the pictures of one MJPEG or snapshot request, and returns whether there were any.
 
-        They have no timestamps, so lag can't be detected. Keeping each request short bounds it, since no picture predates its request.
+        They have no timestamps, so lag can't be detected. A short request limits the lag, because no picture is older than its request.
         """
         if not video.grab():
             return False
@@ -225,8 +227,7 @@ class Source:
     def _offer(self, video: cv2.VideoCapture, taken: float, certain: bool, oldest: float = MAX_LAG) -> bool:
         """Decodes and stores the grabbed frame if it is needed. Returns False for a corrupt picture.
 
-        `fresh` receives the frame only if `certain` says that the capture time `taken` is reliable. `take` receives it only if it is at
-        most `oldest` seconds old.
+        `fresh` receives the frame only if `certain`. `take` receives it only if it is at most `oldest` seconds old.
         """
         now, at = time.monotonic(), time.time()
         due = self._pace.due(now) and now - taken <= oldest

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import IO, NamedTuple
 
-UNFINISHED = (".*", "~$*", "*.tmp", "*.part", "*.crdownload", "*.filepart")  # temporary names of files that are being written
+UNFINISHED = (".*", "~$*", "*.tmp", "*.part", "*.crdownload", "*.filepart")  # patterns of files that are still being written
 CHUNK_SIZE = 1 << 20  # bytes that are read at a time
 
 
@@ -24,7 +24,7 @@ class Version(NamedTuple):
     """The path relative to the folder. It is bytes, because machines write names in arbitrary encodings."""
     size: int
     touched: int
-    """The ctime, which a writer can't preserve. It also changes when only metadata changes, for example with chmod."""
+    """A writer can't preserve the ctime. It also changes when only metadata changes, for example with chmod."""
 
     @property
     def readable(self) -> str:

@@ -27,7 +27,7 @@ from readymade.service import Service
 from sent import DAY, SentFileRecord, SentFileStore
 from settings import FolderSettings
 
-MAX_NAME = 255  # maximum length of a file name in bytes
+MAX_NAME = 255  # Linux's limit for a file name
 CHECKPOINT_ROWS = 200  # rows per checkpoint; a crash repeats at most these, far below the 10,000 ids that a receiver deduplicates
 LINE_BITS = 32  # the low bits of a row's id hold its line number
 
@@ -48,7 +48,10 @@ class Flows:
         """When each file's last line was held back, keyed by file name."""
 
     def begin(self, file: Path, version: Version, unchanged: Callable[[], bool]) -> None:
-        """Sends the file's new rows. With the format `file`, sends a copy of the file instead, if it is still `unchanged` after copying."""
+        """Sends the new rows of a file. With the format `file`, sends a copy of the whole file instead.
+
+        That copy is sent only if `unchanged` still returns True after copying.
+        """
         if self._settings["format"] == "file":
             self._begin_file(file, version, unchanged)
         else:

@@ -16,21 +16,25 @@ from readymade.csv_file import CsvFile, CsvTail
 from readymade.encoding import UnreadableFileError, encoding_of, lines
 from settings import FolderSettings
 
-MAX_LINE = 200_000  # characters per JSON line; this many fit into a kanban even if each takes several bytes
+MAX_LINE = 200_000  # this many characters of a JSON line fit into a kanban, even if each takes several bytes
 # The character for each value of the settings `delimiter` and `decimal`. An empty string means that it is detected.
 CHARACTERS = {"auto": "", "comma": ",", "semicolon": ";", "tab": "\t", "bar": "|", "space": " ", "point": "."}
-# a sample of the fields that are added to each row, which count toward a kanban's value limit
+# A sample of the fields that are added to each row. They count toward a kanban's value limit.
 _ORIGIN = {"folder": {"name": "", "line": 0}}
-MAX_BROKEN = 1_000  # maximum number of malformed rows to skip in one pass
+MAX_BROKEN = 1_000  # the most rows that one pass may skip
 MIN_VALID_RATIO = 4  # minimum valid rows per malformed row in a new file; with fewer, the settings are probably wrong
 Row = tuple[int, Mapping[str, object]]
 
 
 @dataclass
 class DetectedFormat:
-    """The format detected in a file so far. It allows appended lines to be parsed without rereading earlier ones."""
+    """The format detected in a file so far. It allows appended lines to be parsed without rereading earlier ones.
+
+    It is stored as JSON, under these field names.
+    """
 
     settings: FolderSettings
+    # The number of lines parsed so far.
     lines: int = 0
     encoding: str = ""
     """Empty as long as the file contains only ASCII."""

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from files import Version
 
-DAY = 86_400  # seconds
+DAY = 86_400
 # An unreachable share looks like an empty folder. Remember its files, so that they are not sent again when it returns.
 REMEMBERED_DAYS = 30
 # Columns added since the first release, which had only three.
@@ -25,7 +25,7 @@ COLUMNS = "modified, name, size, touched, digest, line, flow, form, rest"
 
 
 class SentFileRecord(NamedTuple):
-    """The last version of a file that was sent."""
+    """The last version of a file that was sent. The other fields are named after their columns."""
 
     version: Version
     digest: bytes

@@ -50,8 +50,9 @@ class Point(NamedTuple):
         return fields and f"{self.measurement}{self.tags} {fields} {self.time}\n"
 
     def type_of(self, name: str) -> str:
-        """Returns InfluxDB's name for the field's type, or an empty string if the point has no such field. The value's last character shows
-        the type: a quote, the i of 12i, or the e of true and false.
+        """Returns InfluxDB's name for the field's type, or an empty string if the point has no such field.
+
+        The value's last character shows the type: a quote, the i of 12i, or the e of true and false.
         """
         return {"": "", '"': "string", "i": "integer", "e": "boolean"}.get(self.fields.get(name, "")[-1:], "float")
 

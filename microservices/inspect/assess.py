@@ -83,6 +83,7 @@ def main() -> None:
     args = options()
     # A single mask file is keyed by "", which stands for all products.
     mask = load_masks(args.mask)[""] if args.mask else None
+    # Bad pictures may have duplicates, and good ones may not.
     good, bad = usable(list(args.good.glob("*")) + list(args.good.glob("good/*")), False), usable(list(args.bad.rglob("*")), True)
     if len(good) < MIN_GOOD or not bad:
         raise SystemExit(f"it needs {MIN_GOOD} good pictures and a bad one; {args.good} has {len(good)}, and {args.bad} has {len(bad)}")

@@ -11,7 +11,7 @@ import numpy as np
 
 # The values of the setting `tolerance` to compare, in percent of the learned limit.
 TOLERANCES = 80, 90, 100, 110, 125, 150, 200
-MAX_SHOWN = 24  # pictures of each kind of mistake, the worst first
+MAX_SHOWN = 24  # applies to each kind of mistake; the worst come first
 STYLE = "body{font:16px system-ui;max-width:960px;margin:2em auto}td,th{padding:2px 12px;text-align:right}figure{display:inline-block;width:300px;"
 STYLE += "margin:8px;vertical-align:top;overflow-wrap:anywhere}img{max-width:100%}text{text-anchor:middle}circle{opacity:.6}"
 
@@ -19,7 +19,7 @@ STYLE += "margin:8px;vertical-align:top;overflow-wrap:anywhere}img{max-width:100
 class ScoredPicture(NamedTuple):
     file: Path
     score: float
-    # The anomaly map, or None for a training picture.
+    # None for a training picture.
     oddness: np.ndarray | None
 
 

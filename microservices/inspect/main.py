@@ -1,7 +1,7 @@
 """Learns from a folder of good pictures, and forwards each kanban with a verdict on its picture.
 
-Each product's judge scores how much a picture differs from the good ones, which score about 1. A picture above `judge.limit` is a reject.
-One above `judge.usual` may show a flaw, even if the tolerance lets it pass.
+Each product's judge scores how much a picture differs from the good ones, which score about 1. A picture above `judge.limit` is a reject. A
+picture above `judge.usual_limit` may show a flaw, even if the tolerance lets it pass.
 
 A kanban with `teach: good` or `teach: bad` adds its picture to the examples instead, which is called a teaching. If a button on an
 operator's screen sent the kanban, `aionPage` names the page and the user, and `shown` holds the metadata that was displayed. Without the
@@ -35,7 +35,7 @@ from readymade.settings import load
 from scoring import is_blank, thumbnail
 from teachings import KINDS, Teachings
 
-SCAN_INTERVAL = 2.0  # seconds between scans of the folders
+SCAN_INTERVAL = 2.0  # time between scans of the folders
 FOLDER_NAME = re.compile(r"(?!\.)[^/\x00-\x1f\ud800-\udfff]{1,63}")
 # A second press of a screen's button confirms a teaching if it comes within this window. A faster press does not count, because the user
 # can't have read the question yet.
@@ -69,8 +69,8 @@ class Inspection:
         self._folders = beside_services(settings["pictures"]), self._teachings.folder
         self._products = Products(self._new_product)
         self._write_log, self._list_log = Seldom(), Seldom()
-        self._asked: dict[tuple[str, ...], datetime] = {}  # pending confirmations, keyed by user, product and picture
-        self._last: tuple[bytes, object] = b"", None  # the latest picture, with the kanban id and file that identify a retry
+        self._asked: dict[tuple[str, ...], datetime] = {}  # when each confirmation was requested, keyed by user, product and picture
+        self._last: tuple[bytes, object] = b"", None  # the picture's bytes, and the kanban id and file that identify a retry
         self._fault = ""
 
     def trouble(self) -> str:
@@ -201,6 +201,7 @@ def user_of(work: aion.Work) -> str:
 
 
 def beside_services(path: str) -> Path:
+    """Resolves a path against the folder of services.yml."""
     return Path(os.environ.get("AION_SERVICES_DIR", ""), path)
 
 

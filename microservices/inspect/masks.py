@@ -39,4 +39,5 @@ def _load_mask(file: Path) -> Image.Image:
     shades = np.asarray(mask)
     if np.mean((shades > 32) & (shades < 224)) > MAX_GREY or shades.max() < 128:
         raise aion.GiveUp("paint it white where the part is, and black elsewhere")
+    # Turn every pixel black or white.
     return mask.point([0] * 128 + [255] * 128)

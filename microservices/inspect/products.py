@@ -63,7 +63,7 @@ class Product:
         self.taught = 0
         """The number of distinct good pictures."""
         self.size = 0
-        """The memory used, in bytes."""
+        """The memory used."""
 
     def files(self, kind: str) -> list[FileVersion]:
         """Returns the good or the bad pictures, oldest first."""
@@ -77,6 +77,7 @@ class Product:
     def learn(self) -> None:
         """Updates the judge from the folders. Only new pictures are run through the model."""
         with self._learning:
+            # `files[0]` holds the good pictures, and `files[1]` the bad ones.
             if (files := [self.files("good"), self.files("bad")]) == self._files:
                 return
             if max(map(len, files)) > MAX_PICTURES:

@@ -19,7 +19,7 @@ TOP_PATCHES = 4  # top patches to average; one alone is mostly noise, and more w
 LAYER_WEIGHTS = np.array([1, 1.4])  # the last layer is less sensitive to lighting
 MISSING_WEIGHT = 0.37  # weight of missing patches in the score; without it, a plate that lacks a hole would pass
 MEDIAN_SHARE = 0.55  # fraction of the median patch to subtract; lighting affects all patches, a defect only a few
-# typical spread (standard deviation) of good scores. It counts twice as much as the measured spread, which rests on few pictures
+# The typical spread (standard deviation) of good scores. It counts twice as much as the measured spread, which rests on few pictures.
 USUAL_SPREAD = 0.11
 SPREADS = 2.5  # distance from the median good score to the limit, in spreads
 FAR_FACTOR = 1.5  # `Judge.far` lies this many times as far above the median good score as the limit; few good parts score that high

@@ -18,9 +18,9 @@ from readymade.settings import load
 from splitter import Splitter
 from texts import LineCodec
 
-QUIET = 0.2  # seconds of silence that count as a pause between two lines
-MAX_RETRY_PAUSE = 2.0  # seconds between attempts to open the port; anything scanned meanwhile is lost
-MAX_SHOWN = 60  # bytes of a line to include in the log
+QUIET = 0.2  # the silence that counts as a pause between two lines
+MAX_RETRY_PAUSE = 2.0  # time between attempts to open the port; anything scanned meanwhile is lost
+MAX_SHOWN = 60  # the log shows this much of a line
 
 
 class Lines:
@@ -66,12 +66,12 @@ class Lines:
             raise aion.GiveUp(f"{self._subject} may have got all, a part or none of it: {reason_of(error)}") from None
 
     def _read(self, port: Port) -> None:
-        """Reads lines until the process stops or the port fails. If `ask` is set, polls the device with that command (`question`)."""
+        """Reads lines until the process stops or the port fails. If `ask` is set, polls the device with that command."""
         question, data = self._codec.question, port.read(QUIET)
         # Data that arrives right after opening may be the rest of a line.
         self._splitter.restart(within_line=bool(data) and ("serial" in self._settings or self._splitter.within_line))
         self._port, received_at = port, time.monotonic()
-        # `due` is the time of the next request, and `answer_due` is the deadline for its response. Infinity means that there is none.
+        # Infinity means that no poll is scheduled, or that no response is awaited.
         due, answer_due = received_at if question else math.inf, math.inf
         line_start = received_at
         while True:

@@ -14,7 +14,7 @@ from readymade.serial_port import open_serial
 
 # A scanner may be silent for days. These keepalive options detect within half a minute that it has lost power.
 KEEPALIVE = {socket.TCP_KEEPIDLE: 10, socket.TCP_KEEPINTVL: 5, socket.TCP_KEEPCNT: 3, socket.TCP_USER_TIMEOUT: 25_000}
-ACK_POLL = 2  # milliseconds; polled because no event signals the peer's TCP acknowledgement
+ACK_POLL = 2  # polled because no event signals the peer's TCP acknowledgement
 
 
 class Port:

@@ -6,7 +6,7 @@ from collections.abc import Callable
 STX, ETX = b"\2", b"\3"
 TRAILERS = b"\0\f\3"  # bytes that scales and printer ports send after a line break
 CONTROLS = bytes(range(33))  # control characters and the space
-MAX_LINE = 65_536  # bytes; the largest QR code has 7,089
+MAX_LINE = 65_536  # the largest QR code has 7,089
 
 
 class Splitter:

@@ -9,10 +9,10 @@ from readymade.machine import MachineSettings
 from readymade.machine_connection import ANSWER_LIMIT
 from readymade.retry import TryLater
 
-HEADER = 24  # bytes in the EtherNet/IP encapsulation header
-CONNECTED_STATUS, UNCONNECTED_STATUS = 48, 42  # offsets of the CIP status in a response
+HEADER = 24  # the size of the EtherNet/IP encapsulation header
+CONNECTED_STATUS, UNCONNECTED_STATUS = 48, 42  # where a response has its CIP status
 SIGNED = {1: 0xC2, 2: 0xC3, 4: 0xC4, 8: 0xC5}  # signed CIP types, keyed by size in bytes
-CLOSE_TIMEOUT = 0.5  # seconds allowed for closing the connection
+CLOSE_TIMEOUT = 0.5
 
 
 class LogixSettings(MachineSettings):
@@ -53,6 +53,7 @@ class Client(pylogix.PLC):
         super().__init__(settings["host"], settings["slot"], ANSWER_LIMIT, port=settings["port"])
         self.conn = _Connection(self)
         self.StringEncoding = "latin-1"  # pylogix writes one byte per character anyway
+        # Register the type WORD: its size, name and `struct` format.
         self.CIPTypes[0xD2] = (2, "WORD", "<H")
         connected, reason = self.conn.connect()
         if not connected:

@@ -74,7 +74,7 @@ class LogixConnection:
                 values[name] = tag.decode(answered(answers[name])) if name in answers else tag.read()
             except ValueRefusedError as refusal:
                 values[name] = Unreadable(str(refusal))
-        # `piecemeal` means that the values may come from different scan cycles of the PLC.
+        # A non-atomic reading may have values from different scan cycles of the PLC.
         return Reading(values | self._refused, now, piecemeal=len(values) > 1)
 
 

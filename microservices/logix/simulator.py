@@ -12,7 +12,7 @@ from ethernetip.logix.tag_database import TagDatabase
 from ethernetip.protocol.eip_adapter import EipAdapter
 from readymade.simulation import TICK, press, simulate
 
-STRING, STRING_BYTES = 0x0FCE, 88  # the structure handle and size of a STRING
+STRING, STRING_BYTES = 0x0FCE, 88
 
 
 class Controller(LogixDispatcher):

@@ -11,7 +11,7 @@ from readymade.values import ValueRefusedError, attempted, composed, finite, fit
 
 # CIP data type codes.
 BOOL_ARRAY, LONG_STRING, SHORT_STRING = 0xD3, 0xD0, 0xDA
-MAX_TEXT = 82  # characters of a STRING
+MAX_TEXT = 82
 MAX_ELEMENTS = 9_999
 MISSING = "it has no such tag or element (a tag of a program is Program:NAME.TAG, and its External Access must not be None)"
 REASONS = {"Path segment error": MISSING, "Path destination unknown": MISSING, "Privilege violation": "its External Access is not Read/Write"}

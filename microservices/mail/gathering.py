@@ -17,10 +17,10 @@ from message import compose, compose_gathered, recipients, row_of
 from options import Options
 from readymade import template
 
-MAX_ROWS = 20_000  # per digest
-MAX_BYTES = 6_000_000  # per digest; after Base64 encoding this stays below Postfix's 10 MB limit
-MAX_ROW = 100_000  # bytes; a longer text is sent as a separate mail
-# rows per state entry; a compromise, because the state holds at most 10,000 entries and rewrites a changed entry in full
+MAX_ROWS = 20_000
+MAX_BYTES = 6_000_000  # after Base64 encoding this stays below Postfix's 10 MB limit
+MAX_ROW = 100_000  # a longer text is sent as a separate mail
+# A compromise, because the state holds at most 10,000 entries and rewrites a changed entry in full.
 ROWS_IN_ENTRY = 4
 MAX_ENTRIES, MAX_STATE_BYTES = 9_000, 12_000_000  # below the state's limits of 10,000 entries and 16 MiB
 RETENTION = timedelta(days=7)  # how long a rejected digest's rows are kept for `aionctl dead resend`

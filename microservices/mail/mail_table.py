@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator
 import aion
 from readymade import template
 
-MAX_SHOWN = 200  # rows in the mail body; Gmail truncates long mails
+MAX_SHOWN = 200  # Gmail truncates long mails
 MAX_CELLS = 500_000  # rows that each have different fields could produce billions of cells
 MAX_PADDED = 40  # characters; one long text must not widen all rows
 FORMULA_SIGNS = ("=", "+", "-", "@", "＝", "＋", "－", "＠")

@@ -18,10 +18,10 @@ from readymade import local_time, template
 
 # Excludes "=?", which starts an encoded word that could decode to other addresses.
 ADDRESS = re.compile(r"(?!.*=\?)[A-Za-z0-9.#$&'*+/=?^_`{|}~-]{1,64}@[A-Za-z0-9.-]{1,189}")
-BREAKS = re.compile(r"[\x00-\x1f\x7f-\x9f\u2028\u2029]")  # line breaks and other control characters
-MAX_SUBJECT = 500  # characters
-MAX_CELL = 200  # characters per cell in a digest's table; the attachment has the full text
-MAX_ATTACHED = 25 * 1024 * 1024  # total bytes of attachments; few servers accept more
+BREAKS = re.compile(r"[\x00-\x1f\x7f-\x9f\u2028\u2029]")  # includes line breaks
+MAX_SUBJECT = 500
+MAX_CELL = 200  # applies to a digest's table; the attachment has the full text
+MAX_ATTACHED = 25 * 1024 * 1024  # all attachments together; few servers accept more
 # Write headers exactly as they are set, and encode the body as 7-bit so that every server accepts it.
 POLICY = policy.SMTP.clone(refold_source="none", cte_type="7bit")
 

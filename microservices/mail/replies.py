@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from readymade.retry import one_line
 
-RECIPIENT_PATIENCE = 600.0  # seconds to retry a temporarily rejected recipient; greylisting ends after about 300
+RECIPIENT_PATIENCE = 600.0  # how long a temporarily rejected recipient is retried; greylisting ends after about 300
 # Enhanced status codes (RFC 3463), without their first digit.
 MAILBOX = re.compile(r"1\.(?:[1-46]|10)|2\.[12]")  # unknown, without a domain, disabled or full
 TOO_LARGE = re.compile(r"2\.3|3\.4|2\.270")

@@ -9,9 +9,9 @@ from typing import Any
 from readymade.retry import TIMEOUT
 
 # See section 4.5.3.2. A server is silent while it scans a mail, and a client that times out too early sends the mail twice.
-REPLY_LIMIT = 300.0  # seconds for an answer, or for one block of the mail
-LAST_REPLY_LIMIT = 600.0  # seconds, from the DATA command on
-BLOCK = 16_384  # bytes
+REPLY_LIMIT = 300.0  # applies to one reply, or to one block of the mail
+LAST_REPLY_LIMIT = 600.0  # applies from the DATA command on
+BLOCK = 16_384
 FULL_NAME = re.compile(r"(?!localhost\.)(?:[A-Za-z0-9][A-Za-z0-9-]*\.)+[A-Za-z]{2,}")
 
 

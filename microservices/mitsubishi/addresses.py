@@ -44,6 +44,7 @@ class ShiftJisText:
         raise ValueRefusedError(f"it takes at most {self.capacity} bytes of Shift_JIS")
 
     def _ordered(self, data: bytes) -> bytes:
+        # `index ^ 1` is the other byte of the same word.
         return bytes(data[at ^ 1] for at in range(len(data))) if self.high_byte_first else data
 
 

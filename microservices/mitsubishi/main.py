@@ -17,7 +17,7 @@ from readymade.tags import addresses_to_read
 from readymade.values import Reading, Unreadable, attempted, writables
 from tag_list import dialect
 
-MAX_GAP = 200  # bytes; a CPU answers only between scans, so an extra request costs much more than a longer one
+MAX_GAP = 200  # a CPU answers only between scans, so an extra request costs much more than a longer one
 
 
 class MitsubishiConnection:

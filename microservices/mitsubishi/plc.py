@@ -21,10 +21,11 @@ REQUEST, ANSWER = b"\x50\0", b"\xd0\0"
 OWN_CPU = b"\0\xff\xff\x03\0"  # network, station, module and multidrop station numbers of the directly connected CPU
 READ, WRITE = 0x0401, 0x1401
 MONITORING_TIMER = 16  # in units of 250 ms, so that the PLC times out before ANSWER_LIMIT
-MAX_BYTES = 960  # per request; half of what most CPUs accept
+MAX_BYTES = 960  # half of what most CPUs accept
 SETUP_HINT = "check that this port is open for SLMP or MC protocol, and that the communication data code is binary, not ASCII"
 # End codes that would affect every request.
 OUTAGES = {0xC050: "is set to ASCII; set its communication data code to binary", 0xC201: "is locked by a remote password; remove that for this port"}
+# End codes that reject only one request.
 REFUSALS = {
     **dict.fromkeys((0x0055, 0x4010), "it takes no writes while it runs; enable online change in the parameters of its Ethernet port"),
     **dict.fromkeys((0x4030, 0xC05B, 0xC05C), "it has no such kind of device"),

@@ -6,12 +6,14 @@ import struct
 
 from readymade.simulation import press, simulate
 
-POINTS = 8_192  # per device type
+POINTS = 8_192
+# The codes of the device types D and M in a frame.
 D, M = 0xA8, 0x90
 WORDS = {code: bytearray(2 * POINTS) for code in (D, 0xB4, 0xAF)}  # D, W and R
-# M, X, Y, L and B; each bit is stored as its hexadecimal digit in a frame
+# M, X, Y, L and B. Each bit is stored as its hexadecimal digit in a frame.
 BITS = {code: bytearray(b"0" * POINTS) for code in (M, 0x9C, 0x9D, 0x92, 0xA0)}
 READ, WRITE = 0x0401, 0x1401
+# End codes.
 BEYOND_RANGE, NO_COMMAND, NO_DEVICE, WRONG_LENGTH = 0xC056, 0xC059, 0xC05C, 0xC061
 
 

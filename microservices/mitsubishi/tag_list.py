@@ -21,7 +21,7 @@ _ARRAY = re.compile(r"(?P<before>.+)\((-?\d+)\.\.(-?\d+)\)|ARRAY\[(-?\d+)\.\.(-?
 
 
 def dialect(series: str, rows: Sequence[tags.Row]) -> tags.AddressOf:
-    """Returns the function that converts a row to an address. Raises Unreadable if the list can't be used."""
+    """Returns the function that converts a row to an address. Raises UnreadableFileError if the list can't be used."""
     suffix = tags.scaling(rows)
 
     def address_of(row: tags.Row) -> str:

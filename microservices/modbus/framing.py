@@ -10,7 +10,7 @@ from readymade.retry import TryLater
 
 EXCEPTION = 0x80  # added to the function code in an exception response
 READS = (1, 2, 3, 4)  # function codes
-MAX_BUFFERED = 2_048  # bytes to buffer from a noisy line; a frame has at most 256
+MAX_BUFFERED = 2_048  # limits the buffer on a noisy line; a frame has at most 256 bytes
 
 
 class TcpFraming:

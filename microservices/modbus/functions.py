@@ -16,13 +16,13 @@ from readymade.values import ValueRefusedError
 ADDRESSES = 65_536
 READ = {"coil": 1, "discrete": 2, "holding": 3, "input": 4}
 WRITE_COIL, WRITE_REGISTER, WRITE_REGISTERS = 5, 6, 16
-WRITE_ANSWER = 5  # bytes in a write response, which repeats the start of the request
+WRITE_ANSWER = 5  # a write response repeats the start of the request
 # Exception codes from section 7 of the Modbus application protocol specification.
 ILLEGAL_FUNCTION = 1
 REFUSALS = {1: "illegal function", 2: "illegal data address", 3: "illegal data value", 4: "server device failure"}
 # These codes report a temporary failure, so they are treated like a missing response.
 DELAYS = {5: "is busy", 6: "is busy", 10: "is not known to its gateway (check 'unit')", 11: "does not answer its gateway (check 'unit')"}
-BUSY_PAUSE = 0.2  # seconds
+BUSY_PAUSE = 0.2
 
 
 def read_bytes(line: Line, unit: int, table: str, start: int, size: int, spare: float = math.inf) -> bytes:

@@ -16,13 +16,13 @@ from readymade.retry import log
 from readymade.serial_port import open_serial
 from readymade.waiting import thread
 
-SHARED_TIMEOUT = 1.0  # seconds; the default timeout where a silent unit would block a shared line
-SHORTEST_WAIT = 0.05  # seconds; the operating system alone can delay a response this long
+SHARED_TIMEOUT = 1.0  # the default timeout where a silent unit would block a shared line
+SHORTEST_WAIT = 0.05  # the operating system alone can delay a response this long
 LATE_FACTOR = 2  # multiples of the timeout during which an overdue RTU response may still arrive
-LISTEN_WINDOW = 0.6  # seconds; for 0.5 s after a request to another unit, libmodbus devices treat any frame as its response
-STALE = 15.0  # idle seconds after which a missing response may mean that a router dropped the connection
-BITS_PER_CHAR = 11  # per character on the wire
-SHORTEST_GAP = 0.00175  # seconds between two frames; "Modbus over serial line", 2.5.1.1
+LISTEN_WINDOW = 0.6  # for 0.5 s after a request to another unit, libmodbus devices treat any frame as its response
+STALE = 15.0  # after this idle time, a missing response may mean that a router dropped the connection
+BITS_PER_CHAR = 11  # includes the start, parity and stop bits
+SHORTEST_GAP = 0.00175  # see "Modbus over serial line", 2.5.1.1
 
 
 def subject(settings: ModbusSettings) -> str:
@@ -53,7 +53,7 @@ class Line:
         # Until when a late response may arrive, keyed by the request's shape: its unit, function code and response size.
         self._overdue: dict[tuple[int, int, int], float] = {}
         self._unanswered = (-1, -math.inf)  # the unit and time of the last unanswered request
-        # Whether units on this line miss requests for LISTEN_WINDOW after an unanswered request. `ask` detects this.
+        # Whether to pause for LISTEN_WINDOW after an unanswered request, because other units would miss a request. `ask` detects this.
         self._neighbours_listen = False
         self._deadline = math.inf
         self._open()
@@ -118,7 +118,8 @@ class Line:
         try:
             answer = self._exchange(unit, pdu, answer_size, wait)
         except ConnectionError:
-            # The connection has worked or was idle, so a new one may help. A new one is neither, which ends the recursion.
+            # If the connection has worked before or was idle, a new one may help. The recursion ends, because a new connection has done
+            # neither.
             if self._answered or stale:
                 self._reopen()
                 return self._read(unit, pdu, answer_size, wait)

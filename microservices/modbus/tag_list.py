@@ -26,7 +26,7 @@ SYNONYMS = KEPWARE_TYPES | {
 }
 SYNONYMS |= {f"{sign}{bits}": f"INT{bits}" for bits in (16, 32, 64) for sign in ("S", "I", "SINT")}
 SYNONYMS |= {spelling.format(bits): f"UINT{bits}" for bits in (16, 32, 64) for spelling in ("U{}", "INT{}U")}
-TEXTS = ("STRING", "STR", "ASCII")  # string types, whose length is in a separate column
+TEXTS = ("STRING", "STR", "ASCII")  # the length of these types is in a separate column
 # An address such as 40001, whose first digit names the table.
 _NUMBERED = re.compile(r"[0134]\d{4,5}")
 _MARKED_HEX = re.compile(r"0x([0-9a-f]+)|([0-9a-f]+)h")

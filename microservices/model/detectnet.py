@@ -16,8 +16,8 @@ EXPECTED = (
     "output_bbox/BiasAdd, N x 12 or 16 x 34 x 60)"
 )
 LABELS = {3: ("Person", "Bag", "Face"), 4: ("Car", "Bicycle", "Person", "Road sign")}
-CELL = 16  # pixels
-UNIT = 35.0  # pixels per unit of the model's distances
+CELL = 16
+UNIT = 35.0  # the model gives distances in this unit
 
 
 def plan(inputs: Sequence[Tensor], outputs: Sequence[Tensor]) -> Plan | None:
@@ -34,9 +34,7 @@ def plan(inputs: Sequence[Tensor], outputs: Sequence[Tensor]) -> Plan | None:
 
 
 def decode(sure: np.ndarray, sides: np.ndarray, width: int, height: int) -> Candidates:
-    """Decodes the boxes. The confidences ``sure`` are classes x rows x columns, and the distances ``sides`` are classes * 4 x rows x
-    columns.
-    """
+    """Decodes the boxes. `sure` has the shape classes x rows x columns, and `sides` has classes * 4 x rows x columns."""
     classes, rows, columns = sure.shape
     middle_y, middle_x = np.meshgrid(np.arange(rows) * CELL + 0.5, np.arange(columns) * CELL + 0.5, indexing="ij")
     left, top, right, bottom = sides.reshape(classes, 4, rows, columns).transpose(1, 0, 2, 3) * UNIT

@@ -11,7 +11,7 @@ import yolo
 from detection import Candidates, Plan, Tensor
 
 TYPES = {"tensor(float)": np.float32, "tensor(float16)": np.float16}
-GREY = 114  # the padding colour that YOLO was trained with
+GREY = 114  # the colour that YOLO was trained with
 
 Scaled = Callable[[int, int], np.ndarray]
 """A function that returns the picture scaled to a given width and height, as rows of RGB bytes."""

@@ -17,7 +17,7 @@ from readymade.model_input import SNAPSHOT
 from readymade.payload_window import GONE, SentPayloads, readers
 from zones import Point
 
-SNAPSHOT_SIDE = 1280  # maximum pixels
+SNAPSHOT_SIDE = 1280  # pixels
 MAX_STREAMED = 64  # payloads kept for a next service that lags behind the others
 
 
@@ -68,6 +68,7 @@ def is_streamed(work: aion.Work) -> bool:
 
 def snapshot(seen: Image.Image, boxes: Sequence[dict[str, Any]], zone: Sequence[Point]) -> bytes:
     """Returns a JPEG with the zone in yellow and the boxes in red."""
+    # The double negation rounds the factor up.
     shown = seen.reduce(-(-max(seen.size) // SNAPSHOT_SIDE))
     draw = ImageDraw.Draw(shown)
     draw.line([(x * (shown.width - 1), y * (shown.height - 1)) for x, y in (*zone, *zone[:1])], "yellow", 3)

@@ -47,7 +47,7 @@ class Inference:
         self._skipping, self._skip_log = False, Seldom()
         self._zone = zones.points(settings.get("zone", ""), "zone", 0, MAX_CORNERS)
         self._frames = Frames(service.here, self._zone)
-        self._blind: set[str] = set()  # the sources whose latest picture was blank
+        self._blind: set[str] = set()  # the senders whose latest picture was blank
         self.runtime = Runtime(settings["provider"], settings["threads"], service.here.data_path / "engines")
         self.task = "readings" if "fields" in settings else "detecting" if "file" in settings else files.task_of(files.config_of(path))
         if self._zone and self.task != "detecting":
@@ -124,9 +124,9 @@ class Inference:
             raise aion.GiveUp(BLANK)
 
     def _is_blind(self, work: aion.Work, seen: Image.Image, result: dict[str, Any]) -> bool:
-        """Returns whether to withhold the result because the picture is blank, since that result could wrongly clear an alarm.
+        """Returns whether to withhold the result because the picture is blank. Such a result could wrongly clear an alarm.
 
-        Classifiers of files are exempt, because they may be meant to recognize blank pictures.
+        Also updates `_blind`. Classifiers of files are exempt, because they may be meant to recognize blank pictures.
         """
         doubtful = result.get("boxes") == [] or ("label" in result and "camera" in work.kanban.metadata)
         blind = doubtful and is_blank(seen)
@@ -168,8 +168,9 @@ class Inference:
 
 
 def ask_for_next_frame(work: aion.Work) -> None:
-    """Requests the next frame from the camera of examples/camera-watch. That camera sends one only after its last kanban's id appears in
-    the file `taken`.
+    """Requests the next frame from the camera of examples/camera-watch.
+
+    That camera sends a frame only after the id of its last kanban appears in the file `taken`.
     """
     folder = Path(work.kanban.data_path).resolve()
     if "camera" in work.kanban.metadata and folder.parent == work.here.data_path.parent.resolve():

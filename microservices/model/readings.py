@@ -11,7 +11,7 @@ from readymade import template
 from readymade.identity import machine_of
 
 MAX_MACHINES = 10_000  # the same limit as for a rule
-REPORT_FOR = 3600  # seconds after its last reading for which a machine's missing values are reported; it may have been removed
+REPORT_FOR = 3600  # how long after its last reading a machine's missing values are reported; the machine may have been removed
 
 
 class Readings:

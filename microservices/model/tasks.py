@@ -16,7 +16,7 @@ from settings import ModelSettings
 
 BEST_LABELS = 5
 NO_SPEECH = 0.8  # no-speech probability above which a piece is skipped, because Whisper hallucinates words for silence
-MAX_LINE_TOKENS = 128  # tokens
+MAX_LINE_TOKENS = 128
 Result = dict[str, Any]
 
 

@@ -8,7 +8,7 @@ from detection import Candidates
 from zones import Point
 
 TILE_SCALE = 2  # the size of a tile as a multiple of the model's input size
-MIN_TILE = 600  # minimum tile size in pixels, because a tiny model is chosen for speed
+MIN_TILE = 600  # a tiny model is chosen for speed, so it must not get many small tiles
 OVERLAP = 0.25  # fraction of a tile; any smaller object lies entirely within at least one tile
 MARGIN, HEADROOM = 0.05, 0.2  # fractions of the picture added around and above a zone, which need only contain a person's feet
 EDGE = 0.02  # fraction of a tile; a box this close to the border counts as cut off
@@ -19,7 +19,7 @@ Tile = tuple[int, int, int, int]
 
 def tiles(size: tuple[int, int], model: tuple[int, int], zone: Sequence[Point]) -> list[Tile]:
     """Returns the tiles that cover the zone or, without a zone, the whole picture. Returns none for a small picture."""
-    # four overlapping tiles span 3.25 tile widths, so 3.2 allows at most four per row
+    # Four overlapping tiles span 3.25 tile widths, so 3.2 allows at most four per row.
     scale = max(MIN_TILE / max(model), TILE_SCALE, *(own / side / 3.2 for own, side in zip(size, model, strict=True)))
     wide, high = (min(ceil(side * scale), own) for own, side in zip(size, model, strict=True))
     if max(size[0] / wide, size[1] / high) < 1.5:

@@ -18,7 +18,7 @@ EXPECTED = (
     "of v8, or N x boxes x 6 as of v10; with boxes in pixels, unlike RT-DETR and YOLOX)"
 )
 DEFAULT_SIDE = 640  # pixels; used if an export has a dynamic input size and no size in its metadata
-FINAL_BOXES = 1_000  # maximum boxes of an NMS-free model; other models return thousands
+FINAL_BOXES = 1_000  # other models return thousands
 # The classes of COCO, on which Ultralytics trains. Some exports omit the class names.
 # fmt: off
 COCO = (

@@ -17,7 +17,7 @@ from readymade.service import Service
 from readymade.settings import load
 from subscriptions import Subscriptions
 
-MAX_TOPIC = 65_535  # bytes, MQTT's limit
+MAX_TOPIC = 65_535  # MQTT's limit
 PACKET_OVERHEAD = 24  # maximum bytes of a PUBLISH packet in addition to its topic, payload and id
 BATCH = 2 * MAX_WINDOW  # kanban; larger than the send window, which drains at the end of each batch
 NOT_AUTHORIZED = 135

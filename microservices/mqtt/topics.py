@@ -6,7 +6,7 @@ from urllib.parse import quote
 from paho.mqtt.client import topic_matches_sub
 
 NAMED = re.compile(r"(?<![^/])\{([^\W\d]\w*)\}(?![^/])")  # a placeholder that fills a whole level
-SHARED = re.compile(r"\A(?:\$share/[^/]+|\$queue)/")  # shared subscription prefix, which received topics don't have
+SHARED = re.compile(r"\A(?:\$share/[^/]+|\$queue)/")  # starts a shared subscription; received topics don't have it
 
 
 def level(text: str) -> str:

@@ -16,7 +16,7 @@ from readymade.service import Service
 from session import Session, with_options
 from settings import ODataSettings
 
-DAY = 86_400  # seconds
+DAY = 86_400
 # How long a missing entity is remembered. A read can miss an entity because pages shift under concurrent changes, and that entity must not
 # count as new in the next read.
 REMEMBERED_DAYS = 30

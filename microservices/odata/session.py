@@ -21,9 +21,9 @@ from readymade.oauth import Tokens
 from readymade.retry import TryLater, one_line
 from settings import ODataSettings
 
-TIMEOUT = 120.0  # seconds; long, because SAP posts a document before it responds
-MAX_ANSWER = 64 * 1024 * 1024  # bytes of one page, or of $metadata
-SIGN_IN_PAUSE = 900.0  # seconds to wait after a rejected password; SAP locks a user after a few attempts
+TIMEOUT = 120.0  # long, because SAP posts a document before it responds
+MAX_ANSWER = 64 * 1024 * 1024  # applies to one page, or to $metadata
+SIGN_IN_PAUSE = 900.0  # the wait after a rejected password; SAP locks a user after a few attempts
 # Client errors that are retried, because they are transient or caused by the settings. 412 means that the entity changed after its ETag
 # was read.
 RETRYABLE = (401, 403, 405, 406, 407, 408, 412, 415, 421, 423, 425, 426, 428, 429)

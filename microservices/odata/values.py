@@ -20,7 +20,7 @@ BOOLEANS = {"true": True, "yes": True, "1": True, "false": False, "no": False, "
 V2_SUFFIXES = {"Int64": "L", "Decimal": "M", "Double": "d", "Single": "f"}
 V2_PREFIXES = {"DateTime": "datetime", "DateTimeOffset": "datetimeoffset", "Guid": "guid", "Time": "time"}
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
-SAP_EARLIEST = -62_135_769_600_000  # milliseconds; 0001-01-01 in the Julian calendar, two days before Python's earliest
+SAP_EARLIEST = -62_135_769_600_000  # 0001-01-01 in the Julian calendar, two days before Python's earliest
 EXACT_DIGITS = 15  # digits of a number in a kanban; a longer number stays a string
 MAX_DIGITS = 100
 _V2_MOMENT = re.compile(r"/Date\((-?\d{1,20})(?:([+-]\d{1,4}))?\)/")

@@ -27,7 +27,7 @@ from readymade.retry import log
 NAMESPACE, INDEX = "urn:aion:values", 2
 MAX_VARIABLES = 60_000  # ten times what a plant needs; limits memory use if a sender keeps inventing names
 MAX_EXACT_INT = 2**53  # a Double represents every integer up to this value exactly
-MISSED, GRACE = 3, 15.0  # a machine is silent after MISSED intervals plus GRACE seconds for its reader to restart
+MISSED, GRACE = 3, 15.0  # a machine is silent after this many intervals, plus this time for its reader to restart
 LATE_WINDOW = 1.1  # multiple of a window's length after which the next result is overdue; a local day may have 25 hours
 KINDS, STATUS = ua.VariantType, ua.StatusCodes
 
@@ -36,13 +36,13 @@ KINDS, STATUS = ua.VariantType, ua.StatusCodes
 class _Feed:
     """Tracks the kanban that one sender sends about one machine into one folder."""
 
-    # The monotonic time after which the feed counts as silent.
+    # On the monotonic clock.
     due: float = math.inf
     silent: bool = False
     offline: bool | None = None
     """Whether the machine is offline. None if the feed does not carry machine readings."""
     window: float = 0
-    """The length in seconds of the longest window, if the feed carries the results of a `window` rule."""
+    """The length of the longest window, if the feed carries the results of a `window` rule."""
 
 
 @dataclass(slots=True)
@@ -63,7 +63,7 @@ class LatestValueNodes:
 
     def __init__(self, folder: str, file: Path, alarms: Alarms) -> None:
         self._alarms = alarms
-        self._silent_machines: set[str] = set()  # machines whose readings have stopped
+        self._silent_machines: set[str] = set()
         self._folder = folder
         self._file = file
         self._folders: defaultdict[str, defaultdict[str, dict[str, _Variable]]] = defaultdict(lambda: defaultdict(dict))
@@ -155,6 +155,7 @@ class LatestValueNodes:
             # A null in place of a list creates no variable. Elements that are no longer in a list get a bad status.
             if variables and field not in variables and parts.get(field) == (None, KINDS.Null):
                 parts = {}
+            # Within this field, the feed's variables become null unless the kanban has a new value for them.
             lost = [name for name, one in variables.items() if not parts or one.feed in (feed, None)]
             for name, (value, kind) in (dict.fromkeys(lost, (None, KINDS.Null)) | parts).items():
                 if name not in variables or (value is not None and variables[name].kind == KINDS.Variant):

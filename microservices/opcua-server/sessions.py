@@ -11,7 +11,7 @@ from asyncua.server.subscription_service import SubscriptionService
 from asyncua.server.uaprocessor import UaProcessor
 
 LOGIN = ua.NodeId(ua.ObjectIds.ActivateSessionRequest_Encoding_DefaultBinary)
-LOGIN_PAUSE = 1.0  # seconds. A lock-out would also hit a SCADA that shares its address with the failing client
+LOGIN_PAUSE = 1.0  # only a delay, because a lock-out would also hit a SCADA system that shares its address with the failing client
 
 
 def support_reconnects(service: SubscriptionService) -> None:

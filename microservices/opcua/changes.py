@@ -9,7 +9,7 @@ from asyncua.common.subscription import DataChangeNotif
 from readymade.retry import TryLater
 from readymade.values import Unreadable
 
-MAX_WAITING = 50_000  # changes buffered while RabbitMQ accepts none; after an overflow, the server's history has to fill the gap
+MAX_WAITING = 50_000  # changes pile up while RabbitMQ accepts none; after an overflow, the server's history has to fill the gap
 
 Change = tuple[str, ua.DataValue | Unreadable]
 

@@ -33,9 +33,9 @@ from readymade.values import Reading, Unreadable, ValueRefusedError, fitted, wri
 from samples import LatestSamples, Sample, grouped
 from session import Certificates, OpcUaSettings, call, close_session, open_session, subject
 
-HISTORY_PAGE = 200  # values per node in one response, and readings per step
+HISTORY_PAGE = 200  # maximum values per node in one response, and maximum history readings that one `read` returns
 SERVER_QUEUE = 100  # changes of one node that the server keeps between two notifications
-MAX_PUBLISH_MS = 1_000  # milliseconds
+MAX_PUBLISH_MS = 1_000
 # Format characters of `struct` for the types that can be written.
 CODES = {"Boolean": "?", "SByte": "b", "Byte": "B", "Int16": "h", "UInt16": "H", "Int32": "i", "UInt32": "I", "Int64": "q", "UInt64": "Q"}
 CODES |= {"Float": "f", "Double": "d", "String": "s"}
@@ -82,7 +82,7 @@ class OpcUaConnection:
             self._resolve()
             self._subscribe(self._refused)
         if not self._subscription:
-            # `piecemeal` warns that several nodes are not read atomically.
+            # Without a subscription, poll. A server does not read several nodes atomically.
             return [latest.reading(first or self._read(self._addresses), datetime.now(UTC))._replace(piecemeal=len(self._addresses) > 1)]
         if first:
             return [latest.reading(first, max(map(BY_TIME, first)))]
@@ -149,6 +149,7 @@ class OpcUaConnection:
         return dict(zip(asked, answers, strict=True)) | {name: self._unresolved[name] for name in names if name in self._unresolved}
 
     def _first_notifications(self) -> list[Sample]:
+        """Subscribes to all nodes and returns their first samples. Reads the nodes instead if the server offers no subscription."""
         try:
             self._subscription = call(self._client.create_subscription(min(self._settings["every"], MAX_PUBLISH_MS), self._changes))
         except ua.UaStatusCodeError as error:
@@ -194,6 +195,7 @@ class OpcUaConnection:
 
     def _history_page(self, name: str, start: datetime) -> list[Sample]:
         # Omit the end time, so that no continuation point is needed. A server has fewer continuation points than there are nodes.
+        # The arguments are IsReadModified, StartTime, EndTime (the epoch means none), NumValuesPerNode and ReturnBounds.
         details = ua.ReadRawModifiedDetails(False, start, ua.get_win_epoch(), HISTORY_PAGE, False)
         node = ua.HistoryReadValueId(self._nodes[name].nodeid)
         try:

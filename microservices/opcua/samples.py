@@ -11,7 +11,7 @@ from readymade.incoming import replace_file
 from readymade.retry import log
 from readymade.values import Reading, plain
 
-SAVE_EVERY = 10.0  # seconds; limits flash wear, at the cost of repeating this much history after a crash
+SAVE_EVERY = 10.0  # limits flash wear, at the cost of repeating this much history after a crash
 
 
 class Sample(NamedTuple):
@@ -58,7 +58,10 @@ class LatestSamples:
         return Reading({name: self.samples[name].value if name in known else None for name in self._addresses}, at, history)
 
     def save(self, at_once: bool = True) -> None:
-        """Persists the samples. Must be called only after RabbitMQ has confirmed all readings so far."""
+        """Persists the samples, at most once per SAVE_EVERY unless `at_once` is set.
+
+        Call this only after RabbitMQ has confirmed all readings so far.
+        """
         if not self.with_history or not (at_once or time.monotonic() - self._saved_at >= SAVE_EVERY):
             return
         kept = (one for one in self.samples.values() if one.name in self.with_history)

@@ -17,8 +17,8 @@ from readymade.machine_connection import ANSWER_LIMIT
 from readymade.retry import TIMEOUT, TryLater
 
 SESSION_MILLISECONDS = 30_000  # short, because a PLC has few sessions and keeps a disconnected one for this long
-WATCHDOG = 10.0  # seconds; both the interval and the timeout of connection probes
-CLOSE_LIMIT = 1.0  # seconds; AION kills a process that is slow to exit
+WATCHDOG = 10.0  # both the interval and the timeout of connection probes
+CLOSE_LIMIT = 1.0  # short, because AION kills a process that is slow to exit
 POLICIES = {
     "Basic256Sha256": security_policies.SecurityPolicyBasic256Sha256,
     "Aes128_Sha256_RsaOaep": security_policies.SecurityPolicyAes128Sha256RsaOaep,
@@ -96,8 +96,8 @@ class _Client(Client):
     async def open_secure_channel(self, renew: bool = False) -> None:
         """Opens the channel, and raises TryLater with a hint if the server rejects the certificate.
 
-        A server does that with an error, a disconnect or a ServiceFault. asyncua would fail an assertion on the latter, so each response
-        is checked first.
+        A server rejects it with an error, a disconnect or a ServiceFault. asyncua would fail an assertion on a ServiceFault, so each
+        response is checked first.
         """
         if renew or self.security_policy.Mode == ua.MessageSecurityMode.None_:
             return await super().open_secure_channel(renew)

@@ -17,7 +17,8 @@ from aion.outputs import FULL_BYTES
 from aion.sender import Message, Trail
 from aion.work import Output, output_of
 
-RETRY = 5.0  # seconds without batching after RabbitMQ has returned a batch
+RETRY = 5.0  # time without batching after RabbitMQ has returned a batch
+# One kanban in a batch: a line with its headers, and a line with its body.
 LINES = b'{"key":"%b","id":"%b","flow":"%b","sent":%d}\n%b\n'
 
 
@@ -42,7 +43,7 @@ class BatchSender:
             except aion.Refused as refusal:
                 failures[id] = refusal
         batching = self._exchange and time.monotonic() >= self._retry_at
-        # One portion at a time, because a returned batch must not be overtaken.
+        # Send one portion at a time, so that later readings can't overtake a batch that RabbitMQ returns.
         for portion in _portions(outputs) if batching else [outputs]:
             named = portion
             if batching and len(portion) > 1:
@@ -57,6 +58,7 @@ class BatchSender:
         return failures
 
     async def _send_batch(self, outputs: dict[str, Output]) -> bool:
+        """Publishes the outputs as one message. Returns False if RabbitMQ refuses or returns it."""
         here, now = self._client.here, micros()
         lines = b"".join(LINES % (output.key.encode(), id.encode(), id.encode(), now, output.body) for id, output in outputs.items())
         # The id tells the sender which batch RabbitMQ has returned.
@@ -70,6 +72,7 @@ class BatchSender:
 
 
 def _portions(outputs: dict[str, Output]) -> Iterator[dict[str, Output]]:
+    """Splits the outputs into portions that each fit into one batch."""
     portion: dict[str, Output] = {}
     size = 0
     for id, output in outputs.items():

@@ -17,7 +17,7 @@ import aion
 
 from readymade.retry import Backoff, TryLater
 
-BURST_GAP = 0.01  # maximum seconds between two kanban of the same burst
+BURST_GAP = 0.01  # maximum time between two kanban of the same burst
 
 Prepared = TypeVar("Prepared")
 Settle = Callable[[Exception | None], None]
@@ -113,7 +113,7 @@ class Batches:
             raise error
 
     def submit(self, work: aion.Work, settled: Settle) -> None:
-        """Like `handle`, but needs no task. Calls `settled` on the event loop."""
+        """Queues a kanban like `handle`, but needs no asyncio task. Calls `settled` with the outcome, on the event loop."""
         self._waiting.put((work, functools.partial(self._wake_ups.add, asyncio.get_running_loop(), settled)))
         # Subtract the batch's first kanban, which `_run` has already taken from the queue.
         if self._waiting.qsize() >= self._size - 1:
@@ -122,7 +122,7 @@ class Batches:
     def _run(self) -> None:
         while True:
             taken = [self._waiting.get()]
-            # Don't wait after a crash, when RabbitMQ redelivers kanban one at a time.
+            # Don't wait for more if the first kanban is a redelivery. After a crash, kanban arrive one at a time.
             if self._linger and not taken[0][0].repeated:
                 self._await_burst()
             taken += [self._waiting.get() for _ in range(min(self._waiting.qsize(), self._size - 1))]

@@ -44,7 +44,8 @@ class CommandRecord:
             if any(work.trail.without_id or not self._coverage(queue).exists() for queue in earlier):
                 self._create(file)  # in doubt: another instance, node or release received it, or it has no id
             elif not self._coverage(self._queue).exists():
-                # RabbitMQ sends redeliveries first, so no command that another consumer started is left in the queue.
+                # This kanban is not a redelivery, and RabbitMQ sends redeliveries first. The queue therefore holds no more commands that
+                # another consumer started, and these files cover the queue from now on.
                 self._coverage(self._queue).touch()
             if not file.exists():
                 return True
@@ -69,10 +70,11 @@ class CommandRecord:
         return self._folder / f"{ids.derived_id(work.id, work.trail.resent, 0, 0)}.command"
 
     def _coverage(self, queue: str) -> Path:
-        """Returns the marker file that exists if this record covers all commands started from the queue."""
+        """Returns the marker file that exists if every command started from the queue is recorded here."""
         return self._folder / f"{ids.derived_id(queue, '', 0, 0)}.queue"
 
     def _create(self, file: Path) -> bool:
+        """Creates a command's file durably, and deletes the oldest file beyond the limit. Returns False if the file exists already."""
         try:
             file.touch(exist_ok=False)
         except FileExistsError:

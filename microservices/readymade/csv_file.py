@@ -17,7 +17,7 @@ from readymade.encoding import UnreadableFileError, encoding_of, lines
 
 DELIMITERS = {",": "comma", ";": "semicolon", "\t": "tab", "|": "bar"}
 SAMPLE = 200  # rows used to detect the delimiter and the header
-MAX_ROW = 80_000  # characters, so that a row fits into a kanban with its header
+MAX_ROW = 80_000  # ensures that a row fits into a kanban with its header
 MAX_COLUMNS = 10_000
 # The most lines of measurement units between the header and the data.
 MAX_UNIT_LINES = 3
@@ -64,7 +64,8 @@ class CsvFile:
         sample = self._sample(self.delimiter)
         if header_line and sample and sample[0].line != header_line:
             raise UnreadableFileError(f"line {header_line} is empty; correct 'headerLine'")
-        # Line 0 means that the file has no header.
+        # The header is the sample's first row if `header_line` is given, and is otherwise detected. An empty file has no header, and
+        # neither has a file for which only `columns` is given. Line 0 stands for that.
         self._header = Record(0, []) if not sample or (columns and not header_line) else sample[0] if header_line else _find_header(sample)
         self._last_unit_line = data_line - 1 if data_line else _units_line(self._header, sample, bool(header_line))
         self.columns = _names(list(columns) or self._header.cells)
@@ -105,6 +106,7 @@ class CsvFile:
 
     def _records_after(self, skipped: int, delimiter: str) -> Generator[Record, None, int]:
         """Yields the rows after `skipped` lines. Returns the line of an unclosed quote, or 0 at the end of the file."""
+        # A flag that `source` sets by appending to it.
         ended: list[bool] = []
 
         def source() -> Iterator[str]:

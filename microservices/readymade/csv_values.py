@@ -1,7 +1,7 @@
 """Converts CSV cells to values. Whether a cell is numeric is decided per column.
 
 A column's decimal mark comes from the setting `decimal`, else from its own cells, else from the other columns. For example, 1,5 proves a
-decimal comma, whereas 1,234 leaves the mark in doubt.
+decimal comma, whereas 1,234 is ambiguous.
 """
 
 import re
@@ -18,7 +18,7 @@ Value = str | int | float | None
 # Matches identifiers, which stay strings. As numbers they would lose leading zeros, a plus sign, or digits in programs that only have
 # floats.
 _IDENTIFIER = re.compile(r"[0０]\d+|-?\d{16,}|\+\d{9,}")
-# markers of a failed reading
+# Markers of a failed reading.
 _FAILED = re.compile(r"[-+#]*(?:err(?:or)?|over|under|ovf|o\.?l|burn ?out|inf|invalid|\*+|\++|#+|エラー)!?", re.IGNORECASE)
 # A column's type is POINT or COMMA (numbers with that decimal mark), TEXTS, or WHOLE (only integers so far, so the mark is unknown).
 TEXTS, WHOLE = "", "?"
@@ -76,6 +76,7 @@ def values(
     for line, row in table.rows():
         for column in columns:
             column.note(line, row[column.name])
+    # `known` is empty for the first rows of a file.
     marks = _later_marks(columns, decimal, table.delimiter, known) if known else _marks(columns, decimal, table.delimiter)
     for column in columns:
         if column.filled and known.get(column.name, WHOLE) == WHOLE:
@@ -107,6 +108,7 @@ def _marks(columns: list[_Column], decimal: str, delimiter: str) -> dict[str, st
 def _later_marks(columns: list[_Column], decimal: str, delimiter: str, known: dict[str, str]) -> dict[str, str]:
     """Returns the decimal marks for appended rows. An unusual cell neither changes a column's type nor raises an error."""
     proven = {*known.values()} & {POINT, COMMA} or {mark for column in columns for mark in column.proof}
+    # The mark for columns without their own: the setting, else the only proven mark, else a point if commas delimit, else unknown.
     default = decimal or (min(proven) if len(proven) == 1 else POINT if delimiter == COMMA else WHOLE)
     marks = {column.name: default for column in columns if column.name in known or column.has_numbers(POINT if default == WHOLE else default)}
     return marks | {name: mark for name, mark in known.items() if mark in (POINT, COMMA)}

@@ -26,6 +26,7 @@ def encoding_of(file: Path, named: str = "") -> str:
     """
     with open(file, "rb") as content:
         start = content.read(CHUNK_SIZE)
+    # The signatures of a ZIP archive, such as .xlsx, and of an old .xls workbook.
     if start.startswith((b"PK\x03\x04", b"\xd0\xcf\x11\xe0")):
         raise UnreadableFileError("it is a workbook or an archive, not a text; save it as CSV")
     declared = "utf-8" if start.startswith(codecs.BOM_UTF8) else next((name for mark, name in _BOMS.items() if start.startswith(mark)), named)

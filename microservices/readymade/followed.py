@@ -4,7 +4,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import ClassVar, Generic, TypeVar
 
-LOOK_EVERY = 2.0  # seconds
+LOOK_EVERY = 2.0
 Content = TypeVar("Content")
 
 

@@ -9,10 +9,10 @@ import numpy as np
 
 from readymade.scene_memory import SceneMemory
 
-FROZEN_AFTER = 10.0  # seconds; some cameras refresh their snapshot only every few seconds
+FROZEN_AFTER = 10.0  # some cameras refresh their snapshot only every few seconds
 RECENT = 8  # frames to remember; a hung camera may cycle through its buffers
-# A picture is blank if its brightness (0 to 255) varies by at most FLAT. If it is no brighter than DARK, the limit is DARK_FLAT, because a
-# camera's higher gain adds noise.
+# A picture is blank if its brightness (0 to 255) varies by at most FLAT. For a picture that is no brighter than DARK, the limit is
+# DARK_FLAT, because a camera's higher gain adds noise.
 FLAT, DARK_FLAT, DARK = 6, 20, 32
 FROZEN = "it repeats the same picture, so it is probably frozen; restart the camera"
 BLANK = "its picture is blank; check its lens and the light"

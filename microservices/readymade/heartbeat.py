@@ -20,7 +20,7 @@ class Heartbeat:
         self._file = memory_file("aion-heartbeat")
         self._count = 0
         self._deliveries: set[int] = set()  # the CPU clocks of the threads that are currently delivering
-        self._idle_beats: dict[tuple[int, int], int] = {}  # by (clock, reading), so the count restarts when a clock advances
+        self._idle_beats: dict[tuple[int, int], int] = {}  # keyed by clock and CPU time, so that the count restarts when a clock advances
 
     def beat(self) -> None:
         """Increments the counter, unless a delivery is hung in a blocking call."""

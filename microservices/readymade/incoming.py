@@ -45,7 +45,8 @@ def from_message(here: aion.Environment, body: bytes, origin: Mapping[str, Mappi
 def from_content(here: aion.Environment, content: Content, body: bytes, origin: Mapping[str, Mapping[str, Any]]) -> aion.Kanban:
     """Creates a kanban from a message's fields. If they exceed its limits, stores the raw `body` in a file instead. Raises OSError.
 
-    `origin` adds metadata about the source, such as {"mqtt": {"topic": ...}}. A field of the same name moves into its `original`.
+    `origin` adds metadata about the source, such as {"mqtt": {"topic": ...}}. If the message has its own field `mqtt`, that field moves to
+    `mqtt.original`.
     """
     # The field MEMBER refers to payloads, binary data that is stored outside the kanban. Don't let an external sender set it, because the
     # next microservice would read and delete those payloads.

@@ -18,7 +18,7 @@ from readymade.memory import Fetch
 from readymade.schema import accepts, schema_of
 from readymade.values import Doubtful, Unreadable, ValueRefusedError, plain
 
-MAX_COMMENT = 100  # characters of a value
+MAX_COMMENT = 100  # a longer value is cut off in the printed comment
 _PLAIN_YAML = re.compile(r"[A-Za-z0-9][!-~ ]*")
 _YAML_WORDS = re.compile(r"null|true|false|yes|no|on|off", re.IGNORECASE)
 
@@ -51,6 +51,7 @@ def sentences(subject: str) -> Iterator[None]:
     try:
         yield
     except KeyboardInterrupt:
+        # 130 is a shell's exit status after Ctrl-C.
         raise SystemExit(130) from None
     except ValueRefusedError as refusal:
         raise SystemExit(f"{subject} gives no value there: {refusal}") from None

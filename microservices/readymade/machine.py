@@ -28,8 +28,8 @@ from readymade.tags import TagList
 from readymade.values import writables
 
 GROUP_SIZE = 64  # maximum links per group; a group's readings are published together
-SWITCH_INTERVAL = 0.05  # seconds. Every thread waiting for the GIL wakes at this interval, and hundreds may be waiting
-WRITE_PAUSE = 2.0  # maximum seconds between write attempts; a longer pause would exceed `maxAge`
+SWITCH_INTERVAL = 0.05  # long, because every thread that waits for the GIL wakes at this interval, and hundreds may be waiting
+WRITE_PAUSE = 2.0  # time between two write attempts; a longer pause would exceed `maxAge`
 
 
 class MachineSettings(TypedDict):
@@ -69,7 +69,8 @@ def run_machines(service: Service, settings: MachineSettings, links: Sequence[Li
     every = settings["every"] / 1000
     started, groups = time.monotonic(), math.ceil(len(links) / GROUP_SIZE)
     run_on_loop = _event_loop(service) if cooperative and len(links) > 1 else None
-    # On the event loop, this holds the readers that are polling now. The last to finish ends the wait for the group (`linger`) early.
+    # On the event loop, this set holds the readers that are polling now. When the last of them finishes, their readings are sent without
+    # waiting for `linger` to pass.
     awaited: set[MachineReader] | None = set() if run_on_loop else None
 
     def read(number: int, link: Link) -> None:

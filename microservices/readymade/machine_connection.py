@@ -1,4 +1,4 @@
-"""The single connection to a machine, shared by reads and writes. A PLC accepts only a few connections, and a serial port one."""
+"""The single connection to a machine, shared by reads and writes. A PLC accepts only a few connections, and a serial port only one."""
 
 import contextlib
 import threading
@@ -13,7 +13,7 @@ from readymade.retry import LONGEST_PAUSE, TryLater, one_line
 from readymade.values import Reading, Writable
 from readymade.waiting import thread
 
-ANSWER_LIMIT = 5.0  # seconds; machines are on the local network and normally answer within milliseconds
+ANSWER_LIMIT = 5.0  # machines are on the local network and normally answer within milliseconds
 
 
 class NoResponseError(TryLater):
@@ -41,7 +41,7 @@ class Unit:
     due: float = 0.0
     """When the next read is due, on the monotonic clock."""
     earliest: float = 0.0
-    """The earliest time for a request. An earlier one would block the shared connection while it waits out an overdue response."""
+    """The earliest time for a request. Until then an overdue response may still arrive, and a request would block the shared connection."""
 
     def hurry(self) -> None:
         """Cuts the backoff after a failure short, as far as possible without delaying other units."""
@@ -54,7 +54,7 @@ class MachineConnection(Protocol):
     def read(self, unit: Unit, spare: float) -> list[Reading]:
         """Returns the new readings, oldest first. It is called only after RabbitMQ has confirmed the unit's earlier readings.
 
-        `spare` is the number of seconds that it can wait for a silent unit without delaying the others.
+        `spare` is the number of seconds to wait for a unit whose last request timed out. A longer wait would delay the other units.
         """
 
     def prepare(self, unit: Unit, name: str, value: object) -> Callable[[], None]:
@@ -114,7 +114,7 @@ class RetryTimer:
         self._at = time.monotonic() + self._pause
 
     def due(self) -> bool:
-        """Returns True once each time the pause has elapsed."""
+        """Returns whether a retry is due. If so, schedules the next one after a longer pause."""
         if time.monotonic() < self._at:
             return False
         self._pause = min(self._pause * 2, LONGEST_PAUSE)

@@ -31,10 +31,10 @@ from readymade.values import Reading, Unreadable
 from readymade.waiting import thread
 
 SPARE_SHARE = 0.1  # fraction of a cycle that a silent unit gets even if the others leave no time
-MAX_SLEEP = 1.0  # seconds; short, because a pending write may bring a unit's next read forward
-GATHER = 0.1  # maximum seconds for which a reading is held back to be sent with other units' readings
+MAX_SLEEP = 1.0  # short, because a pending write may bring a unit's next read forward
+GATHER = 0.1  # how long a reading may be held back to be sent with other units' readings
 ROUNDING = 0.001  # fraction of a cycle; keeps a time exactly on a cycle boundary from being rounded down
-FULL_WAIT_EVERY = 600.0  # seconds; this often a silent unit gets the full timeout, in case it is merely slow
+FULL_WAIT_EVERY = 600.0  # this often a silent unit gets the full timeout, in case it is merely slow
 
 
 @dataclass(eq=False)
@@ -57,7 +57,7 @@ class _UnitPollState:
 
 
 class PollSchedule(NamedTuple):
-    """A connection's polling schedule: one cycle each `every` seconds from `began`.
+    """A connection's polling schedule: a cycle starts at `began`, and then each `every` seconds.
 
     Cycles keep this phase after an outage, so that connections still send together and share RabbitMQ's disk syncs.
     """
@@ -71,7 +71,7 @@ class PollSchedule(NamedTuple):
     awaited: "set[MachineReader] | None"
     """The readers of all connections that are polling now and should finish within `linger`. The last one to finish ends that wait.
 
-    None if each reader has its own thread. Those start one after another, so the set could empty too early.
+    None if each reader has its own thread. The threads start one after another, so the set could empty too early.
     """
 
     def after(self, due: float) -> float:
@@ -99,6 +99,7 @@ class MachineReader:
         ]
         self._unsent: dict[_UnitPollState, list[tuple[aion.Kanban, str]]] = {}
         self._send_at = 0.0
+        # When the current round started, or infinity between two rounds.
         self._round_start = math.inf
         self._was_fast = False
         self._unconfirmed: list[tuple[_UnitPollState, str, Failures]] = []

@@ -16,9 +16,9 @@ from readymade.retry import Backoff, TryLater, log
 from readymade.service import Service
 
 WRITES_AT_ONCE = 2_000  # the maximum prefetch count of a quorum queue
-SENTENCES = 20  # maximum log messages per PERIOD
-PERIOD = 60.0  # seconds
-MAX_NAMED = 5  # machines named in an outage report, which is limited to 200 characters
+SENTENCES = 20
+PERIOD = 60.0
+MAX_NAMED = 5  # an outage report is limited to 200 characters
 
 
 class ParallelWriter:

@@ -71,8 +71,8 @@ class BlockReader:
     """Reads all values of one unit, and learns which requests the unit accepts.
 
     An error response does not say which address is missing, so a rejected block is bisected. Some devices reject a request by not
-    responding, which looks like an outage. After a timeout, the reader therefore requests a witness: a value that was readable before. A
-    block that times out twice while the witness responds counts as rejected.
+    responding, which looks like an outage. After a timeout, the reader therefore requests a probe: a value that was readable before. A
+    block that times out twice while the probe succeeds counts as rejected.
     """
 
     def __init__(self, points: Mapping[str, Point], max_bytes: int, max_gap: int = MAX_GAP) -> None:
@@ -84,14 +84,17 @@ class BlockReader:
         self._retry = RetryTimer()
         self._witness = list(points)[-1] if points else ""
         self._unreachable = False
-        # `_unanswered` has just timed out and awaits diagnosis. `_suspect` has timed out once although the witness responded.
+        # `_unanswered` has just timed out and awaits diagnosis. `_suspect` has timed out once although the probe succeeded.
         self._unanswered: Block | None = None
         self._suspect: Block | None = None
         self._decoders: dict[str, _Decoder] = {}  # keyed by the first name in each block
         self._values: dict[str, object] = dict.fromkeys(points)
 
     def read(self, fetch: Fetch) -> Reading:
-        """Reads all values. Raises InconclusiveTimeoutError after a timeout that the next call will diagnose, and NoResponseError if the unit is unreachable."""
+        """Reads all values.
+
+        Raises InconclusiveTimeoutError after a timeout that the next call will diagnose, and NoResponseError if the unit is unreachable.
+        """
         if self._unanswered:
             self._diagnose_timeout(self._unanswered, fetch)
         elif self._refused and self._retry.due():
@@ -136,13 +139,13 @@ class BlockReader:
             self._refused[block[0][0]] = Unreadable(reason)
 
     def _diagnose_timeout(self, block: Block, fetch: Fetch) -> None:
-        """Reads the witness to tell an outage from a rejected block. The first timeout makes a block suspect, and the second splits it."""
+        """Reads the probe to tell an outage from a rejected block. The first timeout makes a block suspect, and the second splits it."""
         witness = self._points[self._witness]
         try:
             with contextlib.suppress(ValueRefusedError):
                 fetch(witness.area, witness.start, witness.layout.size)
         except NoResponseError:
-            # Use a different witness next time, because this may be the very address that the unit lacks.
+            # Use a different probe next time, because this may be the very address that the unit lacks.
             names = list(self._points)
             self._witness, self._unreachable, self._suspect = names[names.index(self._witness) - 1], True, None
             raise

@@ -12,7 +12,7 @@ from PIL import Image, ImageFile, ImageOps, TiffImagePlugin
 
 from readymade.retry import one_line
 
-MAX_FILE = 256 * 2**20  # bytes, the same limit as for a payload
+MAX_FILE = 256 * 2**20  # the same limit as for a payload
 SNAPSHOT = "snapshot"  # the payload that an alarm saves; AlarmPictures.java reads it
 PICTURES = ("JPEG", "PNG", "BMP", "TIFF", "WEBP", "GIF", "PPM")
 MAX_ASPECT = 200  # Preprocessors enlarge the shorter side to hundreds of pixels, so a narrower picture would need gigabytes.

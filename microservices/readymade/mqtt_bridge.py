@@ -15,8 +15,8 @@ from readymade.mqtt_connection import IN_FLIGHT, Connection
 from readymade.retry import FIRST_PAUSE, Backoff, TryLater
 from readymade.service import Service
 
-STABLE_AFTER = 5.0  # seconds that an idle connection must last before an outage counts as over
-TICK = 0.2  # seconds between two calls of `attend`
+STABLE_AFTER = 5.0  # how long an idle connection must last before an outage counts as over
+TICK = 0.2  # time between two calls of `attend`
 
 
 class MqttBridge(ABC):

@@ -121,7 +121,7 @@ class Connection:
     ) -> None:
         """Uses the settings `url`, `version`, `clientId`, `keepAlive`, `maxPerSecond`, `username` and `password`.
 
-        Unless `clean` is set, the session persists after the connection ends.
+        Unless `clean` is set, the session persists after the connection ends. `kind` names the broker in messages.
         """
         url = urlsplit(settings["url"])
         self.broker = f"{kind} {url.netloc}"

@@ -12,8 +12,8 @@ from urllib.parse import quote_plus, urlencode, urlsplit
 
 from readymade.retry import TIMEOUT, TryLater, one_line
 
-MAX_ANSWER = 65_536  # bytes
-DEFAULT_TTL = 600  # assumed token lifetime in seconds, if the server specifies none
+MAX_ANSWER = 65_536
+DEFAULT_TTL = 600  # assumed token lifetime, if the server specifies none
 
 
 class OAuth(TypedDict):

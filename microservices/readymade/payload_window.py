@@ -16,8 +16,8 @@ from aion import payloads
 from aion.store import Seldom, Store
 from aion.work import output_of
 
-PATIENCE = 10.0  # seconds after which a payload no longer occupies the window, because its kanban may be dead-lettered
-PAYLOAD_KEEP = "300"  # seconds; with the usual 24 h, frames that nobody handles would push everything else out of the cache
+PATIENCE = 10.0  # after this time a payload no longer occupies the window, because its kanban may be dead-lettered
+PAYLOAD_KEEP = "300"  # with the usual 24 h, frames that nobody handles would push everything else out of the cache
 SPARE = 8  # payloads kept for an absent reader; more would be stale when it returns
 GONE = payloads.MAX_READERS  # a reader count which means that all readers have freed the payload
 STUCK = "the payload '%s' is still there after %d s, so %s; check that the next services run, and that the last one does not pass it on"
@@ -62,8 +62,8 @@ class SentPayloads(Store):
 class PayloadWindow:
     """Limits how many payloads are in the pipeline at a time.
 
-    Every client frees a payload after handling its kanban, so the slowest reader sets the rate, whatever program it is. If one of
-    several readers frees nothing for PATIENCE seconds, it counts as absent, and is ignored until it frees a payload again.
+    Every client frees a payload after handling its kanban, so the slowest reader sets the rate, whatever program it is. If one of several
+    readers frees nothing for PATIENCE, it counts as absent, and is ignored until it frees a payload again.
 
     The window holds the payloads that the active readers have yet to free, and is full at `size`. Readers are only counted, not identified.
     A payload that only absent readers still need is a spare. A few spares are kept outside the window, because a further marker on one of
@@ -73,7 +73,8 @@ class PayloadWindow:
     def __init__(self, here: aion.Environment, name: str, size: int, clock: Callable[[], float] = time.monotonic) -> None:
         self._name, self._size, self._clock = name, size, clock
         self._sent = SentPayloads(here)
-        # `_written` holds the payloads that occupy the window, and `_spare` those that only absent readers need. Each has a timestamp.
+        # `_written` holds the payloads that occupy the window, and `_spare` the payloads that only absent readers need. Each has a
+        # timestamp.
         self._written: list[tuple[float, aion.PayloadReference]] = []
         self._spare: list[tuple[float, aion.PayloadReference]] = []
         self._active_readers = GONE  # the number of readers to wait for; GONE means all
@@ -98,9 +99,7 @@ class PayloadWindow:
         return replace(kanban, metadata=payloads.with_references(kanban.metadata, {self._name: one}))
 
     def _occupies_window(self, at: float, one: aion.PayloadReference, now: float) -> bool:
-        """Returns whether a payload written at `at` still counts. Also detects absent readers, and moves payloads that only they need to
-        `_spare`.
-        """
+        """Returns whether a payload still counts. Also detects absent readers, and moves a payload that only they need to `_spare`."""
         if (freed := self._sent.freed_by(one)) >= self._active_readers:
             self.last_freed = now
         # A reader that works off a backlog is not absent.

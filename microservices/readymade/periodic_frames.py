@@ -4,7 +4,7 @@ A camera with the setting `every` sends periodic frames on a timer, each as a ka
 receive them. The camera drops frames while its readers are busy, so the slowest reader would set the rate for all.
 
 FrameSkipper runs in a reader, and skips frames that it shares with other readers. FrameRate runs in the camera, and raises an alert if too
-many frames are dropped. A busy connector that is the only reader suppresses that alert through the BUSY key.
+many frames are dropped. A busy connector that is the only reader suppresses that alert by setting the camera's busy key in the cache.
 """
 
 import asyncio
@@ -19,9 +19,9 @@ from aion.incoming import Delivery
 from aion.store import Seldom
 
 FRAMES_PER_READER = 2  # one in progress and one queued; more would only become stale
-PERIOD = 10  # seconds over which a load or a rate is measured
+PERIOD = 10  # the time over which a load or a rate is measured
 ENOUGH_FPS = 5  # frames per second that never count as too few, because RabbitMQ's latency alone may limit higher rates
-BUSY = "aion:busy-with-frames:"  # prefix of a cache key that is set while a camera's only reader is a fully loaded built-in connector
+BUSY = "aion:busy-with-frames:"  # the cache key is set while a camera's only reader is a fully loaded built-in connector
 _SET_BUSY = f"redis.set_repl(redis.REPL_NONE) return redis.call('SET', KEYS[1], 1, 'EX', {3 * PERIOD})"  # not written to Redis's disk
 
 
@@ -78,7 +78,7 @@ class FrameSkipper:
         return handler
 
     def handled(self, work: aion.Work, start: float) -> None:
-        """Records the time spent on a frame, and sets the cameras' BUSY keys if the load exceeds 50 %. Blocks on the cache."""
+        """Records the time spent on a frame, and sets the cameras' busy keys if the load exceeds 50 %. Blocks on the cache."""
         if camera := camera_of(work, shared=False):
             self._cameras.add(camera)
             self._busy += (now := time.monotonic()) - start
@@ -99,14 +99,15 @@ class FrameRate:
 
     def __init__(self, here: aion.Environment, now: float) -> None:
         self._cache, self._key, self._warnings = aion.Cache(here), BUSY + here.instance, Seldom()
-        # Frames captured (`_taken`) and sent are counted per PERIOD, and dropped frames since the start.
+        # Captured and sent frames are counted per period, and dropped frames since the start.
         self._since, self._taken, self._sent, self._dropped = now, 0, 0, 0
         self.fault = ""
         """The health alert's text while a reader slows the camera, otherwise empty."""
 
     def count(self, sent: bool, now: float, last_freed: float) -> None:
-        """Counts one frame. `last_freed` is when the readers last finished one. A stopped reader is not reported here: it has its own
-        alert.
+        """Counts one frame. `last_freed` is when the readers last finished a frame.
+
+        A stopped reader is not reported here, because it has its own alert.
         """
         self._taken, self._sent, self._dropped = self._taken + 1, self._sent + sent, self._dropped + (not sent)
         if (seconds := now - self._since) >= PERIOD:

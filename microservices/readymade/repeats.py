@@ -19,7 +19,7 @@ class Repeats:
         self._lock = threading.Lock()
 
     def once(self, id: str, body: bytes, begin: Callable[[], Future[str]], may_repeat: bool = True) -> Future[str]:
-        """Returns the message's flow. Calls `begin` if the message is new, `id` is empty, or `may_repeat` rules out a duplicate."""
+        """Returns the message's flow. Calls `begin` if the message is new, `id` is empty, or `may_repeat` is false."""
         if not id:
             return begin()
         # Include the body in the key, so that distinct messages are not lost if a sender uses the same id for all of them.

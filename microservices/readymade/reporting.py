@@ -61,7 +61,7 @@ class Reporting:
 
 
 def _exceeds(value: object, sent: object, deadband: Decimal) -> bool:
-    """Returns whether a value has left its deadband. An array or structure has if any of its elements has."""
+    """Returns whether a value has left its deadband. For an array or a structure, one such element is enough."""
     if isinstance(value, dict) and isinstance(sent, dict) and value.keys() == sent.keys():
         return any(_exceeds(part, sent[name], deadband) for name, part in value.items())
     if isinstance(value, list) and isinstance(sent, list) and len(value) == len(sent):

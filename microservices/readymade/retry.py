@@ -6,11 +6,11 @@ import time
 from collections.abc import Callable
 from typing import ClassVar
 
-FIRST_PAUSE = 0.1  # seconds; a dropped connection can usually be restored immediately
-LONGEST_PAUSE = 60.0  # seconds; the longest delay until a recovery is noticed
-LONGEST_ASKED = 3600.0  # seconds; caps the pause that a remote system requests
-TIMEOUT = 30.0  # seconds to wait for one response
-MAX_REASON = 300  # characters of a remote system's error message
+FIRST_PAUSE = 0.1  # a dropped connection can usually be restored immediately
+LONGEST_PAUSE = 60.0  # the longest delay until a recovery is noticed
+LONGEST_ASKED = 3600.0  # caps the pause that a remote system requests
+TIMEOUT = 30.0  # the wait for one response
+MAX_REASON = 300  # a remote system's error message is cut off after this length
 
 log = logging.getLogger("readymade")
 
@@ -52,7 +52,7 @@ class Backoff:
         self._logged_at = 0.0
 
     def failed(self, failure: TryLater) -> float:
-        """Logs a new reason, and returns the seconds to pause."""
+        """Logs the reason if it is new, and returns the seconds to pause."""
         reason, now = str(failure), time.monotonic()
         # A reason may contain a changing time or number, so once the pause is at its maximum, log only once an hour.
         if reason != self._logged and (self._pause < LONGEST_PAUSE or now - self._logged_at >= LONGEST_ASKED):

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from readymade.scene_memory import SceneMemory
 
-SAVE_EVERY = 3600  # seconds at most between two writes of the usual scene
+SAVE_EVERY = 3600
 
 
 def stored_scene(file: Path, stopping: threading.Event) -> SceneMemory:

@@ -24,9 +24,9 @@ from readymade.heartbeat import Heartbeat
 from readymade.periodic_frames import FrameSkipper
 from readymade.retry import LONGEST_PAUSE, Backoff
 
-# seconds to wait for the source threads; AION kills a process 10 s after SIGTERM, and the client needs up to 5 s to close
+# Time to wait for the source threads. AION kills a process 10 s after SIGTERM, and the client needs up to 5 s to close.
 SOURCE_STOP_LIMIT = 3.0
-OUTAGE_REPEAT = 5  # seconds between repeated reports of an outage, as the live status expects
+OUTAGE_REPEAT = 5  # time between repeated reports of an outage, as the live status expects
 
 Handler = Callable[[aion.Work], Awaitable[None] | None]
 Failures = Future[dict[str, BaseException]]

@@ -28,6 +28,7 @@ def load(program: str, kind: type[Typed]) -> Typed:
 
 
 def _complete(value: object, schema: dict[str, Any], name: str) -> object:
+    """Adds the schema's defaults at every level. Exits if a string does not match its pattern."""
     if isinstance(value, dict) and "properties" in schema:
         known = schema["properties"]
         defaults = {key: one["default"] for key, one in known.items() if "default" in one}

@@ -7,7 +7,7 @@ import socket
 import time
 from collections.abc import Callable
 
-TICK = 0.2  # seconds between two updates of the values
+TICK = 0.2  # time between two updates of the values
 _BEGAN = time.monotonic()
 
 

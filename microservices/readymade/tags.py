@@ -23,11 +23,11 @@ from readymade.values import ValueRefusedError, field_name, shown
 
 MAX_TAGS = 20_000  # all values of a reading have to fit into one kanban
 MAX_COLUMNS = 200
-MAX_NAME = 63  # characters, as in `read`
+MAX_NAME = 63  # the same limit as in `read`
 MAX_LOGGED = 20  # skipped rows that are logged individually
 KEPWARE_TYPES = {"BOOLEAN": "BOOL", "SHORT": "INT", "LONG": "DINT", "LLONG": "LINT", "QWORD": "LWORD", "FLOAT": "REAL", "DOUBLE": "LREAL"}
 RANGES = ("rawLow", "rawHigh", "scaledLow", "scaledHigh")
-UNUSED = re.compile(r"(?:reserved?|reserviert|spare|not used|unused|予約|予備)[\W\d]*", re.IGNORECASE)  # names of filler rows
+UNUSED = re.compile(r"(?:reserved?|reserviert|spare|not used|unused|予約|予備)[\W\d]*", re.IGNORECASE)
 DEADBAND = re.compile(r"(?![1-9]\d{0,2}[.,]\d{3}$)\d*[.,]?\d+(?:[Ee][+-]?\d\d?)?")  # rejects 1,000, which may mean one or a thousand
 ADDRESS_KEYS = ("address", "hex", "offset")
 

@@ -9,8 +9,9 @@ import time
 from collections.abc import Iterator
 from urllib.parse import urlsplit
 
-SHORTEST_DELIVERY = 1.0  # minimum seconds allowed for a command once it has started, even just before its deadline
-LONGEST_DELIVERY = 25.0  # seconds; below retry.TIMEOUT, so that Linux gives up before the caller tries again
+SHORTEST_DELIVERY = 1.0  # a command that has started gets this much time, even just before its deadline
+LONGEST_DELIVERY = 25.0  # below retry.TIMEOUT_SECONDS, so that Linux gives up before the caller tries again
+# Values of SO_LINGER: on with a timeout of 0, and off.
 _DISCARD_ON_CLOSE, _SEND_ON_CLOSE = struct.pack("ii", 1, 0), struct.pack("ii", 0, 0)
 
 

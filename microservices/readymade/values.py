@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 from readymade.template import as_text, half_character
 
 _LIMITS = re.compile(r"(.*?)(?: +(-?[0-9.]+?)\.\.(-?[0-9.]+))?")
-MAX_SHOWN = 40  # characters of an invalid value to include in a message
+MAX_SHOWN = 40  # a message shows this much of an invalid value
 
 
 class ValueRefusedError(Exception):
@@ -56,9 +56,7 @@ class Reading(NamedTuple):
         return {name: value.reason for name, value in self.values.items() if isinstance(value, _FAULTY)}
 
     def metadata(self, facts: Mapping[str, object], part: dict[str, object] | None = None) -> dict[str, object]:
-        """Returns the metadata for the next service, with all values or the given subset. Details of the reading go into the field
-        `machine`.
-        """
+        """Returns the metadata for the next service, with all values or the given subset. `facts` go into the field `machine`."""
         faults = self.faults()
         machine = {"time": as_text(self.time), "history": self.history, "faults": faults, **facts}
         values = self.values if part is None else part
@@ -117,7 +115,7 @@ def composed(parts: list[object] | dict[str, object]) -> object:
 
 
 def finite(value: float, single: bool) -> float:
-    """Returns a float for JSON, or raises ValueRefusedError. A 32-bit (`single`) float gets its shortest form: 21.3, not 21.299999237."""
+    """Returns a float for JSON, or raises ValueRefusedError. A 32-bit float gets its shortest form: 21.3, not 21.299999237."""
     if not math.isfinite(value):
         raise ValueRefusedError(f"it is {'NaN' if math.isnan(value) else 'infinite'}, which is not a number")
     if not single:

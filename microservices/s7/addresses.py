@@ -5,7 +5,7 @@ import re
 from readymade.layouts import NUMBERS, SCALE, TYPE, Bit, Layout, Number, PaddedText, Point, Scale
 from s7_layouts import BitArray, CountedText, DateAndTime, Dtl
 
-# E and A are the German names of I and Q. A LOGO and an S7-200 offer their V memory as DB1.
+# E and A are the German names of I and Q. Siemens's LOGO! and S7-200 offer their V memory as DB1.
 SYNONYMS = {"E": "I", "A": "Q", "V": "DB1"}
 PLAIN_TYPES = {"B": "BYTE", "W": "WORD", "D": "DWORD"}
 TIMES: dict[str, Layout] = {"DTL": Dtl(), "DATE_AND_TIME": DateAndTime(), "DT": DateAndTime()}

@@ -1,4 +1,4 @@
-"""Translates the addresses of Kepware's driver "Siemens TCP/IP Ethernet", such as DB1,INT2. No I/O."""
+"""Translates the addresses of Kepware's driver "Siemens TCP/IP Ethernet", such as DB1,INT2. Performs no I/O."""
 
 import re
 

@@ -35,7 +35,6 @@ def main() -> None:
     if not found or not accepts(rule, address):
         parser.error(f"'{address}' is not an address without a type, such as DB1.DBD4 or MW10")
     addresses = {name: text for name, text in candidates(found[1], found[2]).items() if accepts(rule, text)}
-    # On failure, `sentences` exits with a readable message.
     with sentences(subject(settings)), contextlib.closing(Plc(settings)) as plc:
         values = each_reading({name: point(text) for name, text in addresses.items()}, plc.read_bytes)
     print_read(addresses, {name: value for name, value in values.items() if not isinstance(value, Unreadable)})

@@ -34,7 +34,7 @@ class S7Connection:
         layout, kept = target.layout, 0
         data = layout.encode(value)
         # Read first, to check that the PLC responds before anything is written. A string starts with its capacity, which the write must
-        # keep. `kept` is the number of leading bytes to skip.
+        # skip.
         if isinstance(layout, CountedText):
             kept = layout.kept_bytes(self._plc.read_bytes(target.area, target.start, 2 * layout.width), data)
         else:

@@ -15,7 +15,7 @@ from snap7.error import S7ConnectionError, S7ProtocolError
 from snap7.logo import Logo
 from snap7.s7protocol import S7Protocol
 
-ANSWER_OVERHEAD = 18  # bytes of a response PDU that are not data
+ANSWER_OVERHEAD = 18  # the part of a response PDU that is not data
 MAX_DB = 65_535
 AREAS = {"I": Area.PE, "Q": Area.PA, "M": Area.MK}
 ITEM_ACCEPTED = b"\xff"
@@ -78,8 +78,9 @@ class Plc:
         return self.read_bytes(area, start, size)
 
     def write_bytes(self, point: Point, skipped: int, data: bytes) -> None:
-        """Writes `data` to a point's address, after the first `skipped` bytes, such as a string's capacity. Raises ValueRefusedError if
-        rejected.
+        """Writes `data` to a point's address, after the first `skipped` bytes, such as a string's capacity.
+
+        Raises ValueRefusedError if the PLC rejects the write.
         """
         start, unit = point.start + skipped, WordLen.Byte
         if isinstance(point.layout, Bit):  # write only this bit, because the PLC may change the others at any time

@@ -60,8 +60,9 @@ class CountedText:
         return self.capacity.to_bytes(self.width) + (len(characters) // self.width).to_bytes(self.width) + characters
 
     def kept_bytes(self, header: bytes, encoded: bytes) -> int:
-        """Returns how many leading bytes a write must preserve, given the PLC's current header. Raises ValueRefusedError if the text is too
-        long.
+        """Returns how many leading bytes a write must preserve, given the PLC's current header.
+
+        Raises ValueRefusedError if the text is too long.
         """
         capacity, length = self._header(header)[0], len(encoded) // self.width - 2
         if capacity and length > capacity:

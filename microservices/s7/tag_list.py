@@ -41,7 +41,7 @@ def dialect(block: int | None, rows: Sequence[Row]) -> AddressOf:
 
 
 def _type(text: str) -> str:
-    # Kepware's address already gives array size and default type
+    # Remove Kepware's "Array" and "Default", because its address already gives the array size and the default type.
     kind = text.upper().replace(" ", "").removesuffix("ARRAY").replace("DEFAULT", "")
     if array := _ARRAY.fullmatch(kind):
         # Leave arrays of strings unconverted, because STRING[n] would mean a single string.

@@ -15,7 +15,7 @@ INTEGERS = _SIGNED | _UNSIGNED | {"DateTime": range(2**63)}
 # The specification numbers them from 1, in this order.
 DATATYPES = {name: number for number, name in enumerate([*_SIGNED, *_UNSIGNED, "Float", "Double", "Boolean", "String", "DateTime"], 1)}
 LARGEST = {"Float": 3.4028234663852886e38, "Double": math.nextafter(math.inf, 0)}
-MAX_STRING = 65_536  # bytes; a broker disconnects if a message is too large, and every birth would repeat the value
+MAX_STRING = 65_536  # a broker disconnects if a message is too large, and every birth would repeat the value
 
 
 def fitted(type: str, field: Any) -> Value:

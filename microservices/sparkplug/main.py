@@ -6,8 +6,8 @@ Hosts are the applications that read the metrics and send commands. With the set
 is online.
 
 `Session.advance` sends the birth and death messages that are due, and returns whether data may be published. `connect`, `subscribe`,
-`attend`, `leave` and `received` are callbacks of MqttBridge. `received` must not wait for the broker, so `attend`, which runs several times
-a second, sends the messages that it makes due.
+`attend`, `leave` and `received` are callbacks of MqttBridge. `received` must not wait for the broker. It therefore leaves the sending of
+birth and death messages to `attend`, which runs several times a second.
 """
 
 import contextlib
@@ -32,7 +32,7 @@ from readymade.settings import load
 from session import NAMESPACE, NODE, REBIRTH, Session, Values, now, topic
 
 MAX_DEVICES = 1_000  # each device keeps its values in memory, and sends a birth message in every session
-MAX_DEVICE_ID = 256  # characters
+MAX_DEVICE_ID = 256
 
 log = logging.getLogger("readymade")
 

@@ -38,6 +38,7 @@ class Session:
         self._bd_seq = Metric("bdSeq", "Int64", bd_seq, now())
         self._death = Will(topic(settings, "DEATH"), encode([self._bd_seq], now(), None), retain=False)
         self._seq = 0
+        # The devices whose birth message has been sent.
         self._born: set[str] = set()
         self._rebirth = threading.Event()
         self.host_online = "primaryHost" not in settings

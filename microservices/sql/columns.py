@@ -10,6 +10,7 @@ from typing import NamedTuple
 from readymade import numerals, template
 from readymade.retry import one_line
 
+# A double represents every integer up to this value exactly.
 EXACT_IN_DOUBLE = 2**53
 INT64 = range(-(2**63), 2**63)
 _NUMBER = re.compile(r"[-+]?(?:\d{1,999}\.?\d{0,999}|\.\d{1,999})(?:[eE][-+]?\d{1,3})?", re.ASCII)

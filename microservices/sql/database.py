@@ -12,7 +12,7 @@ from readymade.retry import TIMEOUT, one_line
 
 MAX_ROWS = 10_000  # per result; more would hardly fit into a kanban
 CREATED = "aion_created_"  # name prefix of the constraint that marks a table as created by AION, which may then alter it
-STATEMENT_LIMIT = TIMEOUT - 5  # seconds; the database cancels a statement before the connection times out
+STATEMENT_LIMIT = TIMEOUT - 5  # the database cancels a statement before the connection times out
 
 
 class Fault(Enum):
@@ -99,7 +99,6 @@ class Database(ABC):
     quoted = r"""'[^']*'|"[^"]*"|`[^`]*`"""
     """A regular expression that matches a quoted string or identifier."""
     has_times = True
-    """Whether the database has a timestamp type."""
     _connection: Any = None
 
     def connect(self) -> bool:

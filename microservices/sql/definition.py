@@ -32,7 +32,7 @@ class Definition:
         kinds = {name: next((kind for row in rows if (kind := kind_for(row[name])) is not Kind.UNTYPED), Kind.UNTYPED) for name in rows[0]}
         database = self._database
         with database.transaction():
-            # Replace a provisional table with the real one, and carry its columns (`announced`) over.
+            # Replace a provisional table with the real one, and carry its columns over.
             announced = database.drop_provisional(self._name)
             if (layout := self._read()) is None:
                 database.run(self._create_statement(kinds))

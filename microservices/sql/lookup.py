@@ -21,7 +21,7 @@ TABLE_ROWS = 200  # enough for display on a screen
 TABLE_BYTES = 250_000  # so that the table fits into a kanban
 FILE_BYTES = 100_000_000
 FILES_KEPT = 4  # few are needed, because a browser downloads its file immediately
-KEEP_FREE = 1_500_000_000  # bytes; RabbitMQ blocks all publishers below 1 GB
+KEEP_FREE = 1_500_000_000  # RabbitMQ blocks all publishers below 1 GB
 _IN_UTC = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{1,6})?Z")
 # Finds possible formulas. In many locales, Excel also starts a new cell after a semicolon. A negative number is not a formula.
 _FORMULA = re.compile(r"(?:^|(?<=[;\t\r\n]))(?=[ \"]*[-+=@])(?!-[\d.]+\Z)")

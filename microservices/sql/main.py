@@ -13,7 +13,7 @@ from settings import SqlSettings
 from table import Table
 
 BATCH = 250  # rows; a PostgreSQL transaction takes five round trips, so a latency of 50 ms allows 1,000 rows per second
-LINGER = 0.5  # seconds to wait for more rows; an SQLite transaction needs several disk syncs, and a plant's readings arrive in bursts
+LINGER = 0.5  # the wait for more rows; an SQLite transaction needs several disk syncs, and a plant's readings arrive in bursts
 
 
 def database_of(settings: SqlSettings, data_path: Path, create: bool = True) -> Database:

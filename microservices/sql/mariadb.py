@@ -103,4 +103,5 @@ class Mariadb(Server):
         # Besides the standard SQLSTATE classes: 1265 data truncated, 1644 signalled by a trigger, and MySQL's 1366 incorrect value and
         # 3819 CHECK.
         values = (getattr(error, "sqlstate", None) or "").startswith(("22", "23")) or code in (1265, 1366, 1644, 3819)
+        # 1048 means that a column can't be null.
         return DatabaseError(Fault.NULL if code == 1048 else Fault.VALUES if values else Fault.OTHER, text or error)

@@ -13,8 +13,8 @@ from readymade.retry import TIMEOUT
 from server import IDLE_LIMIT, Server
 from settings import SqlSettings
 
-COPY_PAUSE = 60.0  # seconds for which INSERT is used after COPY was not possible
-COPY_CHUNK = 64 << 10  # bytes per message; a slow link must transfer this much within one timeout
+COPY_PAUSE = 60.0  # how long INSERT is used after COPY was not possible
+COPY_CHUNK = 64 << 10  # the size of one message; a slow link must transfer this much within one timeout
 _ESCAPES = str.maketrans({"\\": r"\\", "\t": r"\t", "\n": r"\n", "\r": r"\r"})
 # Returns a row if COPY has the same effect as INSERT on this table. COPY ignores a table's rules, overwrites identity columns, and fails
 # on row security and on most views.
@@ -69,7 +69,6 @@ class Postgresql(Server):
         self._copy_after = time.monotonic() + COPY_PAUSE
         table, literal = self.identifier(*path), pg8000.native.literal
         try:
-            # `_judged` converts the driver's exceptions to DatabaseError, using `_judge` below.
             with self.transaction(), self._judged():
                 if not self.run(_ACTS_LIKE_INSERT.format(table=literal(table), columns=", ".join(map(literal, columns)))).rows:
                     return False

@@ -9,9 +9,9 @@ from definition import TIME
 from readymade.retry import Backoff, TryLater
 
 UNITS = {"s": 1, "m": 60, "h": 3_600, "d": 86_400}
-MAX_INTERVAL = 3_600.0  # seconds between rounds; without an index, each round scans the whole table
+MAX_INTERVAL = 3_600.0  # time between rounds; without an index, each round scans the whole table
 BATCH_SIZE = 5_000  # rows per transaction, so that inserts don't wait long
-BATCH_PAUSE = 0.2  # seconds between transactions; a blocked SQLite writer retries every 0.1 s
+BATCH_PAUSE = 0.2  # time between transactions; a blocked SQLite writer retries every 0.1 s
 EPOCH = datetime.fromtimestamp(0, UTC)
 
 

@@ -10,7 +10,7 @@ from database import Database, Layout
 from readymade import tls
 from settings import SqlSettings
 
-IDLE_LIMIT = 60  # seconds until the server aborts a disconnected client's transaction and releases its locks
+IDLE_LIMIT = 60  # after this time, the server aborts a disconnected client's transaction and releases its locks
 
 
 class Server(Database):

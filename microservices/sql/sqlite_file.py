@@ -1,6 +1,6 @@
 """Implements Database for SQLite. Users may copy, move or delete the file while it is in use.
 
-A changed inode reveals a move or deletion, and the file is then opened again. In this module, "log" means the write-ahead log.
+A changed inode reveals a move or deletion, and the file is then opened again. WAL is the write-ahead log.
 
 A column's type depends on its first value. Until that arrives, a provisional (untyped placeholder) table or column lets queries work. A
 named constraint marks it, so that it can later be dropped and created again with a type.
@@ -22,8 +22,8 @@ from database import CREATED, STATEMENT_LIMIT, Database, DatabaseError, Fault, L
 # See "Determination Of Column Affinity" in SQLite's manual: the first of these words that the declared type contains wins.
 AFFINITIES = {"INT": Kind.INTEGER_OR_DOUBLE, "CHAR": Kind.TEXT, "CLOB": Kind.TEXT, "TEXT": Kind.TEXT, "BLOB": Kind.OTHER}
 AFFINITIES |= dict.fromkeys(("REAL", "FLOA", "DOUB"), Kind.DOUBLE)
-MAX_REWRITTEN = 200_000  # rows; dropping a column rewrites all rows, which must finish within STATEMENT_LIMIT on an SD card
-STEPS = 100_000  # SQLite instructions between two timeout checks
+MAX_REWRITTEN = 200_000  # dropping a column rewrites all rows, which must finish within STATEMENT_LIMIT on an SD card
+STEPS = 100_000  # a step is one SQLite instruction
 PROVISIONAL = "CONSTRAINT aion_provisional CHECK (1)"  # marks a placeholder table, created before its first row
 PROVISIONAL_COLUMN = "CONSTRAINT aion_announced DEFAULT NULL"  # not a CHECK, which would make SQLite scan all rows
 

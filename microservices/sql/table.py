@@ -24,7 +24,7 @@ from readymade.retry import FIRST_PAUSE, TryLater
 from settings import SqlSettings
 
 WHOLE_METADATA = {"metadata": "{$metadata}"}
-LAYOUT_AGE = 60.0  # seconds after which the table's layout is read again, in case it was altered
+LAYOUT_AGE = 60.0  # after this time, the table's layout is read again, in case it was altered
 MAX_PARAMETERS = 30_000  # per statement; SQLite allows 32,766
 MAX_CHARACTERS = 500_000  # text per statement, limited for slow links and MariaDB's max_allowed_packet
 

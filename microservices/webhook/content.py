@@ -17,16 +17,16 @@ from readymade import incoming
 from readymade.incoming import Content
 from readymade.retry import one_line
 
-MAX_BODY = 16 * 1024 * 1024  # bytes, both compressed and decompressed
+MAX_BODY = 16 * 1024 * 1024  # applies both before and after decompression
 MAX_FIELDS = 50_000  # per form; a kanban can't hold more values
 MAX_FILES = 100  # per form; each file is synced to disk
-MAX_PART_HEADERS = 8_192  # bytes
-MAX_FILE_NAME = 255  # bytes, the limit on Linux
+MAX_PART_HEADERS = 8_192
+MAX_FILE_NAME = 255  # the limit on Linux
 BYTE_ORDER_MARKS = {codecs.BOM_UTF8: "utf-8-sig", codecs.BOM_UTF32_LE: "utf-32", codecs.BOM_UTF16_LE: "utf-16", codecs.BOM_UTF16_BE: "utf-16"}
 # Under these names, Windows and browsers send a superset (WHATWG Encoding Standard), as with ① in Shift_JIS.
 SUPERSETS = dict.fromkeys(("shift_jis", "windows-31j", "x-sjis"), "cp932") | dict.fromkeys(("gb2312", "gbk"), "gb18030")
 SUPERSETS |= {"euc_kr": "cp949", "iso8859-1": "cp1252"}
-NO_CHARSETS = ("idna", "punycode", "raw-unicode-escape", "undefined", "unicode-escape")  # Python codecs that are not charsets
+NO_CHARSETS = ("idna", "punycode", "raw-unicode-escape", "undefined", "unicode-escape")
 FIRST_NAME = re.compile(rb'(?!\s*[\["])[^\x00-\x1f<>{}"=]*=')  # the first field name of a form
 
 

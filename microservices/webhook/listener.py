@@ -21,7 +21,7 @@ from readymade.service import Service
 from signature import is_signed
 
 MAX_CALLERS = 32  # concurrent requests, each with a thread and a body in memory; further connections wait
-MAX_LINE = 1024  # bytes of a chunk's size line
+MAX_LINE = 1024  # applies to the line that gives a chunk's size
 ID_HEADERS = ("Idempotency-Key", "X-Shopify-Webhook-Id", "Webhook-Id")  # headers that stay the same when a request is retried
 
 log = logging.getLogger("readymade")

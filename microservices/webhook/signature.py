@@ -1,4 +1,4 @@
-"""Checks the HMAC with which a caller has signed the body of its request. No I/O."""
+"""Checks the HMAC with which a caller has signed the body of its request. Performs no I/O."""
 
 import base64
 import hmac
