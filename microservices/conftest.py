@@ -24,7 +24,7 @@ from aion import ids
 
 pytest.register_assert_rewrite("tests.contract", "tests.machine_contract")
 
-PATIENCE = 180.0  # the timeout for an expected event; generous, because the machine may be busy
+WAIT_SECONDS = 180.0  # the timeout for an expected event; generous, because the machine may be busy
 # The range lies above the ports of the Java tests, which run concurrently, and below the system's ephemeral ports. Each port is used once,
 # and parallel test processes get separate ranges.
 FIRST_PORT = 30_000 + 500 * int(os.environ.get("AION_TEST_SLOT", "0"))
@@ -33,11 +33,11 @@ PORTS = iter(secrets.SystemRandom().sample(range(FIRST_PORT, FIRST_PORT + 500), 
 
 def until(condition, what=""):
     """Polls the condition and returns its first truthy value."""
-    end = time.monotonic() + PATIENCE
-    while not (found := condition()):
-        assert time.monotonic() < end, f"waited in vain for {what or condition}"
+    deadline = time.monotonic() + WAIT_SECONDS
+    while not (result := condition()):
+        assert time.monotonic() < deadline, f"waited in vain for {what or condition}"
         time.sleep(0.02)
-    return found
+    return result
 
 
 def free_port():
@@ -47,12 +47,12 @@ def free_port():
             return port
 
 
-def listens(port):
+def is_listening(port):
     with socket.socket() as probe:
         return probe.connect_ex(("127.0.0.1", port)) == 0
 
 
-def installed(name, package, *folders):
+def require_program(name, package, *folders):
     """Returns the path of a program, or skips the test if it is not installed."""
     found = shutil.which(name, path=os.pathsep.join([*map(str, folders), os.environ["PATH"], "/usr/sbin"]))
     return found or pytest.skip(f"left out: there is no {name} (sudo apt-get install {package})")
@@ -61,7 +61,7 @@ def installed(name, package, *folders):
 def npm_package(package):
     """Installs NAME@VERSION once and returns its `node_modules` folder. Skips the test if npm fails."""
     folder = Path(os.environ["AION_READY_MADE_HOME"]) / "tests" / package
-    install = [installed("npm", "npm"), "install", "--silent", "--ignore-scripts", "--no-audit", "--prefix", folder, package]
+    install = [require_program("npm", "npm"), "install", "--silent", "--ignore-scripts", "--no-audit", "--prefix", folder, package]
     if not (folder / "package-lock.json").exists() and subprocess.run(install, check=False).returncode:
         pytest.skip(f"left out: npm can't install {package}")
     return folder / "node_modules"
@@ -82,7 +82,7 @@ def server(command, ready, stop=signal.SIGKILL, **options):
 def simulator(name):
     """Runs the connector's machine simulator and yields its port."""
     port = free_port()
-    with server([Path(__file__).with_name("run"), "--simulate", name, str(port)], lambda: listens(port)):
+    with server([Path(__file__).with_name("run"), "--simulate", name, str(port)], lambda: is_listening(port)):
         yield port
 
 
@@ -104,37 +104,37 @@ class Proxy:
         self._listener = socket.create_server(("127.0.0.1", free_port()))  # Linux would release an ephemeral port in `refusing`
         self._sockets = []
         self.port = self._listener.getsockname()[1]
-        self.away = False
+        self.is_unreachable = False
         """If True, each new connection is closed immediately."""
         self.cut_after = None
         """A predicate on the client's data. On a match, the server receives the data but its response is lost."""
-        self.lose = None
+        self.drop_when = None
         """Like `cut_after`, but the data never reaches the server."""
         self.before_answer = None
         """Called with the client's socket before each response is forwarded."""
         self.cuts = 0
         self.refused = 0
-        self._accepting = self._start_accepting()
+        self._accept_thread = self._start_accepting()
 
     @contextlib.contextmanager
     def refusing(self):
         """Refuses connections for the duration of the `with` block."""
-        self._end(self._listener)
-        self._accepting.join()
+        self._shut_down(self._listener)
+        self._accept_thread.join()
         self.cut()
         yield
         self._listener.listen()
-        self._accepting = self._start_accepting()
+        self._accept_thread = self._start_accepting()
 
     def cut(self):
         sockets, self._sockets = self._sockets, []
-        self._end(*sockets)
+        self._shut_down(*sockets)
 
     def __enter__(self):
         return self
 
     def __exit__(self, *_):
-        self._end(self._listener)
+        self._shut_down(self._listener)
         self._listener.close()
         self.cut()
 
@@ -147,40 +147,40 @@ class Proxy:
         with contextlib.suppress(OSError):
             while True:
                 client = self._listener.accept()[0]
-                if self.away:
+                if self.is_unreachable:
                     self.refused += 1
                     client.close()
                     continue
-                upstream, doomed = socket.create_connection(self._target), threading.Event()
+                upstream, cut_pending = socket.create_connection(self._target), threading.Event()
                 self._sockets += [client, upstream]
                 for source, sink in ((client, upstream), (upstream, client)):
                     sink.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-                    threading.Thread(target=self._copy, args=(source, sink, source is client, doomed), daemon=True).start()
+                    threading.Thread(target=self._copy, args=(source, sink, source is client, cut_pending), daemon=True).start()
 
-    def _copy(self, source, sink, from_client, doomed):
-        """Forwards one direction of a connection. `doomed` is set when `cut_after` matches, so that the next response cuts it."""
+    def _copy(self, source, sink, from_client, cut_pending):
+        """Forwards one direction of a connection. `cut_pending` is set when `cut_after` matches, so that the next response cuts it."""
         with contextlib.suppress(OSError):
             while data := source.recv(65_536):
-                if from_client and self.lose and self.lose(data):
+                if from_client and self.drop_when and self.drop_when(data):
                     self.cuts += 1
                     break
-                if from_client and not doomed.is_set() and self.cut_after and self.cut_after(data):
+                if from_client and not cut_pending.is_set() and self.cut_after and self.cut_after(data):
                     self.cuts += 1
-                    doomed.set()
-                if doomed.is_set() and not from_client:
+                    cut_pending.set()
+                if cut_pending.is_set() and not from_client:
                     break
                 if not from_client and self.before_answer:
                     self.before_answer(sink)
                 sink.sendall(data)
-        self._end(source, sink)
+        self._shut_down(source, sink)
 
-    def _end(self, *sockets):
-        for one in sockets:
+    def _shut_down(self, *sockets):
+        for connection in sockets:
             with contextlib.suppress(OSError):
-                one.shutdown(socket.SHUT_RDWR)
+                connection.shutdown(socket.SHUT_RDWR)
 
 
-def every(nth, marker):
+def every_nth(nth, marker):
     """Returns a predicate for `Proxy.cut_after` that matches every nth packet containing `marker`."""
     seen = []
     return lambda data: marker in data and (seen.append(1) or len(seen) % nth == 0)
@@ -217,7 +217,7 @@ class Device:
 
     def stop(self):
         self.process.terminate()
-        assert self.process.wait(PATIENCE) == 0
+        assert self.process.wait(WAIT_SECONDS) == 0
 
     def kill(self):
         self.process.kill()
@@ -231,7 +231,7 @@ class Device:
     def resident_mib(self):
         return int(Path(f"/proc/{self.process.pid}/statm").read_text().split()[1]) * os.sysconf("SC_PAGE_SIZE") / 2**20
 
-    def logs(self, words):
+    def await_log(self, words):
         """Waits until the microservice has logged these words."""
         until(lambda: words in self.log, f"'{words}' in the log")
 
@@ -254,16 +254,16 @@ class Device:
         """Returns the metadata of the next kanban that meets the condition."""
         return until(lambda: condition(metadata := self.take()["metadata"]) and metadata)
 
-    def reports_outage(self, words):
+    def await_outage_report(self, words):
         """Waits for an outage report containing `words` or, if `words` is empty, for the report that ends the outage."""
         until(lambda: (report := self.take("progress"))["parent"] == "outage" and (words in report["text"] if words else not report["text"]))
 
-    def dead(self):
+    def take_dead(self):
         """Returns the id and reason of the next dead-lettered kanban."""
         properties = self._next("dead")[1]
         return properties.message_id, properties.headers["aion-dead-reason"]
 
-    def handled(self, id):
+    def await_handled(self, id):
         """Waits until the microservice has delivered this kanban, and therefore all earlier ones."""
         body = b""
         while id.encode() not in body:
@@ -282,13 +282,13 @@ class Device:
         self._manage("DELETE")
 
     def _next(self, queue):
-        return until(lambda: (got := self.channel.basic_get(queue, auto_ack=True))[0] and got, f"a message in {queue}")
+        return until(lambda: (message := self.channel.basic_get(queue, auto_ack=True))[0] and message, f"a message in {queue}")
 
     def _manage(self, method):
         user, _, host = self._management.partition("://")[2].rpartition("@")
         headers = {"Authorization": "Basic " + base64.b64encode(user.encode()).decode(), "Content-Type": "application/json"}
         urllib.request.urlopen(
-            urllib.request.Request(f"http://{host}/api/vhosts/{self._vhost}", None, headers, method=method), timeout=PATIENCE
+            urllib.request.Request(f"http://{host}/api/vhosts/{self._vhost}", None, headers, method=method), timeout=WAIT_SECONDS
         ).close()
 
 
@@ -297,8 +297,8 @@ def device(tmp_path):
     url, management = os.environ.get("AION_TEST_RABBITMQ"), os.environ.get("AION_TEST_RABBITMQ_MANAGEMENT")
     if not url or not management:
         pytest.skip("left out: AION_TEST_RABBITMQ and AION_TEST_RABBITMQ_MANAGEMENT are not set")
-    with contextlib.closing(Device(url, management, tmp_path)) as made:
-        yield made
+    with contextlib.closing(Device(url, management, tmp_path)) as stand_in:
+        yield stand_in
 
 
 @pytest.fixture(scope="session")
@@ -307,5 +307,5 @@ def certificate(tmp_path_factory):
     folder = tmp_path_factory.mktemp("tls")
     request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=test -addext subjectAltName=IP:127.0.0.1"
     usage = "-addext keyUsage=digitalSignature,keyCertSign -out cert.pem -keyout key.pem"
-    subprocess.run([installed("openssl", "openssl"), *request.split(), *usage.split()], cwd=folder, check=True, capture_output=True)
+    subprocess.run([require_program("openssl", "openssl"), *request.split(), *usage.split()], cwd=folder, check=True, capture_output=True)
     return folder / "cert.pem", folder / "key.pem"

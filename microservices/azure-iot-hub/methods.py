@@ -11,39 +11,41 @@ import aion
 from readymade import template
 from readymade.mqtt_connection import Connection
 
-CALLS = "$iothub/methods/POST/"
-MAX_ANSWER = 128 * 1024
-MAX_OPEN = 100  # unanswered calls to remember; the hub does not report when a caller times out
-CONFIRM_LIMIT = 2.0  # the wait for RabbitMQ to confirm a call's kanban, since the response can arrive first
+CALLS_TOPIC = "$iothub/methods/POST/"
+MAX_RESPONSE_BYTES = 128 * 1024
+MAX_OPEN_CALLS = 100  # unanswered calls to remember; the hub does not report when a caller times out
+CONFIRM_TIMEOUT_SECONDS = 2.0  # the wait for RabbitMQ to confirm a call's kanban, since the response can arrive first
 
 
-class Methods:
+class DirectMethods:
     """Tracks the method calls that have not been answered yet."""
 
     def __init__(self) -> None:
-        self._open: dict[str, Future[str]] = {}
+        self._open_calls: dict[str, Future[str]] = {}
         self._lock = threading.Lock()
-        self._unknown: queue.SimpleQueue[tuple[str, str]] = queue.SimpleQueue()
+        self._unknown_calls: queue.SimpleQueue[tuple[str, str]] = queue.SimpleQueue()
 
-    def called(self, request: str, begin: Callable[[], Future[str]]) -> Future[str]:
+    def begin_call(self, request_id: str, begin: Callable[[], Future[str]]) -> Future[str]:
         """Starts the flow for a call. `begin` returns a future of the flow's id, which completes when RabbitMQ confirms the kanban.
 
         The lock ensures that the call is recorded before its response is handled.
         """
         with self._lock:
-            flow = self._open[request] = begin()
-            if len(self._open) > MAX_OPEN:
-                del self._open[next(iter(self._open))]
+            flow = self._open_calls[request_id] = begin()
+            if len(self._open_calls) > MAX_OPEN_CALLS:
+                del self._open_calls[next(iter(self._open_calls))]
         return flow
 
-    def request_of(self, work: aion.Work) -> str:
+    def request_id_of(self, work: aion.Work) -> str:
         """Returns the request id of the call that this kanban answers, or an empty string."""
         with self._lock:
-            calls = dict(self._open)
-        confirmed = wait(calls.values(), CONFIRM_LIMIT).done
-        return next((request for request, flow in calls.items() if flow in confirmed and not flow.exception() and flow.result() == work.flow), "")
+            calls = dict(self._open_calls)
+        confirmed = wait(calls.values(), CONFIRM_TIMEOUT_SECONDS).done
+        return next(
+            (request_id for request_id, flow in calls.items() if flow in confirmed and not flow.exception() and flow.result() == work.flow), ""
+        )
 
-    def answer(self, connection: Connection, request: str, work: aion.Work) -> None:
+    def answer(self, connection: Connection, request_id: str, work: aion.Work) -> None:
         """Sends the kanban's metadata as the response, with the status taken from `azure.status`.
 
         If the response is invalid, sends status 500 to the caller and raises GiveUp.
@@ -51,31 +53,31 @@ class Methods:
         fields = dict(work.kanban.metadata)
         azure = fields.pop("azure", None)
         status = azure.get("status", 200) if isinstance(azure, dict) else 200
-        body, fault = template.as_text(fields).encode(), ""
+        body, problem = template.as_text(fields).encode(), ""
         if isinstance(status, bool) or status not in range(1000):
-            fault = "the answer's azure.status is not a whole number from 0 to 999"
-        elif len(body) > MAX_ANSWER:
-            fault = f"the answer has {len(body)} bytes, but a method may answer with {MAX_ANSWER}"
-        _respond(connection, request, *((500, _error(fault)) if fault else (int(status), body)))
+            problem = "the answer's azure.status is not a whole number from 0 to 999"
+        elif len(body) > MAX_RESPONSE_BYTES:
+            problem = f"the answer has {len(body)} bytes, but a method may answer with {MAX_RESPONSE_BYTES}"
+        _respond(connection, request_id, *((500, _error_body(problem)) if problem else (int(status), body)))
         with self._lock:
-            self._open.pop(request, None)
-        if fault:
-            raise aion.GiveUp(fault)
+            self._open_calls.pop(request_id, None)
+        if problem:
+            raise aion.GiveUp(problem)
 
-    def unknown(self, request: str, name: str) -> None:
+    def record_unknown(self, request_id: str, name: str) -> None:
         """Records a call to a method that is not listed in the settings."""
-        self._unknown.put((request, name))
+        self._unknown_calls.put((request_id, name))
 
     def refuse_unknown(self, connection: Connection) -> None:
         """Answers the recorded calls to unknown methods with status 404."""
-        while not self._unknown.empty():
-            request, name = self._unknown.get()
-            _respond(connection, request, 404, _error(f"this device has no method '{name}'"))
+        while not self._unknown_calls.empty():
+            request_id, name = self._unknown_calls.get()
+            _respond(connection, request_id, 404, _error_body(f"this device has no method '{name}'"))
 
 
-def _error(sentence: str) -> bytes:
-    return json.dumps({"error": sentence}).encode()
+def _error_body(message: str) -> bytes:
+    return json.dumps({"error": message}).encode()
 
 
-def _respond(connection: Connection, request: str, status: int, body: bytes) -> None:
-    connection.publish(f"$iothub/methods/res/{status}/?$rid={quote(request, safe='')}", body, 1, False)
+def _respond(connection: Connection, request_id: str, status: int, body: bytes) -> None:
+    connection.publish(f"$iothub/methods/res/{status}/?$rid={quote(request_id, safe='')}", body, 1, False)

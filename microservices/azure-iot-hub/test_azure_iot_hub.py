@@ -7,7 +7,7 @@ import time
 import pika
 import pytest
 from aion import ids
-from conftest import PATIENCE, Proxy, until
+from conftest import WAIT_SECONDS, Proxy, until
 from test_stand_in import DEVICE, HOST, KEY, WITH_KEY, Hub
 from tests.contract import FIELDS, Contract, Counterpart
 
@@ -61,15 +61,15 @@ def test_properties_stay_text_and_what_is_too_large_goes_to_dead(device, hub, st
     large = device.put({"text": "x" * 256 * 1024, "line": 1})
     device.put({"text": "x" * 255 * 1024, "line": "a&$.mid=1/#+ ä"}, id="00000000-03e9-7000-8000-000000000000")
     device.put({"text": "", "line": 1}, id="ä" * 100)
-    assert hub.events.get(timeout=PATIENCE)[0] == {
+    assert hub.events.get(timeout=WAIT_SECONDS)[0] == {
         "line": "a&$.mid=1/#+ ä",
         "$.mid": "00000000-03e9-7000-8000-000000000000",
         "$.ct": "application/json",
         "$.ce": "utf-8",
         "iothub-creation-time-utc": "1970-01-01T00:00:01.001Z",
     }
-    assert hub.events.get(timeout=PATIENCE)[1] == {"text": ""}
-    id, reason = device.dead()
+    assert hub.events.get(timeout=WAIT_SECONDS)[1] == {"text": ""}
+    id, reason = device.take_dead()
     assert id == large and "at most 262144" in reason
     hub.send("on", "%24.mid=m%2F1&%24.cid=c&null&empty=&sum=1+1%3D2")
     kanban = device.take()
@@ -90,11 +90,11 @@ def test_a_method_is_answered_by_what_its_flow_sends_back(device, hub, start):
     reply_first(asked | {"done": True})
     reply_first({"later": True})
     reply_third({"text": "x" * 128 * 1024})
-    assert first.result(PATIENCE) == (200, {"delay": 5, "done": True})
-    assert second.result(PATIENCE) == (409, {"why": "busy"})
-    assert third.result(PATIENCE)[0] == 500 and "may answer with 131072" in device.dead()[1]
-    assert [hub.events.get(timeout=PATIENCE)[1] for _ in range(2)] == [{"load": 1}, {"later": True}]
-    assert hub.call("explode", {}).result(PATIENCE) == (404, {"error": "this device has no method 'explode'"})
+    assert first.result(WAIT_SECONDS) == (200, {"delay": 5, "done": True})
+    assert second.result(WAIT_SECONDS) == (409, {"why": "busy"})
+    assert third.result(WAIT_SECONDS)[0] == 500 and "may answer with 131072" in device.take_dead()[1]
+    assert [hub.events.get(timeout=WAIT_SECONDS)[1] for _ in range(2)] == [{"load": 1}, {"later": True}]
+    assert hub.call("explode", {}).result(WAIT_SECONDS) == (404, {"error": "this device has no method 'explode'"})
 
 
 def test_the_twin_gives_all_desired_properties_and_takes_reported_ones(device, hub, start):
@@ -110,29 +110,29 @@ def test_the_twin_gives_all_desired_properties_and_takes_reported_ones(device, h
     hub.twin_throttled = True
     bad = device.put({"a.b": 1}, connectionKey="reported")
     good = device.put({"speed": 2, "azure": {"version": 4}}, connectionKey="reported")
-    device.logs("answers 429")
+    device.await_log("answers 429")
     hub.twin_throttled = False
-    device.handled(good)
+    device.await_handled(good)
     assert hub.reported == {"speed": 2, "$version": 2}
-    id, reason = device.dead()
+    id, reason = device.take_dead()
     assert id == bad and "answers 400" in reason
 
 
 def test_a_wrong_key_has_one_sentence_and_loses_nothing(device, hub, start):
     device.put({"n": 1})
     start(connectionString=WITH_KEY.replace(KEY, KEY.replace("A", "B")))
-    device.reports_outage("check the key")
+    device.await_outage_report("check the key")
     until(lambda: len(hub.refused) >= 12)
     device.stop()
     assert device.log.count("refuses the device 'press-7'") == 1 and KEY[10:20] not in device.log
     start()
-    assert hub.events.get(timeout=PATIENCE)[1] == {"n": 1}
+    assert hub.events.get(timeout=WAIT_SECONDS)[1] == {"n": 1}
 
 
 def test_a_clock_that_is_behind_has_one_sentence_and_stops_nothing(device, hub, start):
     hub.clock_ahead, hub.cut_every = 3 * 86_400, 2
     start()
-    device.handled([device.put({"n": n}) for n in range(3)][-1])
+    device.await_handled([device.put({"n": n}) for n in range(3)][-1])
     assert hub.cuts and device.log.count("clock is behind") == 1
 
 
@@ -142,7 +142,7 @@ def test_a_used_up_quota_has_one_sentence_and_growing_pauses(device, hub, start)
     start()
     until(lambda: len(hub.refused) >= 4)
     hub.quota_used = False
-    assert hub.events.get(timeout=PATIENCE)[1] == {"n": 1}
+    assert hub.events.get(timeout=WAIT_SECONDS)[1] == {"n": 1}
     assert hub.refused[3] - hub.refused[2] >= 0.4
     assert device.log.count("daily quota") == 1 and device.count("dead") == 0
 
@@ -151,10 +151,10 @@ def test_a_certificate_signs_in_over_websocket(device, hub, start, certificate):
     pem = {"certificate": certificate[0].read_text(), "privateKey": certificate[1].read_text()}
     device.put({"n": 1})
     start(connectionString=f"HostName={HOST};DeviceId={DEVICE};x509=true\n", url=f"wss://{HOST}:{hub.port}", **pem)
-    assert hub.events.get(timeout=PATIENCE)[1] == {"n": 1}
+    assert hub.events.get(timeout=WAIT_SECONDS)[1] == {"n": 1}
 
 
 def test_the_connection_string_of_the_hub_ends_it_with_a_sentence(device, start):
     start(connectionString=f"HostName={HOST};SharedAccessKeyName=iothubowner;SharedAccessKey={KEY}")
-    assert device.process.wait(PATIENCE) == 1
+    assert device.process.wait(WAIT_SECONDS) == 1
     assert "is not the connection string of a device" in device.log and KEY not in device.log

@@ -7,7 +7,7 @@ import time
 import provisioning
 import pytest
 from azure.iot.device import X509, ProvisioningDeviceClient
-from conftest import PATIENCE
+from conftest import WAIT_SECONDS
 from identity import Identity
 from paho.mqtt import client as paho
 from readymade.retry import TryLater
@@ -96,8 +96,8 @@ def test_it_registers_again_when_its_hub_refuses_it_but_not_after_a_restart(devi
     for n in range(2):
         sent = device.put({"n": n})
         device.start("azure-iot-hub", settings)
-        assert hub.events.get(timeout=PATIENCE)[1] == {"n": n}
-        device.handled(sent)
+        assert hub.events.get(timeout=WAIT_SECONDS)[1] == {"n": n}
+        device.await_handled(sent)
         device.stop()
     assert len(dps.registrations) == 3 and dps.registrations[1] - dps.registrations[0] >= 1
     assert "refuses the device 'earlier'" in device.log and KEY not in device.log
@@ -137,8 +137,8 @@ def test_an_unreachable_hub_is_replaced_only_late_and_only_by_another(dps, setti
     dps.states = [state]
     (file := tmp_path / "assignment").write_text(json.dumps({f"{SCOPE}/registrations/{REGISTRATION}": [HOST, "earlier"]}))
     service = provisioning.Provisioning(settings, Identity(settings, KEY), file)
-    service.hub_failed(TryLater("unreachable"))
+    service.record_hub_failure(TryLater("unreachable"))
     assert service.assignment().device == "earlier" and not dps.registrations
-    monkeypatch.setattr(provisioning, "UNREACHABLE", 0)
-    service.hub_failed(TryLater("unreachable"))
+    monkeypatch.setattr(provisioning, "REREGISTER_AFTER_SECONDS", 0)
+    service.record_hub_failure(TryLater("unreachable"))
     assert service.assignment().device == device_id and dps.registrations

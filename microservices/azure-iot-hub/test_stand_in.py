@@ -22,7 +22,7 @@ from urllib.parse import unquote
 
 import pytest
 from azure.iot.device import X509, IoTHubDeviceClient, Message, MethodResponse, exceptions
-from conftest import PATIENCE, until
+from conftest import WAIT_SECONDS, until
 from paho.mqtt import client as paho
 
 pytestmark = pytest.mark.filterwarnings("ignore:Callback API version 1")
@@ -290,19 +290,19 @@ def test_microsofts_library_works_against_it(hub, certificate, way):
         message = Message('{"n": 1}', message_id="m-1", content_type="application/json")
         message.custom_properties["line"] = "a&b c"
         client.send_message(message)
-        assert hub.events.get(timeout=PATIENCE) == ({"$.mid": "m-1", "$.ct": "application/json", "line": "a&b c"}, {"n": 1})
+        assert hub.events.get(timeout=WAIT_SECONDS) == ({"$.mid": "m-1", "$.ct": "application/json", "line": "a&b c"}, {"n": 1})
 
         hub.send("hello", "%24.mid=m-2&empty=&line=a%20b")
-        message = got.get(timeout=PATIENCE)
+        message = got.get(timeout=WAIT_SECONDS)
         assert (message.data, message.message_id, message.custom_properties) == (b"hello", "m-2", {"empty": "", "line": "a b"})
 
         answer = hub.call("reboot", {"delay": 5})
-        call = got.get(timeout=PATIENCE)
+        call = got.get(timeout=WAIT_SECONDS)
         client.send_method_response(MethodResponse.create_from_method_request(call, 201, [call.name, call.payload]))
-        assert answer.result(PATIENCE) == (201, ["reboot", {"delay": 5}])
+        assert answer.result(WAIT_SECONDS) == (201, ["reboot", {"delay": 5}])
 
         hub.desire({"speed": 3})
-        assert got.get(timeout=PATIENCE) == {"speed": 3, "$version": 2}
+        assert got.get(timeout=WAIT_SECONDS) == {"speed": 3, "$version": 2}
         client.patch_twin_reported_properties({"speed": 2})
         assert client.get_twin() == {"desired": {"speed": 3, "$version": 2}, "reported": {"speed": 2, "$version": 2}}
 

@@ -15,7 +15,7 @@ def properties_of(bag: str) -> dict[str, str | None]:
     return {unquote(name): unquote(value) if equals else None for name, equals, value in pairs}
 
 
-def name_and_request(rest: str) -> tuple[str, str]:
+def parse_name_and_request_id(suffix: str) -> tuple[str, str]:
     """Parses `NAME/?$rid=REQUEST`, the topic suffix of method calls and twin responses."""
-    name, _, bag = rest.partition("/?")
+    name, _, bag = suffix.partition("/?")
     return unquote(name), properties_of(bag).get("$rid") or ""

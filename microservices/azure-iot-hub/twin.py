@@ -9,12 +9,12 @@ from typing import Any
 
 import aion
 from readymade.mqtt_connection import Connection
-from readymade.retry import TIMEOUT, TryLater, one_line
-from topics import name_and_request
+from readymade.retry import TIMEOUT_SECONDS, TryLater, one_line
+from topics import parse_name_and_request_id
 
-ANSWERS = "$iothub/twin/res/"
-CHANGES = "$iothub/twin/PATCH/properties/desired/"
-MAX_PATCH = 256 * 1024  # the limit for any message. The hub itself checks the twin's 32 KB limit, which it counts differently
+RESPONSES_TOPIC = "$iothub/twin/res/"
+CHANGES_TOPIC = "$iothub/twin/PATCH/properties/desired/"
+MAX_PATCH_BYTES = 256 * 1024  # the limit for any message. The hub itself checks the twin's 32 KB limit, which it counts differently
 PERMANENT_ERRORS = ("400", "413")
 
 
@@ -29,10 +29,10 @@ class Twin:
 
     def __init__(self) -> None:
         self._request_lock = threading.Lock()
-        self._answers: queue.SimpleQueue[tuple[str, str, bytes]] = queue.SimpleQueue()
-        self._subscribed: Connection | None = None
+        self._responses: queue.SimpleQueue[tuple[str, str, bytes]] = queue.SimpleQueue()
+        self._subscribed_connection: Connection | None = None
 
-    def desired(self, connection: Connection) -> dict[str, Any]:
+    def fetch_desired(self, connection: Connection) -> dict[str, Any]:
         """Returns all desired properties, including `$version`."""
         status, answer = self._request(connection, "GET", b"")
         if status != "200":
@@ -42,7 +42,7 @@ class Twin:
 
     def report(self, connection: Connection, patch: bytes) -> None:
         """Updates the reported properties. Raises GiveUp if the hub will never accept this patch."""
-        if len(patch) > MAX_PATCH:
+        if len(patch) > MAX_PATCH_BYTES:
             raise aion.GiveUp(f"its reported properties have {len(patch)} bytes, but a twin holds 32 KB of them")
         status, answer = self._request(connection, "PATCH/properties/reported", patch)
         if status in PERMANENT_ERRORS:
@@ -51,25 +51,25 @@ class Twin:
         if not status.startswith("2"):
             raise TryLater(f"{connection.broker} answers {status} to reported properties" + (", as it throttles" if status == "429" else ""))
 
-    def answered(self, topic: str, payload: bytes) -> None:
-        """Passes a message received under ANSWERS to the waiting request."""
-        self._answers.put((*name_and_request(topic.removeprefix(ANSWERS)), payload))
+    def on_response(self, topic: str, payload: bytes) -> None:
+        """Passes a message received under RESPONSES_TOPIC to the waiting request."""
+        self._responses.put((*parse_name_and_request_id(topic.removeprefix(RESPONSES_TOPIC)), payload))
 
     def _request(self, connection: Connection, operation: str, body: bytes) -> tuple[str, bytes]:
         with self._request_lock:
             # Subscribe on first use, because a hub in the basic tier has no twins.
-            if self._subscribed is not connection:
-                subscribe(connection, ANSWERS)
-                self._subscribed = connection
-            request, deadline = uuid.uuid4().hex, time.monotonic() + TIMEOUT
-            connection.publish(f"$iothub/twin/{operation}/?$rid={request}", body, 0, False)
+            if self._subscribed_connection is not connection:
+                subscribe(connection, RESPONSES_TOPIC)
+                self._subscribed_connection = connection
+            request_id, deadline = uuid.uuid4().hex, time.monotonic() + TIMEOUT_SECONDS
+            connection.publish(f"$iothub/twin/{operation}/?$rid={request_id}", body, 0, False)
             while time.monotonic() < deadline:
                 try:
-                    status, answered, answer = self._answers.get(timeout=0.1)
+                    status, answered_id, answer = self._responses.get(timeout=0.1)
                 except queue.Empty:
                     if connection.ended.is_set():
-                        raise connection.lost() from None
+                        raise connection.loss_error() from None
                     continue
-                if answered == request:
+                if answered_id == request_id:
                     return status, answer
-            raise TryLater(f"{connection.broker} has not answered a request to the twin for {TIMEOUT:.0f} s")
+            raise TryLater(f"{connection.broker} has not answered a request to the twin for {TIMEOUT_SECONDS:.0f} s")

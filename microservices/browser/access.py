@@ -34,18 +34,18 @@ class Browsers:
         self.peers: set[str] = set()
         """The WebRTC sessions that have no WebSocket."""
 
-    def are_full(self) -> bool:
+    def is_full(self) -> bool:
         """Returns whether the connection limit has been reached."""
         return len(self.pages) + len(self.peers) >= MAX_BROWSERS
 
-    def refusal(self, request: Request) -> Refusal | None:
+    def check_access(self, request: Request) -> Refusal | None:
         """Checks the request's token and origin. Returns the reason to refuse it, or None."""
         scheme, _, bearer = header(request, "Authorization").partition(" ")
         token, origin = bearer.strip() if scheme.lower() == "bearer" else parameter(request, "token"), header(request, "Origin")
-        refused = _refusal(self._settings, header(request, "Host"), origin, token)
-        if refused is Refusal.ORIGIN:
+        refusal = _find_refusal(self._settings, header(request, "Host"), origin, token)
+        if refusal is Refusal.ORIGIN:
             self._refusal_log.warning("refused a page of %s; if it is yours, add that to 'origins'", one_line(origin))
-        return refused
+        return refusal
 
 
 def header(request: Request, name: str) -> str:
@@ -58,7 +58,7 @@ def parameter(request: Request, name: str) -> str:
     return parse_qs(request.path.partition("?")[2]).get(name, [""])[0]
 
 
-def _refusal(settings: BrowserSettings, host: str, origin: str, token: str) -> Refusal | None:
+def _find_refusal(settings: BrowserSettings, host: str, origin: str, token: str) -> Refusal | None:
     """Returns the reason to refuse a caller, or None. `origin` is empty for a client that is not a browser."""
     if "token" in settings:
         if not hmac.compare_digest(token.encode(errors="replace"), settings["token"].encode()):

@@ -8,7 +8,7 @@
  * @typedef {object} Options
  * @property {string} [url]
  * @property {string} [token]
- * @property {(sentence: string, state: string) => void} [onStatus]
+ * @property {(text: string, state: string) => void} [onStatus]
  * @property {(metadata: object) => void} [onFrame]
  * @property {HTMLVideoElement} [video]
  *
@@ -16,12 +16,12 @@
  * @typedef {{tracks: MediaStreamTrack[], audio?: AudioContext, close(): void}} Devices
  * @typedef {{label?: string, score?: number, box: number[]}} Box
  * @typedef {{boxes?: Box[]}} Metadata
- * @typedef {{prepare(peer: RTCPeerConnection): unknown, ended(): void}} PeerUse
+ * @typedef {{prepare(peer: RTCPeerConnection): unknown, ended(): void}} PeerCallbacks
  */
 (function () {
   "use strict";
 
-  const SENTENCES = {
+  const STATUS_TEXTS = {
     connecting: "Connecting…",
     asking: "Please allow this page to use the camera or microphone.",
     sending: "This device is sending.",
@@ -41,15 +41,15 @@
     unwanted: "No camera or microphone is wanted here: the setting 'camera' or 'microphone' is missing.",
     full: "Too many screens are connected, and this one joins when another leaves.",
   };
-  /** @typedef {keyof typeof SENTENCES} State */
+  /** @typedef {keyof typeof STATUS_TEXTS} State */
   /** @type {Record<number, State>} */
   const CLOSE_CODES = { 4401: "token", 4403: "origin", 4404: "unwanted", 4429: "full" };
   const RETRY_MS = 2000;
-  const LONGEST_WEBRTC_PAUSE_MS = 600000;
+  const MAX_WEBRTC_PAUSE_MS = 600000;
   const STALL_MS = 1500; // time allowed for an announced video frame to appear on screen
-  const QUIET_MS = 8000; // four missed heartbeats
+  const HEARTBEAT_TIMEOUT_MS = 8000; // four missed heartbeats
   const SILENT_MS = 5000; // time without a frame until the camera is reported as silent
-  const MAX_UNSENT = 256 * 1024; // bytes of send buffer above which audio and messages are dropped
+  const MAX_UNSENT_BYTES = 256 * 1024; // size of the send buffer above which audio and messages are dropped
   const scriptUrl = document.currentScript instanceof HTMLScriptElement ? document.currentScript.src : location.href;
 
   /**
@@ -57,9 +57,9 @@
    *
    * @param {string} path
    * @param {Options} options
-   * @param {PeerUse} use
+   * @param {PeerCallbacks} callbacks
    */
-  function tryWebRtc(path, options, use) {
+  function tryWebRtc(path, options, callbacks) {
     const url = new URL(path, options.url || scriptUrl);
     url.protocol = url.protocol.replace("ws", "http");
     const headers = { Authorization: "Bearer " + (options.token || ""), "Content-Type": "application/sdp" };
@@ -69,34 +69,34 @@
       clearTimeout(timer);
       if (peer) peer.close();
       peer = session = null;
-      use.ended();
+      callbacks.ended();
     }
-    /** @param {boolean} [told] whether the microservice already knows that the session has ended */
-    function fail(told) {
+    /** @param {boolean} [isReported] whether the microservice already knows that the session has ended */
+    function fail(isReported) {
       if (!peer) return;
-      if (session && !told) fetch(new URL("." + session, url).href, { method: "DELETE", headers }).catch(() => {});
+      if (session && !isReported) fetch(new URL("." + session, url).href, { method: "DELETE", headers }).catch(() => {});
       close();
       timer = setTimeout(begin, pause);
-      pause = Math.min(2 * pause, LONGEST_WEBRTC_PAUSE_MS);
+      pause = Math.min(2 * pause, MAX_WEBRTC_PAUSE_MS);
     }
     async function begin() {
       // No ICE servers or candidate gathering are needed: the microservice learns this browser's address from the first packet.
-      const begun = (peer = new RTCPeerConnection({ bundlePolicy: "max-bundle" }));
-      begun.oniceconnectionstatechange = () => ["disconnected", "failed"].includes(begun.iceConnectionState) && fail();
+      const attempt = (peer = new RTCPeerConnection({ bundlePolicy: "max-bundle" }));
+      attempt.oniceconnectionstatechange = () => ["disconnected", "failed"].includes(attempt.iceConnectionState) && fail();
       try {
-        await use.prepare(begun);
-        const offer = await begun.createOffer();
-        await begun.setLocalDescription(offer);
+        await callbacks.prepare(attempt);
+        const offer = await attempt.createOffer();
+        await attempt.setLocalDescription(offer);
         const response = await fetch(url.href, { method: "POST", headers, body: offer.sdp });
         const sdp = await response.text();
-        if (peer !== begun) return;
+        if (peer !== attempt) return;
         // Don't retry if there is no common codec (422) or the device has no WebRTC support (501).
         if (!response.ok) return [422, 501].includes(response.status) ? close() : fail();
         session = response.headers.get("Location");
-        await begun.setRemoteDescription({ type: "answer", sdp });
+        await attempt.setRemoteDescription({ type: "answer", sdp });
       } catch (error) {
         console.warn("AionCamera stays on the WebSocket:", error);
-        if (peer === begun) fail();
+        if (peer === attempt) fail();
       }
     }
     begin().catch(() => {}); // the browser does not support WebRTC
@@ -123,19 +123,19 @@
        * @param {State} next
        * @param {string} detail appended to the state's message
        */
-      say(next, detail = "") {
-        if ((next !== state || detail) && options.onStatus) options.onStatus(SENTENCES[next] + detail, next);
+      report(next, detail = "") {
+        if ((next !== state || detail) && options.onStatus) options.onStatus(STATUS_TEXTS[next] + detail, next);
         state = next;
       },
-      is: (/** @type {State} */ some) => state === some,
+      is: (/** @type {State} */ expected) => state === expected,
       /**
        * Tries WebRTC for as long as this WebSocket is open.
        *
        * @param {string} endpoint
        * @param {string} id the WebSocket's id
-       * @param {PeerUse} use
+       * @param {PeerCallbacks} callbacks
        */
-      addWebRtc: (endpoint, id, use) => (webRtc = tryWebRtc(`${endpoint}?socket=${id}`, options, use)),
+      addWebRtc: (endpoint, id, callbacks) => (webRtc = tryWebRtc(`${endpoint}?socket=${id}`, options, callbacks)),
       failWebRtc: () => webRtc && webRtc.fail(),
       close() {
         clearTimeout(timer);
@@ -149,19 +149,19 @@
       /**
        * Reports the failure and schedules a reconnect.
        *
-       * @param {State} why
+       * @param {State} reason
        */
-      fail(why) {
+      fail(reason) {
         if (!socket) return;
         link.close();
         timer = setTimeout(open, RETRY_MS);
-        link.say(why);
+        link.report(reason);
       },
     };
     /** Restarts the timer that reports the connection as lost if no message arrives. */
     function expectMessage() {
       clearTimeout(timer);
-      timer = setTimeout(link.fail, QUIET_MS, "offline");
+      timer = setTimeout(link.fail, HEARTBEAT_TIMEOUT_MS, "offline");
     }
     function open() {
       const opened = (socket = new WebSocket(url.href));
@@ -174,7 +174,7 @@
       };
       expectMessage();
     }
-    link.say("connecting");
+    link.report("connecting");
     open();
     return link;
   }
@@ -183,10 +183,10 @@
    * Reports that this browser can't be used, and returns a stop function that does nothing.
    *
    * @param {Options} options
-   * @param {State} why
+   * @param {State} reason
    */
-  function refuse(options, why) {
-    if (options.onStatus) options.onStatus(SENTENCES[why], why);
+  function refuse(options, reason) {
+    if (options.onStatus) options.onStatus(STATUS_TEXTS[reason], reason);
     return Object.assign(() => {}, { post: () => false });
   }
 
@@ -196,25 +196,25 @@
    * @param {string} letter
    * @param {Uint8Array} bytes
    */
-  function binary(letter, bytes) {
+  function binaryMessage(letter, bytes) {
     const message = new Uint8Array(1 + bytes.length);
     message[0] = letter.charCodeAt(0);
     message.set(bytes, 1);
     return message;
   }
 
-  const penOf = (/** @type {HTMLCanvasElement} */ canvas) => /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d"));
+  const contextOf = (/** @type {HTMLCanvasElement} */ canvas) => /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d"));
 
   /** @param {HTMLVideoElement} video @param {HTMLCanvasElement} canvas @param {number} pixels */
-  function jpeg(video, canvas, pixels) {
+  function captureJpeg(video, canvas, pixels) {
     const scale = Math.min(1, pixels / Math.max(video.videoWidth, video.videoHeight));
     canvas.width = Math.round(video.videoWidth * scale);
     canvas.height = Math.round(video.videoHeight * scale);
-    penOf(canvas).drawImage(video, 0, 0, canvas.width, canvas.height);
+    contextOf(canvas).drawImage(video, 0, 0, canvas.width, canvas.height);
     // Avoid toBlob, which waits until the page is idle.
     const text = atob(canvas.toDataURL("image/jpeg", 0.8).split(",")[1]);
     const bytes = new Uint8Array(text.length);
-    for (let at = 0; at < text.length; at++) bytes[at] = text.charCodeAt(at);
+    for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i);
     return bytes;
   }
 
@@ -284,11 +284,11 @@
     // Keep the devices open across reconnects, because some browsers would ask for permission each time.
     let /** @type {Promise<Devices>} */ opening, /** @type {Devices | null} */ devices, /** @type {Settings | null} */ settings;
     let /** @type {WebSocket} */ sender, /** @type {WakeLockSentinel} */ wakeLock;
-    let byWebRtc = false;
+    let usesWebRtc = false;
     const release = () => opening && opening.then((opened) => opened.close()).catch(() => {});
-    const usable = () => devices && devices.tracks.every((track) => track.readyState === "live" && !track.muted);
+    const isUsable = () => devices && devices.tracks.every((track) => track.readyState === "live" && !track.muted);
     const resume = () => devices && devices.audio && devices.audio.state !== "closed" && devices.audio.resume();
-    const sendSamples = (/** @type {Uint8Array} */ bytes) => byWebRtc || sendBinary("S", bytes);
+    const sendSamples = (/** @type {Uint8Array} */ bytes) => usesWebRtc || sendBinary("S", bytes);
 
     /**
      * Sends a binary message. Returns false if it was dropped.
@@ -297,28 +297,28 @@
      * @param {Uint8Array} bytes
      */
     function sendBinary(letter, bytes) {
-      if (!sender || sender.readyState !== WebSocket.OPEN || sender.bufferedAmount + bytes.length > MAX_UNSENT) return false;
-      sender.send(binary(letter, bytes));
+      if (!sender || sender.readyState !== WebSocket.OPEN || sender.bufferedAmount + bytes.length > MAX_UNSENT_BYTES) return false;
+      sender.send(binaryMessage(letter, bytes));
       return true;
     }
 
-    function check() {
+    function checkDevices() {
       if (!sender || sender.readyState !== WebSocket.OPEN) return;
-      if (!usable()) return link.fail("unavailable");
-      link.say(devices && devices.audio && devices.audio.state !== "running" ? "touch" : "sending");
+      if (!isUsable()) return link.fail("unavailable");
+      link.report(devices && devices.audio && devices.audio.state !== "running" ? "touch" : "sending");
       // Keep the screen on, because a phone stops its camera when the screen turns off.
       if (navigator.wakeLock && (!wakeLock || wakeLock.released)) navigator.wakeLock.request("screen").then((lock) => (wakeLock = lock), () => {});
     }
 
     const link = connect("send", options, {
-      async settings(wanted, socket) {
-        if (wanted.microphone && !window.AudioWorkletNode) return link.fail("old");
-        if (JSON.stringify(wanted) !== JSON.stringify(settings) || (devices && devices.tracks.some((track) => track.readyState === "ended"))) {
+      async settings(newSettings, socket) {
+        if (newSettings.microphone && !window.AudioWorkletNode) return link.fail("old");
+        if (JSON.stringify(newSettings) !== JSON.stringify(settings) || (devices && devices.tracks.some((track) => track.readyState === "ended"))) {
           release();
-          settings = wanted;
+          settings = newSettings;
           devices = null;
-          if (!link.is("denied") && !link.is("unavailable")) link.say("asking");
-          opening = openDevices(wanted, video, workletUrl, sendSamples);
+          if (!link.is("denied") && !link.is("unavailable")) link.report("asking");
+          opening = openDevices(newSettings, video, workletUrl, sendSamples);
         }
         try {
           devices = await opening;
@@ -326,22 +326,22 @@
           settings = null;
           return link.fail(/** @type {Error} */ (error).name === "NotAllowedError" ? "denied" : "unavailable");
         }
-        if (!usable()) link.fail("unavailable");
+        if (!isUsable()) link.fail("unavailable");
         else if (socket.readyState === WebSocket.OPEN) socket.send("ready");
       },
-      wait: () => link.say("waiting"),
+      wait: () => link.report("waiting"),
       start({ socket: id }, socket) {
         sender = socket;
-        const [tracks, wanted] = [devices ? devices.tracks : [], /** @type {Settings} */ (settings)];
-        const prepare = (/** @type {RTCPeerConnection} */ peer) => Promise.all(tracks.map((track) => addTrack(peer, track, wanted)));
-        if (tracks.length) link.addWebRtc("whip", id, { prepare, ended: () => (byWebRtc = false) });
-        check();
+        const [tracks, trackSettings] = [devices ? devices.tracks : [], /** @type {Settings} */ (settings)];
+        const prepare = (/** @type {RTCPeerConnection} */ peer) => Promise.all(tracks.map((track) => addTrack(peer, track, trackSettings)));
+        if (tracks.length) link.addWebRtc("whip", id, { prepare, ended: () => (usesWebRtc = false) });
+        checkDevices();
       },
-      webrtc: () => (byWebRtc = true),
-      alive: check,
+      webrtc: () => (usesWebRtc = true),
+      alive: checkDevices,
       frame(_, socket) {
         if (video.paused) video.play().catch(() => {});
-        if (settings && usable() && video.videoWidth) socket.send(binary("F", jpeg(video, canvas, settings.pixels)));
+        if (settings && isUsable() && video.videoWidth) socket.send(binaryMessage("F", captureJpeg(video, canvas, settings.pixels)));
         else link.fail("unavailable");
       },
     });
@@ -355,20 +355,23 @@
     return Object.assign(stop, { post: (/** @type {unknown} */ message) => sendBinary("M", new TextEncoder().encode(JSON.stringify(message))) });
   }
 
-  /** @param {CanvasRenderingContext2D} pen @param {Box[]} boxes each `box` is `[left, top, right, bottom]`, as fractions of the picture */
-  function drawBoxes(pen, boxes) {
-    const { width, height } = pen.canvas;
+  /**
+   * @param {CanvasRenderingContext2D} context
+   * @param {Box[]} boxes each `box` is `[left, top, right, bottom]`, as fractions of the picture
+   */
+  function drawBoxes(context, boxes) {
+    const { width, height } = context.canvas;
     const size = Math.max(12, Math.round(width / 45));
-    Object.assign(pen, { font: `${size}px sans-serif`, textBaseline: "middle", lineWidth: size / 7, strokeStyle: "#3cdc50" });
-    for (const { label, score, box } of boxes.filter((one) => one && Array.isArray(one.box))) {
+    Object.assign(context, { font: `${size}px sans-serif`, textBaseline: "middle", lineWidth: size / 7, strokeStyle: "#3cdc50" });
+    for (const { label, score, box } of boxes.filter((entry) => entry && Array.isArray(entry.box))) {
       const [x, y] = [box[0] * width, box[1] * height];
-      pen.strokeRect(x, y, box[2] * width - x, box[3] * height - y);
+      context.strokeRect(x, y, box[2] * width - x, box[3] * height - y);
       const text = `${label || ""} ${score ? Math.round(score * 100) + "%" : ""}`.trim();
       const top = Math.max(0, y - size * 1.4);
-      pen.fillStyle = pen.strokeStyle;
-      pen.fillRect(x, top, text ? pen.measureText(text).width + size / 2 : 0, size * 1.4);
-      pen.fillStyle = "#000";
-      pen.fillText(text, x + size / 4, top + size * 0.75);
+      context.fillStyle = context.strokeStyle;
+      context.fillRect(x, top, text ? context.measureText(text).width + size / 2 : 0, size * 1.4);
+      context.fillStyle = "#000";
+      context.fillText(text, x + size / 4, top + size * 0.75);
     }
   }
 
@@ -381,61 +384,61 @@
   function watch(canvas, options = {}) {
     if (!window.createImageBitmap) return refuse(options, "old");
     const video = Object.assign(document.createElement("video"), { muted: true, playsInline: true, autoplay: true });
-    let /** @type {Metadata} */ metadata, /** @type {number} */ shownAt, /** @type {WebSocket | null} */ unanswered;
-    let /** @type {{timestamp: number, metadata: Metadata}[]} */ announced = [], /** @type {number | undefined} */ undrawn;
-    let holds = false, cameAt = new Date();
+    let /** @type {Metadata} */ metadata, /** @type {number} */ shownAt, /** @type {WebSocket | null} */ pausedSocket;
+    let /** @type {{timestamp: number, metadata: Metadata}[]} */ announcedFrames = [], /** @type {number | undefined} */ undrawnTimestamp;
+    let holdsLastPicture = false, receivedAt = new Date();
     let playedAt = 0; // when the last WebRTC frame was drawn; 0 while pictures arrive over the WebSocket
 
-    /** @param {CanvasImageSource} picture @param {number} width @param {number} height @param {Metadata} about */
-    function draw(picture, width, height, about) {
-      const pen = penOf(Object.assign(canvas, { width, height }));
-      pen.drawImage(picture, 0, 0);
-      if (Array.isArray(about.boxes)) drawBoxes(pen, about.boxes);
+    /** @param {CanvasImageSource} picture @param {number} width @param {number} height @param {Metadata} frameMetadata */
+    function draw(picture, width, height, frameMetadata) {
+      const context = contextOf(Object.assign(canvas, { width, height }));
+      context.drawImage(picture, 0, 0);
+      if (Array.isArray(frameMetadata.boxes)) drawBoxes(context, frameMetadata.boxes);
       shownAt = performance.now();
-      if (holds) link.say("held", " " + cameAt.toLocaleString());
-      else link.say("live");
-      if (options.onFrame) options.onFrame(about);
+      if (holdsLastPicture) link.report("held", " " + receivedAt.toLocaleString());
+      else link.report("live");
+      if (options.onFrame) options.onFrame(frameMetadata);
     }
     /** @type {VideoFrameRequestCallback} */
-    function played(_, { rtpTimestamp }) {
-      video.requestVideoFrameCallback(played);
-      undrawn = rtpTimestamp;
+    function onVideoFrame(_, { rtpTimestamp }) {
+      video.requestVideoFrameCallback(onVideoFrame);
+      undrawnTimestamp = rtpTimestamp;
       drawVideo();
     }
     /** Draws a video frame once both it and its metadata have arrived. They use separate connections, so either may come first. */
     function drawVideo() {
-      const frame = announced.find((one) => one.timestamp === undrawn);
+      const frame = announcedFrames.find((entry) => entry.timestamp === undrawnTimestamp);
       if (!frame) return;
-      [playedAt, undrawn] = [performance.now(), undefined];
+      [playedAt, undrawnTimestamp] = [performance.now(), undefined];
       draw(video, video.videoWidth, video.videoHeight, frame.metadata);
     }
-    /** @type {PeerUse} */
-    const use = {
+    /** @type {PeerCallbacks} */
+    const callbacks = {
       prepare: (peer) => (video.srcObject = new MediaStream([peer.addTransceiver("video", { direction: "recvonly" }).receiver.track])),
       ended() {
         // Pictures that arrive during WebRTC get no answer, which pauses them. Ask for the next picture to resume.
-        if (unanswered && unanswered.readyState === WebSocket.OPEN) unanswered.send("next");
-        [playedAt, announced, unanswered, video.srcObject] = [0, [], null, null];
+        if (pausedSocket && pausedSocket.readyState === WebSocket.OPEN) pausedSocket.send("next");
+        [playedAt, announcedFrames, pausedSocket, video.srcObject] = [0, [], null, null];
       },
     };
     const canPlay = Boolean(video.requestVideoFrameCallback);
-    if (canPlay) video.requestVideoFrameCallback(played);
+    if (canPlay) video.requestVideoFrameCallback(onVideoFrame);
     const link = connect("watch", options, {
       start({ socket: id, hold }) {
-        [shownAt, holds] = [performance.now(), hold];
-        if (holds) link.say("empty");
-        else if (canPlay) link.addWebRtc("whep", id, use);
+        [shownAt, holdsLastPicture] = [performance.now(), hold];
+        if (holdsLastPicture) link.report("empty");
+        else if (canPlay) link.addWebRtc("whep", id, callbacks);
       },
-      alive: () => !holds && performance.now() - shownAt > SILENT_MS && link.say("silent"),
-      metadata: (message) => ([metadata, cameAt] = [message.metadata, new Date(Date.now() - 1000 * message.age)]),
+      alive: () => !holdsLastPicture && performance.now() - shownAt > SILENT_MS && link.report("silent"),
+      metadata: (message) => ([metadata, receivedAt] = [message.metadata, new Date(Date.now() - 1000 * message.age)]),
       video(frame) {
-        announced = [...announced.slice(-30), frame];
+        announcedFrames = [...announcedFrames.slice(-30), frame];
         if (video.paused) video.play().catch(() => {});
         setTimeout((/** @type {number} */ since) => playedAt < since && link.failWebRtc(), STALL_MS, performance.now());
         drawVideo();
       },
       async picture({ blob }, socket) {
-        if (playedAt) return (unanswered = socket);
+        if (playedAt) return (pausedSocket = socket);
         const picture = await createImageBitmap(blob).catch(() => null);
         if (socket.readyState !== WebSocket.OPEN) return;
         socket.send("next");

@@ -15,12 +15,12 @@ from aiortc.mediastreams import MediaStreamError
 from av.video.reformatter import ColorRange, Colorspace, VideoReformatter
 from peer import Peer
 from settings import BrowserSettings
-from sockets import SignallingError, first_of
+from sockets import SignallingError, race
 
 JPEG_QUANTIZER = 4  # roughly a browser's JPEG quality of 0.8
-MAX_WAITING = 1500  # audio packets (30 s) or messages buffered for RabbitMQ
-MAX_GAP = 2.0  # the most lost audio to fill with silence
-STALL = 1.0  # the delay after which a track counts as stalled
+MAX_BUFFERED = 1500  # audio packets (30 s) or messages buffered for RabbitMQ
+MAX_GAP_SECONDS = 2.0  # the most lost audio to fill with silence
+STALL_SECONDS = 1.0  # the delay after which a track counts as stalled
 
 
 class IncomingMedia:
@@ -28,17 +28,21 @@ class IncomingMedia:
 
     def __init__(self, peer: Peer, settings: BrowserSettings, sample_rate: int) -> None:
         """Raises SignallingError if the peer offers nothing that the settings ask for."""
-        self.samples: asyncio.Queue[bytes] = asyncio.Queue(MAX_WAITING)
-        self.messages: asyncio.Queue[bytes] = asyncio.Queue(MAX_WAITING)
+        self.samples: asyncio.Queue[bytes] = asyncio.Queue(MAX_BUFFERED)
+        self.messages: asyncio.Queue[bytes] = asyncio.Queue(MAX_BUFFERED)
         self._settings = settings
         self._sample_rate = sample_rate
-        wanted = {"video": settings["camera"] != "none", "audio": settings["microphone"]}
-        self._tracks = [track for kind in wanted if (track := peer.receive(kind, wanted[kind]))]
+        is_enabled = {"video": settings["camera"] != "none", "audio": settings["microphone"]}
+        self._tracks = [track for kind in is_enabled if (track := peer.receive(kind, is_enabled[kind]))]
         # When each enabled track last delivered. Tracks without an entry are read and discarded.
-        self._last_seen = {track.kind: 0.0 for track in self._tracks if wanted[track.kind]}
+        self._last_seen = {track.kind: 0.0 for track in self._tracks if is_enabled[track.kind]}
         # `on_message` registers the handler, and returns whether the peer offers a data channel.
         if not (settings["messages"] and peer.on_message(self._on_message)) and not self._last_seen:
-            names = [name for name, on in zip(("video", "audio", "a data channel"), (*wanted.values(), settings["messages"]), strict=True) if on]
+            names = [
+                name
+                for name, enabled in zip(("video", "audio", "a data channel"), (*is_enabled.values(), settings["messages"]), strict=True)
+                if enabled
+            ]
             raise SignallingError(HTTPStatus.UNPROCESSABLE_ENTITY, f"The offer has nothing that the settings ask for: send {' or '.join(names)}.")
         self._next_frame: asyncio.Future[av.VideoFrame] | None = None
         self._reformatter = VideoReformatter()
@@ -53,18 +57,18 @@ class IncomingMedia:
                 await (readers[track.kind] if track.kind in self._last_seen else _discard)(track)
 
         # The event is never set. It keeps this call waiting if the peer has only a data channel.
-        await first_of(*map(read, self._tracks), asyncio.Event().wait())
+        await race(*map(read, self._tracks), asyncio.Event().wait())
 
     def is_flowing(self) -> bool:
         """Returns whether every track that the settings ask for is delivering."""
-        pauses = {"video": 1 / self._settings["framesPerSecond"], "audio": 0.0}
-        return all(time.monotonic() - seen < STALL + pauses[kind] for kind, seen in self._last_seen.items())
+        frame_intervals = {"video": 1 / self._settings["framesPerSecond"], "audio": 0.0}
+        return all(time.monotonic() - seen_at < STALL_SECONDS + frame_intervals[kind] for kind, seen_at in self._last_seen.items())
 
     async def next_frame(self) -> tuple[bytes, float]:
         """Waits for the next frame. Returns it as a JPEG, with its arrival time on the monotonic clock."""
         self._next_frame = asyncio.get_running_loop().create_future()
-        frame, arrived = await self._next_frame, self._last_seen["video"]
-        return await asyncio.to_thread(self._jpeg, frame), arrived
+        frame, arrived_at = await self._next_frame, self._last_seen["video"]
+        return await asyncio.to_thread(self._jpeg, frame), arrived_at
 
     async def _read_video(self, track: MediaStreamTrack) -> None:
         while True:
@@ -74,16 +78,16 @@ class IncomingMedia:
                 self._next_frame.set_result(frame)
 
     async def _read_audio(self, track: MediaStreamTrack) -> None:
-        resampler, rate, end = None, None, None
+        resampler, rate, previous_end = None, None, None
         while True:
             frame = cast(av.AudioFrame, await track.recv())
             self._last_seen["audio"] = time.monotonic()
             if resampler is None or rate != frame.sample_rate:  # a peer may change its codec
                 resampler, rate = av.AudioResampler("s16", "mono", self._sample_rate), frame.sample_rate
-            begin = float(cast(int, frame.pts) * cast(Fraction, frame.time_base))
+            start = float(cast(int, frame.pts) * cast(Fraction, frame.time_base))
             # Replace lost packets with silence, so that the following audio keeps its timing.
-            silence = bytes(2 * round(min(max(begin - end, 0), MAX_GAP) * self._sample_rate)) if end is not None else b""
-            end = begin + frame.samples / frame.sample_rate
+            silence = bytes(2 * round(min(max(start - previous_end, 0), MAX_GAP_SECONDS) * self._sample_rate)) if previous_end is not None else b""
+            previous_end = start + frame.samples / frame.sample_rate
             self._enqueue(self.samples, silence + b"".join(bytes(part.planes[0])[: 2 * part.samples] for part in resampler.resample(frame)))
 
     def _on_message(self, message: bytes | str) -> None:

@@ -14,16 +14,16 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import aion
 from aion.payloads import MEMBER
 from aion.store import Seldom
-from readymade.payload_window import readers
-from sockets import MAX_MESSAGE, first_of, tell
+from readymade.payload_window import reader_count
+from sockets import MAX_MESSAGE_BYTES, race, send_json
 from websockets.asyncio.server import ServerConnection
 
 if TYPE_CHECKING:
     from outgoing import VideoFeed
     from peer import Peer
 
-MAX_AGE = 10  # after this time, the newest frame no longer counts as live
-IDLE_INTERVAL = 2.0  # time between cached frames while nobody watches in the web UI; Redis writes each to disk
+MAX_AGE_SECONDS = 10  # after this time, the newest frame no longer counts as live
+IDLE_INTERVAL_SECONDS = 2.0  # time between cached frames while nobody watches in the web UI; Redis writes each to disk
 
 
 class Frame(NamedTuple):
@@ -31,28 +31,28 @@ class Frame(NamedTuple):
 
     picture: bytes
     metadata: dict[str, Any]
-    received: float
+    received_at: float
 
 
-class FrameInCache:
+class FrameCache:
     """Stores the newest frame in the cache for AION's web UI. LiveFrames.java in status-kanban reads it."""
 
     def __init__(self, here: aion.Environment) -> None:
         self._instance = f"{here.service}_{here.number}"
         self._cache = aion.Cache(here)
-        self._due = 0.0
+        self._next_update_at = 0.0
         self._failure_log = Seldom()
 
     def put(self, frame: Frame) -> None:
         """Stores the frame if someone is watching or an update is due. Blocks on the cache."""
         value = f"{uuid.uuid4()}\n{json.dumps(frame.metadata)}\n".encode() + frame.picture
-        if len(value) > MAX_MESSAGE:
-            self._failure_log.warning("AION's page does not show a frame of %d bytes; it takes %d at most", len(value), MAX_MESSAGE)
+        if len(value) > MAX_MESSAGE_BYTES:
+            self._failure_log.warning("AION's page does not show a frame of %d bytes; it takes %d at most", len(value), MAX_MESSAGE_BYTES)
             return
         try:
-            if frame.received >= self._due or self._cache.ask("EXISTS", f"aion:watched:{self._instance}"):
-                self._due = frame.received + IDLE_INTERVAL
-                self._cache.ask("SET", f"aion:live:{self._instance}", value, "EX", MAX_AGE)
+            if frame.received_at >= self._next_update_at or self._cache.ask("EXISTS", f"aion:watched:{self._instance}"):
+                self._next_update_at = frame.received_at + IDLE_INTERVAL_SECONDS
+                self._cache.ask("SET", f"aion:live:{self._instance}", value, "EX", MAX_AGE_SECONDS)
         except aion.CacheError as error:
             self._failure_log.warning("AION's page gets no live video: %s", error)
 
@@ -60,12 +60,12 @@ class FrameInCache:
 class LiveVideo:
     """Holds only the newest frame. Each browser pulls frames at its own pace, so a slow one skips frames and blocks nobody."""
 
-    def __init__(self, here: aion.Environment, loop: asyncio.AbstractEventLoop, hand_on: bool, hold: bool) -> None:
-        """`loop` runs `serve`. `hand_on` forwards each kanban, and `hold` keeps showing the last frame beyond MAX_AGE."""
-        self._in_cache = FrameInCache(here)
+    def __init__(self, here: aion.Environment, loop: asyncio.AbstractEventLoop, should_forward: bool, should_hold: bool) -> None:
+        """`loop` runs `serve`. `should_forward` applies to each kanban. `should_hold` shows the last frame beyond MAX_AGE_SECONDS."""
+        self._frame_cache = FrameCache(here)
         self._loop = loop
-        self._hold = hold
-        self._hand_on = hand_on
+        self._should_hold = should_hold
+        self._should_forward = should_forward
         self._newest: Frame | None = None
         self._changed = asyncio.Event()
         self._skip_log = Seldom()
@@ -84,21 +84,24 @@ class LiveVideo:
             # The loop is not running until the server can listen, and these callbacks would pile up.
             if self._loop.is_running():
                 self._loop.call_soon_threadsafe(self._announce)
-            self._in_cache.put(self._newest)
-        if self._hand_on:
+            self._frame_cache.put(self._newest)
+        if self._should_forward:
             # A payload is deleted after its last reader, so raise its reader count if there are several next services.
-            count = readers(work.kanban.connection_key)
-            work.finish(work.kanban, payloads={name: replace(one, readers=count) for name, one in work.payloads.items() if one.readers == 1 < count})
+            count = reader_count(work.kanban.connection_key)
+            work.finish(
+                work.kanban,
+                payloads={name: replace(reference, readers=count) for name, reference in work.payloads.items() if reference.readers == 1 < count},
+            )
 
     async def serve(self, browser: ServerConnection) -> None:
         """Sends the newest frame immediately, and a newer one each time the browser asks."""
-        await tell(browser, "start", socket=str(browser.id), hold=self._hold)
+        await send_json(browser, "start", socket=str(browser.id), hold=self._should_hold)
         shown = None
         while True:
             while (frame := self._current()) is None or frame is shown:
                 self._changed.clear()
                 await self._changed.wait()
-            await tell(browser, "metadata", metadata=frame.metadata, age=time.monotonic() - frame.received)
+            await send_json(browser, "metadata", metadata=frame.metadata, age=time.monotonic() - frame.received_at)
             await browser.send(frame.picture)
             shown = frame
             await browser.recv()
@@ -112,11 +115,11 @@ class LiveVideo:
         codec = peer.video_codec()
         if codec not in self._feeds:
             self._feeds[codec] = VideoFeed(codec, self._current)
-        await first_of(self._feeds[codec].serve(viewer), *([viewer.tell_metadata(page)] if page else []))
+        await race(self._feeds[codec].serve(viewer), *([viewer.forward_metadata(page)] if page else []))
 
     def _current(self) -> Frame | None:
         frame = self._newest
-        return frame if frame and (self._hold or time.monotonic() - frame.received <= MAX_AGE) else None
+        return frame if frame and (self._should_hold or time.monotonic() - frame.received_at <= MAX_AGE_SECONDS) else None
 
     def _announce(self) -> None:
         self._changed.set()

@@ -6,7 +6,7 @@ import os
 from access import Browsers
 from capture import Capture
 from live import LiveVideo
-from readymade.payload_window import PAYLOAD_KEEP
+from readymade.payload_window import PAYLOAD_KEEP_SECONDS
 from readymade.service import Service
 from readymade.settings import load
 from settings import BrowserSettings
@@ -15,7 +15,7 @@ from whip import Signalling
 
 
 def main() -> None:
-    os.environ.setdefault("AION_PAYLOAD_KEEP", PAYLOAD_KEEP)
+    os.environ.setdefault("AION_PAYLOAD_KEEP", PAYLOAD_KEEP_SECONDS)
     settings, service = load(__file__, BrowserSettings), Service()
     loop = asyncio.new_event_loop()
     live = LiveVideo(service.here, loop, settings["handOn"], settings["hold"])

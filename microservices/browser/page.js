@@ -1,10 +1,10 @@
 /* global AionCamera */
-const sentence = document.querySelector("p");
+const statusText = document.querySelector("p");
 const options = {
   token: new URLSearchParams(location.search).get("token"),
   video: document.querySelector("video"),
   onStatus(text, state) {
-    sentence.textContent = text;
+    statusText.textContent = text;
     document.body.dataset.state = state;
   },
 };

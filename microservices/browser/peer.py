@@ -17,18 +17,18 @@ from readymade.retry import one_line
 from sockets import SignallingError
 from udp_port import Address, SessionTransport, UdpPort, host_candidate
 
-CODECS = {"video": "VP8, or H.264 with the Baseline profile and packetization-mode=1", "audio": "Opus, G.722, PCMU or PCMA"}
-IDLE_TIMEOUT = 12.0  # time without a datagram until the peer counts as gone; ICE checks it every 4 to 6 s
-MAX_UNDECODED = 150  # aiortc would queue them without a limit
-POLL_INTERVAL = 0.25  # time between checks of the connection
-LOOKUP_LIMIT = 0.5  # time allowed for resolving the name in the Host header
-CANDIDATES = re.compile(r"^a=(?:candidate:|end-of-candidates).*\n?", re.MULTILINE)
+SUPPORTED_CODECS = {"video": "VP8, or H.264 with the Baseline profile and packetization-mode=1", "audio": "Opus, G.722, PCMU or PCMA"}
+IDLE_TIMEOUT_SECONDS = 12.0  # time without a datagram until the peer counts as gone; ICE checks it every 4 to 6 s
+MAX_UNDECODED_FRAMES = 150  # aiortc would queue them without a limit
+POLL_INTERVAL_SECONDS = 0.25  # time between checks of the connection
+LOOKUP_TIMEOUT_SECONDS = 0.5  # time allowed for resolving the name in the Host header
+CANDIDATE_LINES = re.compile(r"^a=(?:candidate:|end-of-candidates).*\n?", re.MULTILINE)
 
 log = logging.getLogger("readymade")
 logging.getLogger("aioice").setLevel(logging.WARNING)
 logging.getLogger("aiortc").setLevel(logging.ERROR)  # aiortc warns about every frame damaged by packet loss
 # A rate-limited log for peers whose datagrams never arrive.
-unreached = Seldom()
+unreachable_log = Seldom()
 
 
 class Peer:
@@ -38,8 +38,8 @@ class Peer:
         """`address` is the sender of the offer, `local` is the TCP socket that received it, and `host` is its Host header."""
         self.offer = offer
         self.address = address
-        self.answered: asyncio.Future[str] = asyncio.get_running_loop().create_future()
-        self._local = local
+        self.sdp_answer: asyncio.Future[str] = asyncio.get_running_loop().create_future()
+        self._local_address = local
         self._host = host
         # Without the empty list, aiortc would contact Google's STUN server.
         self._connection = RTCPeerConnection(RTCConfiguration(iceServers=[], bundlePolicy=RTCBundlePolicy.MAX_BUNDLE))
@@ -49,38 +49,38 @@ class Peer:
         """Parses and applies the SDP offer. Raises SignallingError if it is invalid."""
         try:
             media = SessionDescription.parse(self.offer).media
-            kinds = [one.kind for one in media]
+            kinds = [section.kind for section in media]
             if not kinds or len(set(kinds)) < len(kinds):
                 raise SignallingError(
                     HTTPStatus.UNPROCESSABLE_ENTITY, "The offer must have video, audio or data channels, and at most one track of a kind."
                 )
             # Remove the offer's candidates, so that this device sends only to addresses that passed an authenticated ICE check.
-            await self._connection.setRemoteDescription(RTCSessionDescription(CANDIDATES.sub("", self.offer), "offer"))
+            await self._connection.setRemoteDescription(RTCSessionDescription(CANDIDATE_LINES.sub("", self.offer), "offer"))
         except SignallingError:
             raise
         except Exception as error:  # noqa: BLE001 - aiortc's parser raises whatever a bad line leads to
             raise SignallingError(HTTPStatus.BAD_REQUEST, f"The offer is not the SDP of a WebRTC connection: {one_line(error)}.") from None
 
-    def receive(self, kind: str, wanted: bool) -> MediaStreamTrack | None:
+    def receive(self, kind: str, required: bool) -> MediaStreamTrack | None:
         """Returns the peer's track of this kind. Raises SignallingError if a required track has no supported codec.
 
         The caller must read even a track that it does not need, because aiortc buffers every frame until it is read.
         """
-        transceiver = self._transceiver(kind, wanted)
+        transceiver = self._transceiver(kind, required)
         return transceiver.receiver.track if transceiver else None
 
     def on_message(self, handler: Callable[[bytes | str], None]) -> bool:
         """Calls `handler` for each data channel message. Returns whether the offer includes data channels."""
 
-        def opened(channel: RTCDataChannel) -> None:
+        def on_channel(channel: RTCDataChannel) -> None:
             channel.on("message", handler)
 
-        self._connection.on("datachannel", opened)
+        self._connection.on("datachannel", on_channel)
         return self._connection.sctp is not None
 
     def send(self, video: MediaStreamTrack, on_picture_loss: Callable[[], None]) -> None:
         """Sends this track's encoded packets once connected. Raises SignallingError if the offer does not accept video."""
-        transceiver = self._transceiver("video", wanted=True)
+        transceiver = self._transceiver("video", required=True)
         # aiortc stores the offer's direction reversed, so "sendonly" means that the peer only receives.
         if transceiver is None or transceiver._offerDirection not in ("sendonly", "sendrecv"):
             raise SignallingError(HTTPStatus.UNPROCESSABLE_ENTITY, "The offer asks for no video: to send, call /whip.")
@@ -93,36 +93,40 @@ class Peer:
 
     def video_codec(self) -> str:
         """Returns the negotiated codec, `VP8` or `H264`."""
-        video = next(one for one in SessionDescription.parse(self.answered.result()).media if one.kind == "video")
+        video = next(section for section in SessionDescription.parse(self.sdp_answer.result()).media if section.kind == "video")
         return next(codec.name for codec in video.rtp.codecs if codec.name != "rtx")
 
     def last_timestamp(self) -> int:
         """Returns the RTP timestamp of the last frame sent. It can't be computed, because aiortc adds a random offset."""
-        return int(cast(Any, self._transceiver("video", wanted=True)).sender._RTCRtpSender__rtp_timestamp)
+        return int(cast(Any, self._transceiver("video", required=True)).sender._RTCRtpSender__rtp_timestamp)
 
     async def answer(self) -> None:
         """Creates the SDP answer and starts connecting. Raises SignallingError if the UDP port can't be opened."""
         try:
-            port = await UdpPort.at(self._local)
+            port = await UdpPort.for_address(self._local_address)
         except OSError as error:
-            raise SignallingError(HTTPStatus.SERVICE_UNAVAILABLE, f"The UDP port {self._local[1]} can't be opened: {one_line(error)}.") from None
-        transports = {one.receiver.transport for one in self._connection.getTransceivers() if not one.stopped}
+            raise SignallingError(
+                HTTPStatus.SERVICE_UNAVAILABLE, f"The UDP port {self._local_address[1]} can't be opened: {one_line(error)}."
+            ) from None
+        transports = {transceiver.receiver.transport for transceiver in self._connection.getTransceivers() if not transceiver.stopped}
         (bundle,) = transports | ({self._connection.sctp.transport} if self._connection.sctp else set())
         ice = bundle.transport._connection
         self._transport = SessionTransport(port, ice)
-        ice._local_candidates += [host_candidate(*target) for target in await self._host_addresses() - {self._local[:2]}]
+        ice._local_candidates += [host_candidate(*target) for target in await self._host_addresses() - {self._local_address[:2]}]
         await self._connection.setLocalDescription(await self._connection.createAnswer())
-        self.answered.set_result(self._connection.localDescription.sdp)
+        self.sdp_answer.set_result(self._connection.localDescription.sdp)
 
     async def wait_ended(self) -> None:
         """Waits until the peer closes the connection, becomes unreachable, or sends more than this device can decode."""
         while self._connection.connectionState not in ("closed", "failed"):
-            await asyncio.sleep(POLL_INTERVAL)
-            if self._transport and time.monotonic() - self._transport.heard > IDLE_TIMEOUT:
+            await asyncio.sleep(POLL_INTERVAL_SECONDS)
+            if self._transport and time.monotonic() - self._transport.last_received_at > IDLE_TIMEOUT_SECONDS:
                 if self._connection.connectionState != "connected":
-                    unreached.warning("WebRTC from %s does not arrive; open the UDP port %d in the firewall", self.address, self._local[1])
+                    unreachable_log.warning(
+                        "WebRTC from %s does not arrive; open the UDP port %d in the firewall", self.address, self._local_address[1]
+                    )
                 return
-            if any(cast(Any, one)._RTCRtpReceiver__decoder_queue.qsize() > MAX_UNDECODED for one in self._connection.getReceivers()):
+            if any(cast(Any, receiver)._RTCRtpReceiver__decoder_queue.qsize() > MAX_UNDECODED_FRAMES for receiver in self._connection.getReceivers()):
                 log.warning("%s sends more than this device can decode; lower the size or the frame rate of its video", self.address)
                 return
 
@@ -130,21 +134,25 @@ class Peer:
         """Notifies the peer and releases all resources."""
         await self._connection.close()
 
-    def _transceiver(self, kind: str, wanted: bool) -> RTCRtpTransceiver | None:
-        """Returns the transceiver of this kind, or None. A stopped transceiver has no supported codec, which is an error if `wanted`."""
-        transceiver = next((one for one in self._connection.getTransceivers() if one.kind == kind), None)
+    def _transceiver(self, kind: str, required: bool) -> RTCRtpTransceiver | None:
+        """Returns the transceiver of this kind, or None. A stopped transceiver has no supported codec, which is an error if `required`."""
+        transceiver = next((candidate for candidate in self._connection.getTransceivers() if candidate.kind == kind), None)
         if transceiver is None or not transceiver.stopped:
             return transceiver
-        if wanted:
-            raise SignallingError(HTTPStatus.UNPROCESSABLE_ENTITY, f"The offer has no {kind} codec that this device knows: offer {CODECS[kind]}.")
+        if required:
+            raise SignallingError(
+                HTTPStatus.UNPROCESSABLE_ENTITY, f"The offer has no {kind} codec that this device knows: offer {SUPPORTED_CODECS[kind]}."
+            )
         return None
 
     async def _host_addresses(self) -> set[tuple[str, int]]:
         """Resolves the Host header. Behind a NodePort or a forwarded port, the peer can reach only these addresses."""
         try:
             target = urlsplit(f"//{self._host}")
-            async with asyncio.timeout(LOOKUP_LIMIT):
-                found = await asyncio.get_running_loop().getaddrinfo(target.hostname, target.port or self._local[1], type=socket.SOCK_DGRAM)
+            async with asyncio.timeout(LOOKUP_TIMEOUT_SECONDS):
+                addresses = await asyncio.get_running_loop().getaddrinfo(
+                    target.hostname, target.port or self._local_address[1], type=socket.SOCK_DGRAM
+                )
         except (OSError, ValueError):
             return set()
-        return {(str(address[0]), int(address[1])) for *_, address in found}
+        return {(str(address[0]), int(address[1])) for *_, address in addresses}

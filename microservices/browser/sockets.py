@@ -10,25 +10,25 @@ from typing import Any
 from websockets.asyncio.server import ServerConnection
 from websockets.exceptions import ConnectionClosed
 
-MAX_MESSAGE = 4 * 1024 * 1024  # enough for a JPEG of 1920 x 1920 pixels of noise
+MAX_MESSAGE_BYTES = 4 * 1024 * 1024  # enough for a JPEG of 1920 x 1920 pixels of noise
 
 
 class SignallingError(Exception):
     """Rejects a WHIP or WHEP request with an HTTP status and a message."""
 
-    def __init__(self, status: HTTPStatus, sentence: str) -> None:
-        super().__init__(sentence)
+    def __init__(self, status: HTTPStatus, message: str) -> None:
+        super().__init__(message)
         self.status = status
 
 
-async def tell(browser: ServerConnection, type: str, **fields: Any) -> None:
+async def send_json(browser: ServerConnection, type: str, **fields: Any) -> None:
     """Sends a message to aion-camera.js."""
     await browser.send(json.dumps({"type": type, **fields}))
 
 
-async def first_of(*coroutines: Coroutine[Any, Any, object]) -> None:
+async def race(*coroutines: Coroutine[Any, Any, object]) -> None:
     """Runs the coroutines until one finishes or its connection closes, then cancels the others."""
-    tasks = [asyncio.create_task(one) for one in coroutines]
+    tasks = [asyncio.create_task(coroutine) for coroutine in coroutines]
     try:
         await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
     finally:

@@ -16,7 +16,7 @@ import numpy as np
 import pytest
 import redis
 from aion import ids
-from conftest import PATIENCE, free_port, installed, listens, server, until
+from conftest import WAIT_SECONDS, free_port, is_listening, require_program, server, until
 from websockets.asyncio import client
 from websockets.exceptions import ConnectionClosed
 from websockets.sync.client import connect
@@ -27,17 +27,17 @@ JPEG = b"\xff\xd8 frame "
 def start(device, **settings):
     port = free_port()
     device.start("browser", {"listen": port, **settings})
-    device.logs(f"port {port}, for")
+    device.await_log(f"port {port}, for")
     return port
 
 
 def opened(port, path):
-    return connect(f"ws://127.0.0.1:{port}{path}", proxy=None, open_timeout=PATIENCE)
+    return connect(f"ws://127.0.0.1:{port}{path}", proxy=None, open_timeout=WAIT_SECONDS)
 
 
 async def greeting(url, **options):
     """The first message, or the close code. The client with threads can lose its request over TLS 1.3."""
-    async with client.connect(url, open_timeout=PATIENCE, **options) as browser:
+    async with client.connect(url, open_timeout=WAIT_SECONDS, **options) as browser:
         try:
             return json.loads(await browser.recv())["type"]
         except ConnectionClosed as closed:
@@ -46,7 +46,7 @@ async def greeting(url, **options):
 
 def heard(browser):
     """The next message: a picture, or what its JSON says."""
-    end = time.monotonic() + PATIENCE
+    end = time.monotonic() + WAIT_SECONDS
     while isinstance(message := browser.recv(end - time.monotonic()), str):
         if (said := json.loads(message))["type"] != "alive":
             return said.get("metadata", said["type"])
@@ -78,8 +78,8 @@ def put_frame(device, picture, **metadata):
 @pytest.fixture
 def cache(monkeypatch, tmp_path):
     port = free_port()
-    command = [installed("redis-server", "redis-server"), "--bind", "127.0.0.1", "--port", str(port), "--save", ""]
-    with server(command, lambda: listens(port), cwd=tmp_path), redis.Redis("127.0.0.1", port) as client:
+    command = [require_program("redis-server", "redis-server"), "--bind", "127.0.0.1", "--port", str(port), "--save", ""]
+    with server(command, lambda: is_listening(port), cwd=tmp_path), redis.Redis("127.0.0.1", port) as client:
         monkeypatch.setenv("REDIS_HOST", "127.0.0.1")
         monkeypatch.setenv("REDIS_PORT", str(port))
         yield client
@@ -123,8 +123,8 @@ def test_a_covered_lens_is_an_outage_and_sends_no_frames_even_after_a_restart(de
     device.stop()
     with sender(start(device, camera="back")) as browser:
         show(cloth)
-        device.reports_outage("lost its edges")
-    device.reports_outage("")
+        device.await_outage_report("lost its edges")
+    device.await_outage_report("")
     device.stop()
     assert device.count("out") == 0
     with sender(start(device, camera="back", plain=True)) as browser:
@@ -163,11 +163,11 @@ def test_live_video_starts_with_the_newest_frame_and_a_slow_browser_skips_frames
     port, boxes = start(device), [{"label": "person", "score": 0.9, "box": [0.1, 0.2, 0.3, 0.4]}]
     put_frame(device, b"old")
     id, file = put_frame(device, b"newest", boxes=boxes)
-    device.handled(id)
+    device.await_handled(id)
     with opened(port, "/watch") as browser:
         assert [heard(browser) for _ in range(3)] == ["start", {"boxes": boxes}, b"newest"]
         device.put({"without": "a frame"})
-        device.handled([put_frame(device, b"%d" % n, n=n)[0] for n in range(5)][-1])
+        device.await_handled([put_frame(device, b"%d" % n, n=n)[0] for n in range(5)][-1])
         browser.send("next")
         assert [heard(browser) for _ in range(2)] == [{"n": 4}, b"4"]
     until(lambda: not file.exists(), "the deletion of the payload")
@@ -179,7 +179,7 @@ def test_aions_page_finds_each_frame_in_the_cache_while_it_watches(cache, device
     start(device)
     ids_seen = set()
     for number in range(3):
-        device.handled(put_frame(device, JPEG + b"\n%d" % number, text="a\nb")[0])
+        device.await_handled(put_frame(device, JPEG + b"\n%d" % number, text="a\nb")[0])
         # One transaction, because the frame expires.
         value, seconds = cache.pipeline().get("aion:live:a_1").ttl("aion:live:a_1").execute()
         id, metadata, picture = value.split(b"\n", 2)
@@ -231,8 +231,8 @@ def test_a_held_frame_outlasts_live_video_and_says_its_age(device):
     def age():
         with opened(port, "/watch") as browser:
             assert heard(browser) == "start"
-            return until(lambda: json.loads(browser.recv(PATIENCE)).get("age"))
+            return until(lambda: json.loads(browser.recv(WAIT_SECONDS)).get("age"))
 
     port = start(device, hold=True)
-    device.handled(put_frame(device, b"rejected")[0])
+    device.await_handled(put_frame(device, b"rejected")[0])
     until(lambda: age() > 10.5)

@@ -17,7 +17,7 @@ import aioice.ice
 import av
 import pytest
 from aiortc import AudioStreamTrack, RTCConfiguration, RTCPeerConnection, RTCRtpReceiver, RTCSessionDescription, VideoStreamTrack
-from conftest import PATIENCE, server, until
+from conftest import WAIT_SECONDS, server, until
 from test_browser import heard, opened, payload_file, put_frame, sender, start
 
 ORANGE = (230, 120, 20)
@@ -31,7 +31,7 @@ def only_loopback(monkeypatch):
 
 def call(port, method, path, body=None, **headers):
     """Status, headers and text of the answer."""
-    with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port, timeout=PATIENCE)) as connection:
+    with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port, timeout=WAIT_SECONDS)) as connection:
         connection.request(method, path, body, {"Content-Type": "application/sdp"} | {name.replace("_", "-"): one for name, one in headers.items()})
         response = connection.getresponse()
         return response.status, response.headers, response.read().decode()
@@ -94,7 +94,7 @@ async def client(*tracks, codec=None):
         if codec and transceiver.kind == "video":
             transceiver.setCodecPreferences([one for one in RTCRtpReceiver.getCapabilities("video").codecs if one.name == codec])
     try:
-        async with asyncio.timeout(PATIENCE):
+        async with asyncio.timeout(WAIT_SECONDS):
             yield peer
     finally:
         await peer.close()
@@ -137,7 +137,7 @@ def test_gstreamer_sends_h264_and_a_tone_that_become_the_same_kanban_as_a_pages(
         assert heard(page) == "frame"
         page.send(b"F" + picture(ORANGE, width=160, height=120))
         by_socket, _ = next_frame(device)
-    device.logs("has stopped sending")
+    device.await_log("has stopped sending")
     command = ["/usr/bin/python3", Path(__file__).parent / "tests/gstreamer_whip.py", f"http://127.0.0.1:{port}/whip", "sesame"]
     with server(command, lambda: "WHIP client" in device.log):
         by_webrtc, frame = next_frame(device)
@@ -316,4 +316,4 @@ def test_a_viewer_that_asks_for_no_key_frame_gets_them_anyway(device):
                     return True
                 await asyncio.sleep(0.1)  # the camera's pace
 
-    assert asyncio.run(asyncio.wait_for(watch(), PATIENCE))
+    assert asyncio.run(asyncio.wait_for(watch(), WAIT_SECONDS))

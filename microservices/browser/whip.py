@@ -13,8 +13,8 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from access import Browsers, Refusal, header, parameter
 from aion.store import Seldom
 from readymade.retry import one_line
-from request_body import MAX_BODY, ConnectionWithBody
-from sockets import SignallingError, first_of, tell
+from request_body import MAX_BODY_BYTES, ConnectionWithBody
+from sockets import SignallingError, race, send_json
 from websockets.asyncio.server import ServerConnection
 from websockets.datastructures import Headers
 from websockets.exceptions import ConnectionClosed
@@ -60,31 +60,31 @@ class Signalling:
             return _response(HTTPStatus.OK, {"Accept-Post": SDP})
         path = request.path.partition("?")[0].removesuffix("/")
         try:
-            self._admit(request, path)
+            self._authorize(request, path)
             if request.method in ("GET", "HEAD"):
                 return _response(HTTPStatus.NO_CONTENT)
             match request.method, self._sessions.get(path):
                 case "POST", None:
-                    return await self._begin(path, _body(caller, request, SDP), caller, request)
+                    return await self._start_session(path, _body(caller, request, SDP), caller, request)
                 case "PATCH", Session(peer):
                     return _trickle(peer, _body(caller, request, TRICKLE))
                 case "DELETE", Session(_, task):
                     await _cancel(task)
                     return _response(HTTPStatus.OK)
             raise SignallingError(HTTPStatus.METHOD_NOT_ALLOWED, "POST an offer to /whip or /whep, and DELETE the address in the answer's Location.")
-        except SignallingError as refused:
+        except SignallingError as error:
             # Log the reason, because clients such as OBS show only the status.
-            if request.method == "POST" and refused.status != HTTPStatus.FORBIDDEN:
-                self._refusal_log.warning("refused a WebRTC offer from %s: %s", caller.remote_address[0], refused)
-            challenge = {"WWW-Authenticate": "Bearer"} if refused.status == HTTPStatus.UNAUTHORIZED else {}
-            return _response(refused.status, {"Content-Type": "text/plain; charset=utf-8"} | challenge, f"{refused}\n")
+            if request.method == "POST" and error.status != HTTPStatus.FORBIDDEN:
+                self._refusal_log.warning("refused a WebRTC offer from %s: %s", caller.remote_address[0], error)
+            challenge = {"WWW-Authenticate": "Bearer"} if error.status == HTTPStatus.UNAUTHORIZED else {}
+            return _response(error.status, {"Content-Type": "text/plain; charset=utf-8"} | challenge, f"{error}\n")
 
     async def close(self) -> None:
         """Closes all sessions, so that their peers are notified immediately."""
         await asyncio.gather(*(_cancel(session.task) for session in self._sessions.values()))
 
-    def _admit(self, request: Request, path: str) -> None:
-        match self._browsers.refusal(request):
+    def _authorize(self, request: Request, path: str) -> None:
+        match self._browsers.check_access(request):
             case Refusal.TOKEN:
                 raise SignallingError(HTTPStatus.UNAUTHORIZED, "The token is missing or wrong: send the setting 'token' as a bearer token.")
             case Refusal.ORIGIN:
@@ -94,7 +94,7 @@ class Signalling:
         if path not in self._handlers and path not in self._sessions:
             raise SignallingError(HTTPStatus.NOT_FOUND, "There is no such session: POST an offer to /whip or /whep.")
 
-    async def _begin(self, endpoint: str, offer: str, caller: ServerConnection, request: Request) -> Response:
+    async def _start_session(self, endpoint: str, offer: str, caller: ServerConnection, request: Request) -> Response:
         try:
             # Import aiortc lazily: it is optional, and loading it takes a second and 50 MB.
             await asyncio.to_thread(importlib.import_module, "peer")
@@ -108,7 +108,7 @@ class Signalling:
         if page is None:
             self._browsers.peers.add(path)
         self._sessions[path] = Session(peer, asyncio.create_task(self._run(path, peer, self._handlers[endpoint], page)), page)
-        answer = await asyncio.shield(peer.answered)
+        answer = await asyncio.shield(peer.sdp_answer)
         # Repeat the token in the session URL, for clients that can't set headers.
         token = parameter(request, "token")
         location = path + (f"?token={token}" if re.fullmatch(r"[\w-]+", token, re.ASCII) else "")
@@ -119,34 +119,34 @@ class Signalling:
 
         Only such a client is checked against the connection limit here, because a page was counted when its WebSocket opened.
         """
-        if not (socket := parameter(request, "socket")):
-            if self._browsers.are_full():
+        if not (socket_id := parameter(request, "socket")):
+            if self._browsers.is_full():
                 raise SignallingError(HTTPStatus.SERVICE_UNAVAILABLE, "Too many screens are connected: try again when another has left.")
             return None
-        page = self._browsers.pages.get(socket)
+        page = self._browsers.pages.get(socket_id)
         if page is None or any(session.page is page for session in self._sessions.values()):
             raise SignallingError(HTTPStatus.CONFLICT, "The WebSocket of this page is closed, or has a session already.")
         return page
 
     async def _run(self, path: str, peer: "Peer", handler: PeerHandler, page: ServerConnection | None) -> None:
         # The waiting POST request gets this error if the session ends without an SDP answer.
-        refused = SignallingError(HTTPStatus.SERVICE_UNAVAILABLE, "The session has ended before its answer: try again.")
+        failure = SignallingError(HTTPStatus.SERVICE_UNAVAILABLE, "The session has ended before its answer: try again.")
         try:
             await peer.read_offer()
-            await first_of(handler(peer, page), peer.wait_ended(), *([page.wait_closed()] if page else []))
+            await race(handler(peer, page), peer.wait_ended(), *([page.wait_closed()] if page else []))
         except SignallingError as reason:
-            refused = reason
+            failure = reason
         except Exception:
             log.exception("the WebRTC session of %s has failed", peer.address)
         finally:
             del self._sessions[path]
             self._browsers.peers.discard(path)
             await peer.close()
-            if not peer.answered.done():
-                peer.answered.set_exception(refused)
+            if not peer.sdp_answer.done():
+                peer.sdp_answer.set_exception(failure)
             elif page:
                 with contextlib.suppress(ConnectionClosed):
-                    await tell(page, "ended")
+                    await send_json(page, "ended")
 
 
 async def _cancel(task: asyncio.Task[None]) -> None:
@@ -165,7 +165,7 @@ def _body(caller: ConnectionWithBody, request: Request, content_type: str) -> st
     if header(request, "Content-Type").partition(";")[0].strip().lower() != content_type:
         raise SignallingError(HTTPStatus.UNSUPPORTED_MEDIA_TYPE, f"The Content-Type must be {content_type}.")
     if caller.body is None:
-        raise SignallingError(HTTPStatus.BAD_REQUEST, f"The body needs a Content-Length of at most {MAX_BODY} bytes.")
+        raise SignallingError(HTTPStatus.BAD_REQUEST, f"The body needs a Content-Length of at most {MAX_BODY_BYTES} bytes.")
     return caller.body.decode(errors="replace")
 
 

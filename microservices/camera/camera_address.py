@@ -6,33 +6,33 @@ import re
 from urllib.parse import quote
 
 HOST = re.compile(r"(?P<name>[\w.-]+|\[[\w:.%]+\])(?P<port>:\d+)?(?P<next>[/?#]|$)")
-NUMERIC = re.compile(r"\d+(\.\d+){3}|\[.*")
+IP_ADDRESS = re.compile(r"\d+(\.\d+){3}|\[.*")
 
 
-def encoded(address: str) -> str:
+def encode_credentials(address: str) -> str:
     """Percent-encodes the URL delimiters in the user name and password. Existing escapes are left unchanged."""
-    scheme, slashes, rest = address.partition("://")
+    scheme, slashes, remainder = address.partition("://")
     # Both the password and the path may contain an @. Choose the candidate that looks most like a host, or the first on a tie.
-    starts = [0, *(sign.end() for sign in re.finditer("@", rest) if re.match(r"[^/?#:]*:", rest[: sign.start()]))]
-    start = max(starts, key=lambda at: _host_score(rest, at))
+    starts = [0, *(sign.end() for sign in re.finditer("@", remainder) if re.match(r"[^/?#:]*:", remainder[: sign.start()]))]
+    start = max(starts, key=lambda position: _host_score(remainder, position))
     if not start:
         return address
-    return scheme + slashes + re.sub(r"[/?#@+ ]", lambda sign: quote(sign[0], safe=""), rest[: start - 1]) + rest[start - 1 :]
+    return scheme + slashes + re.sub(r"[/?#@+ ]", lambda sign: quote(sign[0], safe=""), remainder[: start - 1]) + remainder[start - 1 :]
 
 
-def _host_score(text: str, at: int) -> int:
+def _host_score(text: str, position: int) -> int:
     """Scores how much the text at this position looks like a host, from 0 (not at all) to 4 (an IP address)."""
-    host = HOST.match(text, at)
+    host = HOST.match(text, position)
     if not host:
         return 0
-    if NUMERIC.fullmatch(host["name"]):
+    if IP_ADDRESS.fullmatch(host["name"]):
         return 4
     if "." in host["name"] and (host["port"] or host["next"] == "/"):
         return 3
     # At the start, this may also be a user name whose password begins with digits: admin:123/abc@camera/stream.
-    return 2 if at and (host["port"] or host["next"] == "/") else 1
+    return 2 if position and (host["port"] or host["next"] == "/") else 1
 
 
 def shown(address: str) -> str:
     """Masks the credentials in a URL for logging, including a password in the query, which some cameras use."""
-    return re.sub(r"(?i)(pass\w*|pwd)=[^&]*", r"\1=***", re.sub(r"//(?:[^/]*|[^/:]*:.*)@", "//***@", encoded(address)))
+    return re.sub(r"(?i)(pass\w*|pwd)=[^&]*", r"\1=***", re.sub(r"//(?:[^/]*|[^/:]*:.*)@", "//***@", encode_credentials(address)))

@@ -19,17 +19,17 @@ from aion.store import Seldom
 from camera_address import shown
 from readymade import incoming, template
 from readymade.frame_check import FrameCheck
-from readymade.payload_window import PAYLOAD_KEEP, PayloadWindow, readers
+from readymade.payload_window import PAYLOAD_KEEP_SECONDS, PayloadWindow, reader_count
 from readymade.periodic_frames import FRAMES_PER_READER, FrameRate
 from readymade.retry import Backoff, TryLater
-from readymade.scene_file import stored_scene
+from readymade.scene_file import load_and_autosave
 from readymade.service import Service
 from readymade.settings import load
 from video_source import Frame, Source
 
-QUALITY = 90
-RETRY_PAUSE = 0.1  # the wait after an unusable frame; with an HTTP camera, each attempt is a request
-POLL_INTERVAL = 0.5  # time between checks for shutdown
+JPEG_QUALITY = 90
+RETRY_PAUSE_SECONDS = 0.1  # the wait after an unusable frame; with an HTTP camera, each attempt is a request
+POLL_INTERVAL_SECONDS = 0.5  # time between checks for shutdown
 
 
 class CameraSettings(TypedDict):
@@ -53,16 +53,16 @@ class Camera:
         self._settings = settings
         self._subject = f"the camera {shown(address)}"
         self._backoff = Backoff(self._subject, service.stopping)
-        scene = stored_scene(service.here.data_path / f".scene-{zlib.crc32(shown(url).encode()):08x}", service.stopping)
-        self._check, self._fault_log = FrameCheck(None if settings["plain"] else scene, "every" not in settings), Seldom()
+        scene = load_and_autosave(service.here.data_path / f".scene-{zlib.crc32(shown(url).encode()):08x}", service.stopping)
+        self._frame_check, self._fault_log = FrameCheck(None if settings["plain"] else scene, "every" not in settings), Seldom()
         self._rate = FrameRate(service.here, time.monotonic())
-        self.source = Source(address, 1000 / settings["every"] if "every" in settings else 0, self._report, self._check)
+        self.source = Source(address, 1000 / settings["every"] if "every" in settings else 0, self._report, self._frame_check)
 
     def outage(self) -> str:
         """Returns why the camera delivers no frames, only unusable ones, or too few. Empty if it works."""
         # A connection failure takes precedence over unusable frames, and unusable frames over a low frame rate.
-        if Backoff.outage() or not (fault := self._check.fault):
-            return Backoff.outage() or self._rate.fault
+        if Backoff.current_outage() or not (fault := self._frame_check.fault):
+            return Backoff.current_outage() or self._rate.fault
         self._fault_log.warning("%s: %s", self._subject, fault)
         return f"{self._subject}: {fault}"
 
@@ -70,12 +70,12 @@ class Camera:
         """Starts a flow for each frame until the process stops. Skips frames while the next services are busy."""
         service, drop_log = self._service, Seldom()
         # The window limits how many frames the next services (the readers) may have unfinished.
-        window = PayloadWindow(service.here, "frame", FRAMES_PER_READER * readers())
+        window = PayloadWindow(service.here, "frame", FRAMES_PER_READER * reader_count())
         while not service.stopping.is_set():
-            if not (frame := self.source.take(POLL_INTERVAL)):
+            if not (frame := self.source.take(POLL_INTERVAL_SECONDS)):
                 continue
-            self._rate.count(room := window.has_room(), time.monotonic(), window.last_freed)
-            if room:
+            self._rate.count(has_room := window.has_room(), time.monotonic(), window.last_freed_at)
+            if has_room:
                 try:
                     kanban = window.attach(incoming.first_kanban(service.here, self._metadata(frame)), self._jpeg(frame))
                 except OSError as error:
@@ -86,20 +86,20 @@ class Camera:
     def shoot(self, work: aion.Work) -> None:
         """Forwards the kanban with a fresh frame. Gives up after `maxAge`, because a late frame would show a different workpiece."""
         deadline = template.deadline(work, self._settings["maxAge"])
-        since, cause, useless = time.monotonic(), "the kanban came too late", False
-        while (left := deadline - time.monotonic()) > 0:
+        since, cause, saw_unusable_frame = time.monotonic(), "the kanban came too late", False
+        while (remaining := deadline - time.monotonic()) > 0:
             if self._service.stopping.is_set():
                 raise TryLater("it stops before it has a frame")
             # Check the deadline again, because the process may have been suspended while waiting.
-            if (frame := self.source.fresh(since, min(left, POLL_INTERVAL))) and time.monotonic() <= deadline:
-                if self._check.use(frame.picture, frame.keyframe):
-                    jpeg = aion.Payload(self._jpeg(frame), readers=readers())
+            if (frame := self.source.take_fresh(since, min(remaining, POLL_INTERVAL_SECONDS))) and time.monotonic() <= deadline:
+                if self._frame_check.claim(frame.picture, frame.keyframe):
+                    jpeg = aion.Payload(self._jpeg(frame), readers=reader_count())
                     work.finish({**self._metadata(frame), **work.kanban.metadata}, success=True, payloads={"frame": jpeg})
                     return
-                self._service.stopping.wait(RETRY_PAUSE)
-                since, useless = time.monotonic(), True
-            cause = Backoff.outage() or f"{self._subject} has sent none that is known to be current"
-        cause = f"{self._subject}: {self._check.miss()}" if useless else cause
+                self._service.stopping.wait(RETRY_PAUSE_SECONDS)
+                since, saw_unusable_frame = time.monotonic(), True
+            cause = Backoff.current_outage() or f"{self._subject} has sent none that is known to be current"
+        cause = f"{self._subject}: {self._frame_check.record_miss()}" if saw_unusable_frame else cause
         raise aion.GiveUp(f"no fresh frame within {self._settings['maxAge']} s of the start of its flow ('maxAge'): {cause}")
 
     def _metadata(self, frame: Frame) -> dict[str, object]:
@@ -109,17 +109,17 @@ class Camera:
         picture = frame.picture
         if (scale := self._settings["pixels"] / max(picture.shape[:2])) < 1:
             picture = cv2.resize(picture, None, fx=scale, fy=scale, interpolation=cv2.INTER_AREA)
-        return cv2.imencode(".jpg", picture, [cv2.IMWRITE_JPEG_QUALITY, QUALITY])[1].tobytes()
+        return cv2.imencode(".jpg", picture, [cv2.IMWRITE_JPEG_QUALITY, JPEG_QUALITY])[1].tobytes()
 
     def _report(self, problem: str) -> None:
         if problem:
-            self._backoff.failed(TryLater(f"{self._subject}: {problem}"))
+            self._backoff.record_failure(TryLater(f"{self._subject}: {problem}"))
         else:
-            self._backoff.succeeded()
+            self._backoff.record_success()
 
 
 def main() -> None:
-    os.environ.setdefault("AION_PAYLOAD_KEEP", PAYLOAD_KEEP)
+    os.environ.setdefault("AION_PAYLOAD_KEEP", PAYLOAD_KEEP_SECONDS)
     settings, service = load(__file__, CameraSettings), Service()
     camera = Camera(service, settings)
     service.outage = camera.outage

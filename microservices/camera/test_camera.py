@@ -15,7 +15,7 @@ import cv2
 import numpy as np
 import pytest
 from aion import ids
-from conftest import free_port, listens, until
+from conftest import free_port, is_listening, until
 from stream_clock import StreamClock
 from tests.contract import SourceContract, odd_readings, put_all, warnings
 
@@ -31,7 +31,7 @@ def camera():
     port = free_port()
     with subprocess.Popen([PYTHON, Path(__file__).parent / "tests" / "rtsp_camera.py", str(port), PASSWORD]) as process:
         try:
-            until(lambda: listens(port))
+            until(lambda: is_listening(port))
             process.url = f"rtsp://admin:{PASSWORD}@127.0.0.1:{port}/stream"
             yield process
         finally:
@@ -69,7 +69,7 @@ def test_triggers_outlast_an_outage_and_a_kill_in_their_order(device, camera):
     camera.send_signal(signal.SIGSTOP)
     sent = put_all(device, odd_readings())
     device.start("camera", settings)
-    device.reports_outage("127.0.0.1")
+    device.await_outage_report("127.0.0.1")
     device.kill()
     camera.send_signal(signal.SIGCONT)
     device.start("camera", settings)
@@ -94,17 +94,17 @@ def test_a_camera_that_freezes_gets_one_sentence_and_gives_no_old_frame(device, 
     device.start("camera", {"url": camera.url, "maxAge": 3600})
     age(device)
     camera.send_signal(signal.SIGSTOP)
-    device.reports_outage("sends no pictures any more")
+    device.await_outage_report("sends no pictures any more")
     device.put({}, ids.first_id(int((time.time() - 3599) * 1e6)))
-    assert "no fresh frame" in device.dead()[1]
+    assert "no fresh frame" in device.take_dead()[1]
     assert age(device, then=lambda: camera.send_signal(signal.SIGCONT)) <= 200
-    device.logs("works again")
+    device.await_log("works again")
     assert sum(one.startswith("the camera") and "no pictures" in one for one in warnings(device)) == 1 and "admin" not in device.log
 
 
 def test_a_wrong_password_is_told_but_not_shown(device, camera):
     device.start("camera", {"url": camera.url.replace("#1", "#2")})
-    device.reports_outage("password are right")
+    device.await_outage_report("password are right")
     assert len(warnings(device)) == 1 and "admin" not in device.log
 
 
@@ -123,19 +123,19 @@ def test_a_file_plays_again_and_again_at_a_rate(device, tmp_path):
 def test_the_times_of_a_stream_show_a_slow_link(share):
     clock = StreamClock()
     for frame in range(100):
-        clock.taken(frame / 25, 50 + frame / 25)
-    assert clock.trusted and not clock.lags
+        clock.capture_time(frame / 25, 50 + frame / 25)
+    assert clock.is_trusted and not clock.is_lagging
     for frame in range(300):
-        assert clock.taken(4 + frame / 25, 54 + frame / 25 / share) == pytest.approx(54 + frame / 25, abs=0.1)
-    assert clock.lags
+        assert clock.capture_time(4 + frame / 25, 54 + frame / 25 / share) == pytest.approx(54 + frame / 25, abs=0.1)
+    assert clock.is_lagging
 
 
 def test_a_drifting_clock_is_trusted_but_no_stream_that_begins_slow_or_with_a_backlog():
     for pace, trusted in ((1.001, True), (0.999, True), (1.4, False), (0.5, False)):
         clock = StreamClock()
         for frame in range(20_000):
-            clock.taken(frame / 25, 50 + frame / 25 * pace)
-        assert (clock.trusted, clock.lags) == (trusted, pace > 1.1)
+            clock.capture_time(frame / 25, 50 + frame / 25 * pace)
+        assert (clock.is_trusted, clock.is_lagging) == (trusted, pace > 1.1)
 
 
 @pytest.mark.parametrize("path", ["snapshot", "uneven", "lagging"])

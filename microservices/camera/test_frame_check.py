@@ -8,7 +8,7 @@ import cv2
 import numpy as np
 import pytest
 from conftest import free_port, until
-from readymade.frame_check import BLANK, COVERED, FROZEN, FrameCheck
+from readymade.frame_check import BLANK_FAULT, COVERED_FAULT, FROZEN_FAULT, FrameCheck
 from readymade.scene_memory import SceneMemory
 
 SCENE = np.tile(np.linspace(40, 200, 320)[:, np.newaxis], (240, 1, 3))
@@ -28,11 +28,11 @@ def shot(number, scene=SCENE, noise=1, clock=0):
         pytest.param(shot, 1, "", id="still"),
         pytest.param(lambda n: shot(n, SCENE / 5), 1, "", id="dim"),
         pytest.param(lambda n: shot(n // 15), 15, "", id="still between rare keyframes"),
-        pytest.param(lambda n: shot(0, clock=n), 1, FROZEN, id="frozen under a running clock"),
-        pytest.param(lambda n: shot(n % 3), 1, FROZEN, id="cycling buffers"),
-        pytest.param(lambda n: shot(n if n % 2 else 0), 2, FROZEN, id="frozen before the encoder"),
-        pytest.param(lambda n: shot(n, SCENE * 0 + 10, noise=6), 1, BLANK, id="covered"),
-        pytest.param(lambda n: shot(n, SCENE + 255), 1, BLANK, id="dazzled"),
+        pytest.param(lambda n: shot(0, clock=n), 1, FROZEN_FAULT, id="frozen under a running clock"),
+        pytest.param(lambda n: shot(n % 3), 1, FROZEN_FAULT, id="cycling buffers"),
+        pytest.param(lambda n: shot(n if n % 2 else 0), 2, FROZEN_FAULT, id="frozen before the encoder"),
+        pytest.param(lambda n: shot(n, SCENE * 0 + 10, noise=6), 1, BLANK_FAULT, id="covered"),
+        pytest.param(lambda n: shot(n, SCENE + 255), 1, BLANK_FAULT, id="dazzled"),
     ],
 )
 def test_half_a_minute_of_frames(frame, keyframes, fault):
@@ -55,22 +55,22 @@ def test_one_picture_passes_one_part_and_a_blind_camera_is_a_trouble(device, tmp
         threading.Thread(target=server.serve_forever, daemon=True).start()
         show(shot(0, SCENE * 0))
         device.start("camera", {"url": f"http://127.0.0.1:{port}/a.png", "maxAge": 4})
-        device.reports_outage("blank")
+        device.await_outage_report("blank")
         show(shot(1))
         device.put({"part": 1})
         assert device.take()["metadata"]["aion-payloads"]["frame"]["readers"] == 2
         device.put({"part": 2})
-        assert FROZEN in device.dead()[1]
-        device.reports_outage("frozen")
+        assert FROZEN_FAULT in device.take_dead()[1]
+        device.await_outage_report("frozen")
         show(shot(2))
         device.put({"part": 3})
         assert device.take()["metadata"]["part"] == 3
-        device.reports_outage("")
+        device.await_outage_report("")
         device.stop()
 
         show(shot(0, SCENE * 0))
         device.start("camera", {"url": f"http://127.0.0.1:{port}/a.png", "every": 100})
-        device.reports_outage("blank")
+        device.await_outage_report("blank")
         assert device.count("out") == 0
         show(shot(3))
         assert device.take()["metadata"]["aion-payloads"]["frame"]["readers"] == 2
@@ -80,10 +80,10 @@ def test_one_picture_passes_one_part_and_a_blind_camera_is_a_trouble(device, tmp
 @pytest.mark.parametrize(
     ("before", "after", "fault"),
     [
-        pytest.param(FLOOR, CLOTH, COVERED, id="cloth"),
-        pytest.param(FLOOR, CLOTH + 12 * np.sin(SCENE / 6), COVERED, id="folds"),
-        pytest.param(FLOOR, CLOTH + 150, COVERED, id="white paint"),
-        pytest.param(PART, CLOTH / 2 + 200, COVERED, id="paint over a scene with few edges"),
+        pytest.param(FLOOR, CLOTH, COVERED_FAULT, id="cloth"),
+        pytest.param(FLOOR, CLOTH + 12 * np.sin(SCENE / 6), COVERED_FAULT, id="folds"),
+        pytest.param(FLOOR, CLOTH + 150, COVERED_FAULT, id="white paint"),
+        pytest.param(PART, CLOTH / 2 + 200, COVERED_FAULT, id="paint over a scene with few edges"),
         pytest.param(FLOOR, FLOOR / 4, "", id="dimmed"),
         pytest.param(PART, SCENE, "", id="a part leaves a plain belt"),
         pytest.param(SCENE, CLOTH, "", id="smooth parts of two colours"),
@@ -103,8 +103,8 @@ def test_triggered_frames_are_compared_only_with_each_other(between, part, cloth
     check = FrameCheck(SceneMemory(), triggered=True)
     for second in range(12):
         check.see(picture := shot(second, part if second % 4 == 3 else between), True, second)
-        assert check.use(picture, True) if second % 4 == 3 else not check.fault
-    assert check.use(shot(12, CLOTH), True) == cloth_passes
+        assert check.claim(picture, True) if second % 4 == 3 else not check.fault
+    assert check.claim(shot(12, CLOTH), True) == cloth_passes
 
 
 def test_a_cloth_is_still_recognised_after_a_restart(device, tmp_path):
@@ -120,7 +120,7 @@ def test_a_cloth_is_still_recognised_after_a_restart(device, tmp_path):
     until(lambda: list(device.data.glob(".scene-*")))
     device.stop()
     start(CLOTH)
-    device.reports_outage("lost its edges")
+    device.await_outage_report("lost its edges")
     device.stop()
     assert device.count("out") == 0
     start(CLOTH, plain=True)

@@ -24,36 +24,36 @@ from files import Version
 from readymade import incoming, local_time, template
 from readymade.encoding import UnreadableFileError
 from readymade.service import Service
-from sent import DAY, SentFileRecord, SentFileStore
+from sent import DAY_SECONDS, SentFileRecord, SentFileStore
 from settings import FolderSettings
 
-MAX_NAME = 255  # Linux's limit for a file name
+MAX_NAME_BYTES = 255  # Linux's limit for a file name
 CHECKPOINT_ROWS = 200  # rows per checkpoint; a crash repeats at most these, far below the 10,000 ids that a receiver deduplicates
 LINE_BITS = 32  # the low bits of a row's id hold its line number
 
 log = logging.getLogger("readymade")
 
 
-class Flows:
+class FlowStarter:
     """Sends files or their rows. The methods raise OSError, or UnreadableFileError for a file that can never be accepted."""
 
-    def __init__(self, service: Service, settings: FolderSettings, sent: SentFileStore) -> None:
+    def __init__(self, service: Service, settings: FolderSettings, store: SentFileStore) -> None:
         self._service = service
         self._settings = settings
-        self._sent = sent
+        self._store = store
         self._rows_copy = service.here.data_path / ".rows"
-        self._unfinished = sent.unfinished()
+        self._unfinished = store.unfinished()
         self._zone = local_time.plant_zone()
-        self.held_since = dict.fromkeys(sent.holding(), time.monotonic())
+        self.held_since = dict.fromkeys(store.names_with_held_line(), time.monotonic())
         """When each file's last line was held back, keyed by file name."""
 
-    def begin(self, file: Path, version: Version, unchanged: Callable[[], bool]) -> None:
+    def begin(self, file: Path, version: Version, is_unchanged: Callable[[], bool]) -> None:
         """Sends the new rows of a file. With the format `file`, sends a copy of the whole file instead.
 
-        That copy is sent only if `unchanged` still returns True after copying.
+        That copy is sent only if `is_unchanged` still returns True after copying.
         """
         if self._settings["format"] == "file":
-            self._begin_file(file, version, unchanged)
+            self._begin_file(file, version, is_unchanged)
         else:
             self._begin_rows(file, version)
 
@@ -62,75 +62,83 @@ class Flows:
         if record := self._unfinished:
             try:
                 self._send_rows(record, self._rows(record))
-            except (UnreadableFileError, FileNotFoundError) as fault:
-                log.warning("the rows of %r after line %d can't be sent, so the file counts as new: %s", record.version.readable, record.line, fault)
-                self._sent.forget(record.version.name)
+            except (UnreadableFileError, FileNotFoundError) as error:
+                log.warning(
+                    "the rows of %r after line %d can't be sent, so the file counts as new: %s", record.version.display_name, record.line, error
+                )
+                self._store.forget(record.version.name)
                 self._unfinished = None
 
-    def _begin_file(self, file: Path, version: Version, unchanged: Callable[[], bool]) -> None:
+    def _begin_file(self, file: Path, version: Version, is_unchanged: Callable[[], bool]) -> None:
         here = self._service.here
-        with files.opened(file) as content:
-            copy = incoming.store(here, Path(version.readable).name.encode()[-MAX_NAME:].decode(errors="ignore"), content)
-        if not unchanged():
+        with files.open_safely(file) as content:
+            copy = incoming.store(here, Path(version.display_name).name.encode()[-MAX_NAME_BYTES:].decode(errors="ignore"), content)
+        if not is_unchanged():
             shutil.rmtree(copy.parent)
             return
         record = SentFileRecord(version, files.digest(copy))
-        modified = template.as_text(datetime.fromtimestamp(version.modified / 1e9, UTC))
-        self._service.begin(incoming.first_kanban(here, {"name": version.readable, "size": version.size, "modified": modified}, copy)).result()
-        self._sent.add(record)
+        modified = template.as_text(datetime.fromtimestamp(version.mtime_ns / 1e9, UTC))
+        self._service.begin(incoming.first_kanban(here, {"name": version.display_name, "size": version.size, "modified": modified}, copy)).result()
+        self._store.add(record)
 
-    def release(self, name: bytes) -> None:
+    def send_held_line(self, name: bytes) -> None:
         """Sends the file's held-back last line, even though it has no line break."""
         if self._unfinished:
             return
-        if (record := self._sent.of(name)) and record.rest:
+        if (record := self._store.get(name)) and record.rest:
             self._write_copy([record.rest])
             try:
                 self._send_copy(record._replace(rest=b""))
-            except UnreadableFileError as fault:
-                log.warning("the end of %r is skipped: %s", record.version.readable, fault)
-                self._sent.add(record._replace(rest=b""))
+            except UnreadableFileError as error:
+                log.warning("the end of %r is skipped: %s", record.version.display_name, error)
+                self._store.add(record._replace(rest=b""))
         self.held_since.pop(name, None)
 
     def _begin_rows(self, file: Path, version: Version) -> None:
         """Sends the rows within `version.size`, even if the file has grown. Copies only new bytes, to reduce flash wear."""
-        digest, before = files.digest(file, version.size), self._sent.of(version.name)
+        digest, previous = files.digest(file, version.size), self._store.get(version.name)
         record, start = SentFileRecord(version, digest), 0
-        if not before or before.version.size >= version.size or files.digest(file, before.version.size) != before.digest:
+        if not previous or previous.version.size >= version.size or files.digest(file, previous.version.size) != previous.digest:
             # The file is new or rewritten, so a line held back from its old content will never be completed.
-            self.release(version.name)
-        elif before.form and self._form(before).settings == self._settings and (before.rest or not files.unended_line(file, before.version.size)):
+            self.send_held_line(version.name)
+        elif (
+            previous.form
+            and self._format_of(previous).settings == self._settings
+            and (previous.rest or not files.unterminated_line(file, previous.version.size))
+        ):
             # The file has grown, its stored format (`form`) still applies, and the unsent bytes start a line. Parse only those bytes.
-            record, start = record._replace(line=before.line, form=before.form), before.version.size - len(before.rest)
+            record, start = record._replace(line=previous.line, form=previous.form), previous.version.size - len(previous.rest)
         else:
             # The file has grown, but must be parsed from the start. If the last row sent was incomplete, send it again in full.
-            record = record._replace(line=before.line if before.rest or files.breaks_line(file, before.version.size) else max(before.line - 1, 0))
+            record = record._replace(
+                line=previous.line if previous.rest or files.has_line_break_at(file, previous.version.size) else max(previous.line - 1, 0)
+            )
         if self._unfinished:
             return  # the unfinished rows go first and still need the copy
-        rest = self._incomplete_tail(file, version)
+        tail = self._incomplete_tail(file, version)
         try:
-            self._send_part(file, start, record._replace(rest=rest))
+            self._send_part(file, start, record._replace(rest=tail))
         except UnreadableFileError:
-            if start or not rest:
+            if start or not tail:
                 raise
             self._send_part(file, start, record)  # a title and header may be unparsable without the last line
 
     def _incomplete_tail(self, file: Path, version: Version) -> bytes:
         """Returns the unterminated last line to hold back. Holds nothing back if the file is to be removed or is over a day old."""
-        if self._settings["remove"] or time.time() - version.modified / 1e9 > DAY:
+        if self._settings["remove"] or time.time() - version.mtime_ns / 1e9 > DAY_SECONDS:
             return b""
-        rest = files.unended_line(file, version.size)
-        return b"" if formats.is_whole_json(rest) else rest
+        tail = files.unterminated_line(file, version.size)
+        return b"" if formats.is_whole_json(tail) else tail
 
     def _send_part(self, file: Path, start: int, record: SentFileRecord) -> None:
         """Copies the bytes from `start` and sends their rows, unless the file was rewritten while copying."""
-        self._write_copy(files.pieces(file, start, record.version.size - len(record.rest)))
+        self._write_copy(files.chunks(file, start, record.version.size - len(record.rest)))
         if file.stat().st_size >= record.version.size and files.digest(file, record.version.size) == record.digest:
             self._send_copy(record)
 
-    def _write_copy(self, pieces: Iterable[bytes]) -> None:
+    def _write_copy(self, chunks: Iterable[bytes]) -> None:
         with open(self._rows_copy, "wb") as copy:
-            copy.writelines(pieces)
+            copy.writelines(chunks)
         incoming.sync(self._rows_copy)
 
     def _send_copy(self, record: SentFileRecord) -> None:
@@ -139,41 +147,41 @@ class Flows:
         except UnreadableFileError:
             self._rows_copy.unlink()
             raise
-        if broken := [fault for line, fault in rows.broken.items() if line > record.line]:
-            more = f" (and {len(broken) - 1} more)" if len(broken) > 1 else ""
-            log.warning("a row of %r is skipped: %s%s", record.version.readable, broken[0], more)
+        if errors := [error for line, error in rows.errors_by_line.items() if line > record.line]:
+            more = f" (and {len(errors) - 1} more)" if len(errors) > 1 else ""
+            log.warning("a row of %r is skipped: %s%s", record.version.display_name, errors[0], more)
         record = record._replace(flow=ids.first_id(time.time_ns() // 1000))
-        self._sent.add(record)
+        self._store.add(record)
         self._unfinished = record
         self._send_rows(record, rows)
 
-    def _form(self, record: SentFileRecord) -> formats.DetectedFormat:
+    def _format_of(self, record: SentFileRecord) -> formats.DetectedFormat:
         return formats.DetectedFormat(**json.loads(record.form)) if record.form else formats.DetectedFormat(self._settings)
 
-    def _rows(self, record: SentFileRecord) -> formats.Rows:
-        return formats.Rows(self._rows_copy, self._form(record), self._zone)
+    def _rows(self, record: SentFileRecord) -> formats.FileRows:
+        return formats.FileRows(self._rows_copy, self._format_of(record), self._zone)
 
-    def _send_rows(self, record: SentFileRecord, found: formats.Rows) -> None:
+    def _send_rows(self, record: SentFileRecord, all_rows: formats.FileRows) -> None:
         """Sends the rows after `record.line`, with checkpoints. Ids derive from `record.flow`, which is cleared when all rows are sent."""
-        service, first = self._service, uuid.UUID(record.flow).int >> LINE_BITS << LINE_BITS
-        rows = (row for row in found if row[0] > record.line)
+        service, base_id = self._service, uuid.UUID(record.flow).int >> LINE_BITS << LINE_BITS
+        rows = (row for row in all_rows if row[0] > record.line)
         while chunk := list(itertools.islice(rows, CHECKPOINT_ROWS)):
             if service.stopping.is_set():
                 return
             flows = []
             for line, fields in chunk:
-                kanban = incoming.first_kanban(service.here, {"folder": {"name": record.version.readable, "line": line}, **fields})
-                flows.append(service.begin(kanban, str(uuid.UUID(int=first + line))))
+                kanban = incoming.first_kanban(service.here, {"folder": {"name": record.version.display_name, "line": line}, **fields})
+                flows.append(service.begin(kanban, str(uuid.UUID(int=base_id + line))))
             for flow in flows:
                 flow.result()
             record = self._unfinished = record._replace(line=chunk[-1][0])
             if len(chunk) == CHECKPOINT_ROWS:
-                self._sent.add(record)
+                self._store.add(record)
         if record.line:
-            record = record._replace(form=json.dumps(vars(found.form)))
+            record = record._replace(form=json.dumps(vars(all_rows.file_format)))
         elif record.rest:  # the header can be identified only once there is a data row
             record = record._replace(rest=self._rows_copy.read_bytes() + record.rest)
-        self._sent.add(record._replace(flow=""))
+        self._store.add(record._replace(flow=""))
         if record.rest:
             self.held_since[record.version.name] = time.monotonic()
         self._unfinished = None

@@ -16,12 +16,12 @@ from readymade.csv_file import CsvFile, CsvTail
 from readymade.encoding import UnreadableFileError, encoding_of, lines
 from settings import FolderSettings
 
-MAX_LINE = 200_000  # this many characters of a JSON line fit into a kanban, even if each takes several bytes
+MAX_LINE_CHARS = 200_000  # this many characters of a JSON line fit into a kanban, even if each takes several bytes
 # The character for each value of the settings `delimiter` and `decimal`. An empty string means that it is detected.
 CHARACTERS = {"auto": "", "comma": ",", "semicolon": ";", "tab": "\t", "bar": "|", "space": " ", "point": "."}
 # A sample of the fields that are added to each row. They count toward a kanban's value limit.
-_ORIGIN = {"folder": {"name": "", "line": 0}}
-MAX_BROKEN = 1_000  # the most rows that one pass may skip
+_ORIGIN_SAMPLE = {"folder": {"name": "", "line": 0}}
+MAX_MALFORMED_ROWS = 1_000  # the most rows that one pass may skip
 MIN_VALID_RATIO = 4  # minimum valid rows per malformed row in a new file; with fewer, the settings are probably wrong
 Row = tuple[int, Mapping[str, object]]
 
@@ -47,52 +47,61 @@ class DetectedFormat:
     """The most recent timestamp in each column, in epoch seconds."""
 
 
-class Rows:
-    """Iterates over the line number and fields of each row. `form` is up to date once the iteration has finished."""
+class FileRows:
+    """Iterates over the line number and fields of each row. `file_format` is up to date once the iteration has finished."""
 
-    def __init__(self, file: Path, form: DetectedFormat, zone: tzinfo | None) -> None:
+    def __init__(self, file: Path, file_format: DetectedFormat, zone: tzinfo | None) -> None:
         """Validates `file`. Raises UnreadableFileError or OSError.
 
-        If `form.lines` is 0, `file` holds the watched file from its start. Otherwise it holds only the lines appended after that many.
+        If `file_format.lines` is 0, `file` holds the watched file from its start. Otherwise it holds only the lines appended after that
+        many.
         """
-        self.form = form
-        self.broken: dict[int, str] = {}
+        self.file_format = file_format
+        self.errors_by_line: dict[int, str] = {}
         """The error of each skipped line, keyed by line number."""
         self._file = file
         self._zone = zone
-        self._lines_before = form.lines
+        self._lines_before = file_format.lines
         self._encoding = self._find_encoding()
-        self._rows = self._csv() if form.settings["format"] == "csv" else self._json_lines()
-        for text in lines(file, self._encoding, MAX_LINE):
-            form.lines += 1
+        self._rows = self._csv() if file_format.settings["format"] == "csv" else self._json_lines()
+        for text in lines(file, self._encoding, MAX_LINE_CHARS):
+            file_format.lines += 1
             # Appended lines may not match the encoding of the earlier ones. U+FFFD marks bytes that could not be decoded.
             if self._lines_before and "\ufffd" in text:
-                self._skip_line(form.lines, f"line {form.lines} has bytes that are not {self._encoding}")
-            elif not form.encoding and (not text.isascii() or self._encoding != "utf-8"):
-                form.encoding = files.wide_encoding(file) or self._encoding
-        if self.broken and not self._lines_before and form.lines - len(self.broken) < MIN_VALID_RATIO * len(self.broken):
-            raise UnreadableFileError(self.broken[min(self.broken)])
+                self._skip_line(file_format.lines, f"line {file_format.lines} has bytes that are not {self._encoding}")
+            elif not file_format.encoding and (not text.isascii() or self._encoding != "utf-8"):
+                file_format.encoding = files.wide_encoding(file) or self._encoding
+        if (
+            self.errors_by_line
+            and not self._lines_before
+            and file_format.lines - len(self.errors_by_line) < MIN_VALID_RATIO * len(self.errors_by_line)
+        ):
+            raise UnreadableFileError(self.errors_by_line[min(self.errors_by_line)])
 
     def __iter__(self) -> Iterator[Row]:
-        return ((line, {name: self._zoned(name, value) for name, value in fields.items()}) for line, fields in self._rows if line not in self.broken)
+        return (
+            (line, {name: self._with_offset(name, value) for name, value in fields.items()})
+            for line, fields in self._rows
+            if line not in self.errors_by_line
+        )
 
     def _find_encoding(self) -> str:
-        configured = self.form.settings.get("encoding", "")
+        configured = self.file_format.settings.get("encoding", "")
         if not self._lines_before:
             return encoding_of(self._file, configured)
         with contextlib.suppress(UnreadableFileError):
-            return self.form.encoding or encoding_of(self._file, configured)
+            return self.file_format.encoding or encoding_of(self._file, configured)
         return "utf-8"
 
-    def _skip_line(self, line: int, fault: str) -> None:
-        self.broken[line] = fault
-        if len(self.broken) > MAX_BROKEN:
-            raise UnreadableFileError(self.broken[min(self.broken)])
+    def _skip_line(self, line: int, message: str) -> None:
+        self.errors_by_line[line] = message
+        if len(self.errors_by_line) > MAX_MALFORMED_ROWS:
+            raise UnreadableFileError(self.errors_by_line[min(self.errors_by_line)])
 
     def _csv(self) -> Iterator[Row]:
-        form, settings = self.form, self.form.settings
+        file_format, settings = self.file_format, self.file_format.settings
         if self._lines_before:
-            table: CsvFile = CsvTail(self._file, self._encoding, form.delimiter, form.header, form.columns, self._lines_before)
+            table: CsvFile = CsvTail(self._file, self._encoding, file_format.delimiter, file_format.header, file_format.columns, self._lines_before)
         else:
             table = CsvFile(
                 self._file,
@@ -102,30 +111,32 @@ class Rows:
                 data_line=settings.get("dataLine", 0),
                 columns=settings.get("columns", ()),
             )
-            _check(dict.fromkeys(table.columns), "the header")
-            form.delimiter, form.header, form.columns = table.delimiter, table.header, table.columns
-        table.pass_over = self._skip_line
-        return csv_values.values(table, CHARACTERS[settings["decimal"]], settings.get("texts", ()), form.marks)
+            _check_fits_kanban(dict.fromkeys(table.columns), "the header")
+            file_format.delimiter, file_format.header, file_format.columns = table.delimiter, table.header, table.columns
+        table.on_malformed_row = self._skip_line
+        return csv_values.values(table, CHARACTERS[settings["decimal"]], settings.get("texts", ()), file_format.marks)
 
     def _json_lines(self) -> Iterator[Row]:
         def non_empty() -> Iterator[tuple[int, str]]:
-            return (one for one in enumerate(lines(self._file, self._encoding, MAX_LINE), self._lines_before + 1) if one[1].strip())
+            return (
+                numbered for numbered in enumerate(lines(self._file, self._encoding, MAX_LINE_CHARS), self._lines_before + 1) if numbered[1].strip()
+            )
 
         for line, text in non_empty():
             try:
-                _check(_fields(line, text), f"line {line}")
-            except UnreadableFileError as fault:
-                self._skip_line(line, str(fault))
-        return ((line, _fields(line, text)) for line, text in non_empty() if line not in self.broken)
+                _check_fits_kanban(_parse_line(line, text), f"line {line}")
+            except UnreadableFileError as error:
+                self._skip_line(line, str(error))
+        return ((line, _parse_line(line, text)) for line, text in non_empty() if line not in self.errors_by_line)
 
-    def _zoned(self, name: str, value: object) -> object:
+    def _with_offset(self, name: str, value: object) -> object:
         """Adds the plant's UTC offset to a local timestamp. Returns other values unchanged."""
-        if not self._zone or not isinstance(value, str) or name in self.form.settings.get("texts", ()):
+        if not self._zone or not isinstance(value, str) or name in self.file_format.settings.get("texts", ()):
             return value
-        if not (moment := local_time.of_logger(value, self._zone, self.form.times.get(name, 0))):
+        if not (timestamp := local_time.parse_local(value, self._zone, self.file_format.times.get(name, 0))):
             return value
-        self.form.times[name] = moment.timestamp()
-        return moment.isoformat()
+        self.file_format.times[name] = timestamp.timestamp()
+        return timestamp.isoformat()
 
 
 def is_whole_json(line: bytes) -> bool:
@@ -136,7 +147,7 @@ def is_whole_json(line: bytes) -> bool:
         return False
 
 
-def _fields(line: int, text: str) -> Mapping[str, object]:
+def _parse_line(line: int, text: str) -> Mapping[str, object]:
     try:
         value = _DECODER.decode(text)
     except (ValueError, RecursionError) as error:
@@ -145,7 +156,7 @@ def _fields(line: int, text: str) -> Mapping[str, object]:
     return value if isinstance(value, dict) else {"body": value}
 
 
-def _object(members: list[tuple[str, object]]) -> dict[str, object]:
+def _parse_object(members: list[tuple[str, object]]) -> dict[str, object]:
     fields = dict(members)
     if len(fields) < len(members):
         raise ValueError("an object has a name twice")
@@ -154,15 +165,15 @@ def _object(members: list[tuple[str, object]]) -> dict[str, object]:
 
 # Accept NaN and Infinity, which are not valid JSON but are written by Python and many devices.
 _DECODER = json.JSONDecoder(
-    object_pairs_hook=_object, parse_float=numerals.float_or_text, parse_constant=lambda word: None if word == "NaN" else word
+    object_pairs_hook=_parse_object, parse_float=numerals.float_or_text, parse_constant=lambda word: None if word == "NaN" else word
 )
 
 
-def _check(fields: Mapping[str, object], place: str) -> None:
+def _check_fits_kanban(fields: Mapping[str, object], place: str) -> None:
     # Reject payload references, because the next microservice would read and delete whatever they point to.
     if MEMBER in fields:
         raise UnreadableFileError(f"{place} has the field '{MEMBER}', which is AION's own")
     try:
-        encode(aion.Kanban(metadata={**_ORIGIN, **fields}))
+        encode(aion.Kanban(metadata={**_ORIGIN_SAMPLE, **fields}))
     except aion.Refused as refusal:
         raise UnreadableFileError(f"{place} does not fit into a kanban: {refusal}") from None

@@ -8,11 +8,11 @@ from typing import NamedTuple
 
 from files import Version
 
-DAY = 86_400
+DAY_SECONDS = 86_400
 # An unreachable share looks like an empty folder. Remember its files, so that they are not sent again when it returns.
 REMEMBERED_DAYS = 30
 # Columns added since the first release, which had only three.
-LATER_COLUMNS = {
+ADDED_COLUMNS = {
     "touched": "INTEGER DEFAULT 0",
     "digest": "BLOB DEFAULT x''",
     "line": "INTEGER DEFAULT 0",
@@ -47,12 +47,12 @@ class SentFileStore:
         file.parent.mkdir(parents=True, exist_ok=True)
         self._database = sqlite3.connect(file, isolation_level=None, check_same_thread=False)
         self._database.execute("CREATE TABLE IF NOT EXISTS sent (modified INTEGER, name BLOB PRIMARY KEY, size INTEGER)")
-        for column in LATER_COLUMNS.keys() - {row[1] for row in self._database.execute("PRAGMA table_info(sent)")}:
-            self._database.execute(f"ALTER TABLE sent ADD COLUMN {column} {LATER_COLUMNS[column]}")
+        for column in ADDED_COLUMNS.keys() - {row[1] for row in self._database.execute("PRAGMA table_info(sent)")}:
+            self._database.execute(f"ALTER TABLE sent ADD COLUMN {column} {ADDED_COLUMNS[column]}")
         self._cache: dict[bytes, SentFileRecord | None] = {}
         self._day = 0
 
-    def of(self, name: bytes) -> SentFileRecord | None:
+    def get(self, name: bytes) -> SentFileRecord | None:
         if name not in self._cache:
             self._cache[name] = self._find("name = ?", name)
         return self._cache[name]
@@ -61,22 +61,22 @@ class SentFileStore:
         """Returns the record of the file whose rows were being sent when the previous process ended."""
         return self._find("flow != ?", "")
 
-    def holding(self) -> list[bytes]:
+    def names_with_held_line(self) -> list[bytes]:
         """Returns the names of the files that have a held-back `rest`."""
         return [row[0] for row in self._database.execute("SELECT name FROM sent WHERE length(rest)")]
 
-    def add(self, note: SentFileRecord) -> None:
-        values = (*note.version, *note[1:], _today())
+    def add(self, record: SentFileRecord) -> None:
+        values = (*record.version, *record[1:], _today())
         self._database.execute(f"REPLACE INTO sent ({COLUMNS}, day) VALUES ({', '.join('?' * len(values))})", values)
-        self._cache[note.version.name] = note
+        self._cache[record.version.name] = record
 
     def forget(self, name: bytes) -> None:
         self._database.execute("DELETE FROM sent WHERE name = ?", (name,))
         self._cache.pop(name, None)
 
-    def saw(self, names: Collection[bytes]) -> None:
+    def mark_present(self, names: Collection[bytes]) -> None:
         """Records the folder's current files. Once a day, forgets those that have been missing for REMEMBERED_DAYS."""
-        self._cache = {name: note for name, note in self._cache.items() if name in names}
+        self._cache = {name: record for name, record in self._cache.items() if name in names}
         if self._day != (today := _today()):
             with self._database:
                 self._database.execute("BEGIN")
@@ -91,4 +91,4 @@ class SentFileStore:
 
 
 def _today() -> int:
-    return int(time.time() // DAY)
+    return int(time.time() // DAY_SECONDS)

@@ -58,7 +58,7 @@ def test_a_folder_that_was_away_repeats_nothing(device, tmp_path):
     write(share / "b")
     assert device.take()["metadata"]["name"] == "b"
     share.rename(tmp_path / "away")
-    device.logs("the folder can't be read")
+    device.await_log("the folder can't be read")
     write(share / "below the mount point")
     assert device.take()["metadata"]["name"] == "below the mount point"
     (tmp_path / "away" / "a").chmod(0o600)
@@ -85,7 +85,7 @@ def test_a_file_stays_while_it_cannot_be_copied(device):
     write(device.data / "received")  # a file where the folder of the copies belongs
     write(device.data / "inbox" / "a")
     device.start("folder", {"path": "inbox", "settle": 100, "remove": True})
-    device.logs("'a' can't be copied")
+    device.await_log("'a' can't be copied")
     (device.data / "received").unlink()
     assert device.take()["metadata"]["name"] == "a"
 
@@ -97,7 +97,7 @@ def test_a_file_is_not_removed_while_it_is_empty_or_its_writer_pauses(device):
         gauge.write(b"part,mm\n")
         device.start("folder", {"path": "inbox", "settle": 100, "remove": True})
         assert device.take()["metadata"]["name"] == "scan.pdf"
-        device.logs("'lot.csv' is not taken, because a program has it open for writing")
+        device.await_log("'lot.csv' is not taken, because a program has it open for writing")
         gauge.write(b"1,10.01\n")
     assert device.take()["metadata"]["size"] == 16
     with open(inbox / "scan.pdf", "r+b") as scanner:
@@ -126,7 +126,7 @@ def test_rows_of_csv_a_refused_file_and_a_file_that_grows(device):
     write(inbox / "lot.csv", "測定結果\r\n\r\n部品;mm\r\n007;10,5\r\n".encode("shift_jis"))
     device.start("folder", {"path": "inbox", "settle": 100, "format": "csv"})
     assert device.take()["metadata"] == {"部品": "007", "mm": 10.5, "folder": {"name": "lot.csv", "line": 4}}
-    device.logs("the file 'bad.csv' is refused: line 3 has 3 values for 2 columns")
+    device.await_log("the file 'bad.csv' is refused: line 3 has 3 values for 2 columns")
     with open(inbox / "lot.csv", "ab", buffering=0) as gauge:
         gauge.write(b"008;1")
         write(inbox / "bad.csv", b"part;mm\n1;2,5\n")
@@ -143,7 +143,7 @@ def test_json_lines_keep_their_values(device):
     device.start("folder", {"path": "inbox", "settle": 100, "format": "jsonl", "remove": True})
     assert device.take()["metadata"] == {"a": 340123450000000017, "b": None, "c": "0.12345678901234567891", "folder": {"name": "good", "line": 1}}
     assert device.take()["metadata"] == {"body": [1], "folder": {"name": "good", "line": 3}}
-    device.logs("the file 'bad' is refused: line 2 is not one value of JSON")
+    device.await_log("the file 'bad' is refused: line 2 is not one value of JSON")
     until(lambda: os.listdir(device.data / "inbox") == ["bad"])
 
 
@@ -196,7 +196,7 @@ def test_half_a_row_waits_a_torn_one_is_named_and_columns_keep_their_types(devic
         if row[0] == "2":
             device.stop()
             device.start("folder", settings)
-    device.logs("skipped: line 4 has 3 values for 2 columns")
+    device.await_log("skipped: line 4 has 3 values for 2 columns")
 
 
 def test_a_last_line_without_an_end_comes_also_if_its_file_is_replaced(device):

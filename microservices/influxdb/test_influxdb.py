@@ -10,7 +10,7 @@ from types import SimpleNamespace
 from urllib.parse import urlencode
 
 import pytest
-from conftest import PATIENCE, Proxy, every, free_port, installed, listens, server, until
+from conftest import WAIT_SECONDS, Proxy, every_nth, free_port, is_listening, require_program, server, until
 from tests import contract
 from tests.contract import FIELDS, Counterpart
 
@@ -20,7 +20,9 @@ ODD = 'a b,c=d\\e "温度"'
 
 def ask(port, path, **form):
     headers = {"Authorization": "Basic " + base64.b64encode(b"aion:sesame").decode()}
-    with urllib.request.urlopen(urllib.request.Request(f"http://127.0.0.1:{port}{path}", urlencode(form).encode(), headers), timeout=PATIENCE) as got:
+    with urllib.request.urlopen(
+        urllib.request.Request(f"http://127.0.0.1:{port}{path}", urlencode(form).encode(), headers), timeout=WAIT_SECONDS
+    ) as got:
         return [json.loads(line) for line in got]
 
 
@@ -39,7 +41,7 @@ def influxd(tmp_path_factory):
         bind-address = "127.0.0.1:{port}"
         auth-enabled = true
     """)
-    with server([installed("influxd", "influxdb"), "-config", folder / "config"], lambda: listens(port)):
+    with server([require_program("influxd", "influxdb"), "-config", folder / "config"], lambda: is_listening(port)):
         ask(port, "/query", q="CREATE USER aion WITH PASSWORD 'sesame' WITH ALL PRIVILEGES")
         yield port
 
@@ -82,16 +84,16 @@ class TestContract:
         sent |= contract.put_all(device, readings[3:])
         device.start(counterpart.name, counterpart.settings)
         contract.assert_delivered(counterpart, sent)
-        reasons = dict(device.dead() for _ in bad)
+        reasons = dict(device.take_dead() for _ in bad)
         assert all(words in reasons[id] for id, words in bad.items()), reasons
 
 
 def test_an_odd_field_costs_only_itself_and_is_reported_once(device, influx):
     device.start("influxdb", influx.settings)
-    device.handled(device.put({"heat": 0, "温度 <a>": 1, "on": True} | machine("p", 0)))
+    device.await_handled(device.put({"heat": 0, "温度 <a>": 1, "on": True} | machine("p", 0)))
     sent = [device.put({"heat": n, "温度 <a>": "high", "on": 1, "note": "a\r\nb", "time": 1} | machine("p", n)) for n in range(1, 20)]
-    device.handled(device.put({"heat": 20, "on": False} | machine("p", 20)))
-    id, reason = device.dead()
+    device.await_handled(device.put({"heat": 20, "on": False} | machine("p", 20)))
+    id, reason = device.take_dead()
     assert [point["heat"] for point in influx.points()] == list(range(21)) and influx.points()[-1]["on"] is False
     assert id == sent[0] and "line end" in reason and reason.count("type conflict") == 2 and device.count("dead") == 0
 
@@ -101,19 +103,19 @@ def test_machines_stay_apart_behind_a_rule(device, influx):
     for n, origin in enumerate(origins):
         device.put({"n": n} | machine(None, 1, **origin))
     device.start("influxdb", influx.settings)
-    device.handled(device.put({"n": 4, "machine": {"source": "press", "faults": {"oil": "it is NaN"}}}))  # of a window
+    device.await_handled(device.put({"n": 4, "machine": {"source": "press", "faults": {"oil": "it is NaN"}}}))  # of a window
     found = {point["n"]: [value for name, value in point.items() if name.startswith("machine")] for point in influx.points()}
     assert found == {0: ["press"], 1: ["saw"], 2: ["1", "ovens"], 3: ["1", "meters"], 4: ["press"]}
 
 
 def test_flows_of_one_millisecond_all_stay_and_repeats_and_a_partial_write_add_nothing(device, influx):
-    requests, second = [], every(2, b"POST /write")
+    requests, second = [], every_nth(2, b"POST /write")
     influx.proxy.cut_after = lambda data: b"POST /write" in data and (requests.append(1) or (len(requests) < 5 and second(data)))
     # Fixed ids, because two in a million have the same nanosecond.
     sent = [device.put({"n": "text" if n == 70 else n}, f"019c0000-0000-7000-8000-{n:012}") for n in range(200)]
     device.start("influxdb", influx.settings)
-    id, reason = device.dead()
-    device.handled(sent[-1])
+    id, reason = device.take_dead()
+    device.await_handled(sent[-1])
     assert sorted(point["n"] for point in influx.points()) == [n for n in range(200) if n != 70]
     assert id == sent[70] and "field type conflict" in reason and device.count("dead") == 0
     assert influx.proxy.cuts == 2 and len(requests) < 100
@@ -131,32 +133,32 @@ def test_readings_of_machines_and_wrong_settings_that_lose_none(device, influx):
     url = settings["url"].partition("?")[0]
     for wrong, words in ({"url": url}, "database is required"), ({"url": f"{url}?db=other"}, "404"), ({"password": "x"}, "check the credentials"):
         device.start("influxdb", settings | wrong)
-        device.logs(words)
+        device.await_log(words)
         device.stop()
     device.start("influxdb", settings)
-    device.handled(last)
+    device.await_handled(last)
     common = {"measurement": "my sensor,=", "hall": "A"}
     assert sorted(influx.points(), key=lambda point: point["heat"]) == [
         common | {"machine": ODD, "time": 10**9, "heat": 20, "zones.0": 1.5, "on": True, "a b,c=d": ODD + "\\"},
         common | {"machine": ODD, "time": 2 * 10**9, "heat": 20.5},
         common | {"machine": "p2", "time": 2 * 10**9, "heat": 31},
     ]
-    assert {device.dead()[0] for _ in bad} == bad
+    assert {device.take_dead()[0] for _ in bad} == bad
 
 
 def test_against_victoria_metrics(device, tmp_path):
     port, now = free_port(), int(time.time())
-    command = [installed("victoria-metrics", "victoria-metrics"), f"-httpListenAddr=127.0.0.1:{port}", f"-storageDataPath={tmp_path}/victoria"]
+    command = [require_program("victoria-metrics", "victoria-metrics"), f"-httpListenAddr=127.0.0.1:{port}", f"-storageDataPath={tmp_path}/victoria"]
 
     def series():
         ask(port, "/internal/force_flush")
         found = ask(port, "/api/v1/export", **{"match[]": '{machine!=""}'})
         return {(one["metric"]["__name__"], one["metric"]["machine"]): dict(zip(one["timestamps"], one["values"], strict=True)) for one in found}
 
-    with server(command, lambda: listens(port)):
+    with server(command, lambda: is_listening(port)):
         device.start("influxdb", {"url": f"http://127.0.0.1:{port}/api/v2/write", "token": "any", "integers": ["count"]})
         device.put({"oil heat": 20.6, "note": 'a "b", c=1 \\', "count": 7, "on": True} | machine(ODD, now - 1))
-        device.handled(device.put({"oil heat": 21} | machine(ODD, now)))
+        device.await_handled(device.put({"oil heat": 21} | machine(ODD, now)))
         first = (now - 1) * 1000
         wanted = {"oil heat": {first: 20.6, now * 1000: 21}, "note": {first: 0}, "count": {first: 7}, "on": {first: 1}}
         until(lambda: sum(map(len, series().values())) >= 5)

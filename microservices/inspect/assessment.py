@@ -11,7 +11,7 @@ import numpy as np
 
 # The values of the setting `tolerance` to compare, in percent of the learned limit.
 TOLERANCES = 80, 90, 100, 110, 125, 150, 200
-MAX_SHOWN = 24  # applies to each kind of mistake; the worst come first
+MAX_PICTURES = 24  # applies to each kind of mistake; the worst come first
 STYLE = "body{font:16px system-ui;max-width:960px;margin:2em auto}td,th{padding:2px 12px;text-align:right}figure{display:inline-block;width:300px;"
 STYLE += "margin:8px;vertical-align:top;overflow-wrap:anywhere}img{max-width:100%}text{text-anchor:middle}circle{opacity:.6}"
 
@@ -20,7 +20,7 @@ class ScoredPicture(NamedTuple):
     file: Path
     score: float
     # None for a training picture.
-    oddness: np.ndarray | None
+    anomaly_map: np.ndarray | None
 
 
 class Assessment(NamedTuple):
@@ -35,8 +35,8 @@ class Assessment(NamedTuple):
     def mistakes(self, tolerance: int) -> tuple[list[ScoredPicture], list[ScoredPicture]]:
         """Returns the bad parts that pass and the good parts that are rejected, worst first."""
         limit = round(self.limit * tolerance / 100, 2)
-        passed, rejected = (one for one in self.bad if one.score <= limit), (one for one in self.good if one.score > limit)
-        return sorted(passed, key=lambda one: one.score), sorted(rejected, key=lambda one: -one.score)
+        passed, rejected = (scored for scored in self.bad if scored.score <= limit), (scored for scored in self.good if scored.score > limit)
+        return sorted(passed, key=lambda scored: scored.score), sorted(rejected, key=lambda scored: -scored.score)
 
 
 def auroc(good: Sequence[float], bad: Sequence[float]) -> float:
@@ -44,46 +44,46 @@ def auroc(good: Sequence[float], bad: Sequence[float]) -> float:
     return float(np.sign(np.subtract.outer(bad, good)).mean() + 1) / 2
 
 
-def table(results: Sequence[Assessment]) -> list[list[str]]:
+def summary_table(results: Sequence[Assessment]) -> list[list[str]]:
     """Returns the rows of the summary table, starting with the header."""
     rows = [["pixels", "AUROC", "seconds a part", "tolerance", "bad parts that pass", "good parts rejected"]]
     for result in results:
-        area = auroc([one.score for one in result.good], [one.score for one in result.bad])
+        area = auroc([scored.score for scored in result.good], [scored.score for scored in result.bad])
         for tolerance in TOLERANCES:
             passed, rejected = result.mistakes(tolerance)
-            first = [str(result.pixels), f"{area:.3f}", f"{result.seconds:.2f}"] if tolerance == TOLERANCES[0] else [""] * 3
-            rows.append([*first, str(tolerance), f"{len(passed)} of {len(result.bad)}", f"{len(rejected)} of {len(result.good)}"])
+            leading_cells = [str(result.pixels), f"{area:.3f}", f"{result.seconds:.2f}"] if tolerance == TOLERANCES[0] else [""] * 3
+            rows.append([*leading_cells, str(tolerance), f"{len(passed)} of {len(result.bad)}", f"{len(rejected)} of {len(result.good)}"])
     return rows
 
 
-def page(results: Sequence[Assessment], jpeg_of: Callable[[ScoredPicture], bytes]) -> str:
+def html_page(results: Sequence[Assessment], jpeg_of: Callable[[ScoredPicture], bytes]) -> str:
     """Returns the report as an HTML page."""
     parts = [f"<!doctype html><meta charset=utf-8><title>What inspect would miss</title><style>{STYLE}</style><h1>What inspect would miss</h1>"]
     for result in results:
         parts += [f"<h2>pixels: {result.pixels}</h2>", _plot(result), "<table>"]
-        parts += ["<tr>" + "".join(f"<td>{cell}" for cell in row[1:]) for row in table([result])] + ["</table>"]
-        for title, wrong in zip(("Bad parts that pass", "Good parts that are rejected"), result.mistakes(100), strict=True):
-            parts.append(f"<h3>{title} with tolerance 100: {len(wrong)}{f', of which these {MAX_SHOWN}' * (len(wrong) > MAX_SHOWN)}</h3>")
-            for one in wrong[:MAX_SHOWN]:
-                image = f'<img src="data:image/jpeg;base64,{base64.b64encode(jpeg_of(one)).decode()}">'
-                parts.append(f"<figure>{image}<figcaption>{one.score:.2f} {html.escape(str(one.file))}</figcaption></figure>")
+        parts += ["<tr>" + "".join(f"<td>{cell}" for cell in row[1:]) for row in summary_table([result])] + ["</table>"]
+        for title, mistakes in zip(("Bad parts that pass", "Good parts that are rejected"), result.mistakes(100), strict=True):
+            parts.append(f"<h3>{title} with tolerance 100: {len(mistakes)}{f', of which these {MAX_PICTURES}' * (len(mistakes) > MAX_PICTURES)}</h3>")
+            for scored in mistakes[:MAX_PICTURES]:
+                image = f'<img src="data:image/jpeg;base64,{base64.b64encode(jpeg_of(scored)).decode()}">'
+                parts.append(f"<figure>{image}<figcaption>{scored.score:.2f} {html.escape(str(scored.file))}</figcaption></figure>")
     return "\n".join(parts)
 
 
 def _plot(result: Assessment) -> str:
     """Plots one dot per picture as SVG. The axis is logarithmic, because severe defects score far above the rest."""
-    scores = [max(one.score, 0.1) for one in result.good + result.bad] + [result.limit]
+    scores = [max(scored.score, 0.1) for scored in result.good + result.bad] + [result.limit]
     low, high = min(scores), max(scores) * 1.01
 
-    def x(score: float) -> int:
+    def x_of(score: float) -> int:
         return round(90 + 840 * math.log(max(score, low) / low) / math.log(high / low))
 
-    parts = [f'<path d="M{x(result.limit)} 20V170" stroke="black"/><text x="{x(result.limit)}" y="14">limit {result.limit:.2f}</text>']
-    parts += [f'<text x="{x(tick)}" y="190" fill="grey">{tick:.2f}</text>' for tick in np.geomspace(low, high, 8)]
+    parts = [f'<path d="M{x_of(result.limit)} 20V170" stroke="black"/><text x="{x_of(result.limit)}" y="14">limit {result.limit:.2f}</text>']
+    parts += [f'<text x="{x_of(tick)}" y="190" fill="grey">{tick:.2f}</text>' for tick in np.geomspace(low, high, 8)]
     for label, colour, top, pictures in ("good", "#0072b2", 30, result.good), ("bad", "#d55e00", 105, result.bad):
         parts.append(f'<text x="30" y="{top + 33}" fill="{colour}">{label}</text>')
-        for index, one in enumerate(pictures):
-            name = f"<title>{one.score:.2f} {html.escape(str(one.file))}</title>"
+        for index, scored in enumerate(pictures):
+            name = f"<title>{scored.score:.2f} {html.escape(str(scored.file))}</title>"
             # Scatter the dots vertically, so that equal scores don't hide each other.
-            parts.append(f'<circle cx="{x(one.score)}" cy="{top + index * 23 % 56}" r="5" fill="{colour}">{name}</circle>')
+            parts.append(f'<circle cx="{x_of(scored.score)}" cy="{top + index * 23 % 56}" r="5" fill="{colour}">{name}</circle>')
     return f'<svg viewBox="0 0 960 200" role="img" aria-label="The score of each picture">{"".join(parts)}</svg>'

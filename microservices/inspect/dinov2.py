@@ -11,8 +11,8 @@ from pathlib import Path
 import numpy as np
 from PIL import Image
 
-PATCH = 14  # the side of a patch
-LAYERS = 6, 12  # the layers whose output is used: the middle one captures edges and texture, and the last what an object is
+PATCH_PIXELS = 14  # the side of a patch
+FEATURE_LAYERS = 6, 12  # the layers whose output is used: the middle one captures edges and texture, and the last what an object is
 HEAD_SIZE = 64  # dimensions per attention head, the same for all model sizes
 MEAN, DEVIATION = np.array([[0.485, 0.456, 0.406], [0.229, 0.224, 0.225]], np.float32)  # ImageNet normalization, as in training
 
@@ -25,8 +25,8 @@ class Dinov2:
         data = np.asarray(np.memmap(file, mode="r"))
         # A safetensors file holds the header's length in 8 bytes, the header as JSON, and then the tensors.
         start = 8 + int.from_bytes(data[:8].tobytes(), "little")
-        tensors = {name: one for name, one in json.loads(data[8:start].tobytes()).items() if name != "__metadata__"}
-        self._weights = {name: data[start:][slice(*one["data_offsets"])].view("<f4").reshape(one["shape"]) for name, one in tensors.items()}
+        tensors = {name: tensor for name, tensor in json.loads(data[8:start].tobytes()).items() if name != "__metadata__"}
+        self._weights = {name: data[start:][slice(*tensor["data_offsets"])].view("<f4").reshape(tensor["shape"]) for name, tensor in tensors.items()}
         self._positions = functools.lru_cache(4)(self._scaled_positions)
 
     def patches(self, picture: Image.Image, side: int) -> np.ndarray:
@@ -34,19 +34,21 @@ class Dinov2:
 
         The RGB picture is scaled to about `side` x `side` pixels in total, keeping its aspect ratio.
         """
-        rows, columns = (max(round(side / PATCH * (picture.height / picture.width) ** power), 1) for power in (0.5, -0.5))
-        pixels = (np.asarray(picture.resize((columns * PATCH, rows * PATCH), Image.Resampling.BICUBIC), np.float32) / 255 - MEAN) / DEVIATION
-        flat = pixels.reshape(rows, PATCH, columns, PATCH, 3).transpose(0, 2, 4, 1, 3).reshape(rows * columns, -1)
+        rows, columns = (max(round(side / PATCH_PIXELS * (picture.height / picture.width) ** power), 1) for power in (0.5, -0.5))
+        pixels = (
+            np.asarray(picture.resize((columns * PATCH_PIXELS, rows * PATCH_PIXELS), Image.Resampling.BICUBIC), np.float32) / 255 - MEAN
+        ) / DEVIATION
+        flat = pixels.reshape(rows, PATCH_PIXELS, columns, PATCH_PIXELS, 3).transpose(0, 2, 4, 1, 3).reshape(rows * columns, -1)
         tokens = np.concatenate([self._weights["embeddings.cls_token"][0], self._linear(flat, "embeddings.patch_embeddings.projection")])
         tokens += self._positions(rows, columns)
         features = []
-        for number in range(max(LAYERS)):
-            layer = f"encoder.layer.{number}"
+        for index in range(max(FEATURE_LAYERS)):
+            layer = f"encoder.layer.{index}"
             attended = self._attention(self._layer_norm(tokens, f"{layer}.norm1"), f"{layer}.attention")
             tokens = tokens + attended * self._weights[f"{layer}.layer_scale1.lambda1"]
             hidden = _gelu(self._linear(self._layer_norm(tokens, f"{layer}.norm2"), f"{layer}.mlp.fc1"))
             tokens += self._linear(hidden, f"{layer}.mlp.fc2") * self._weights[f"{layer}.layer_scale2.lambda1"]
-            if number + 1 in LAYERS:
+            if index + 1 in FEATURE_LAYERS:
                 features.append(self._layer_norm(tokens[1:], "layernorm").reshape(rows, columns, -1))
         return np.asarray(features / np.linalg.norm(features, axis=-1, keepdims=True), np.float16)
 

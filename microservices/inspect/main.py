@@ -24,10 +24,10 @@ import weights
 from aion.payloads import MEMBER
 from aion.store import Seldom
 from dinov2 import Dinov2
-from masks import load_masks, masked
-from picture_files import file_name, keep_reject, marked
+from masks import apply_mask, load_masks
+from picture_files import file_name, mark_anomalies, save_reject
 from PIL import Image
-from products import BLANK_FAULT, MAX_PICTURES, Product, Products, entries
+from products import BLANK_FAULT, MAX_PICTURES, Product, ProductCache, visible_entries
 from readymade import template
 from readymade.model_input import inputs, picture
 from readymade.service import Service
@@ -35,7 +35,7 @@ from readymade.settings import load
 from scoring import is_blank, thumbnail
 from teachings import KINDS, Teachings
 
-SCAN_INTERVAL = 2.0  # time between scans of the folders
+SCAN_INTERVAL_SECONDS = 2.0  # time between scans of the folders
 FOLDER_NAME = re.compile(r"(?!\.)[^/\x00-\x1f\ud800-\udfff]{1,63}")
 # A second press of a screen's button confirms a teaching if it comes within this window. A faster press does not count, because the user
 # can't have read the question yet.
@@ -62,31 +62,31 @@ class Inspection:
         self._service = service
         self._settings = settings
         self._model = model
-        self._masks = load_masks(beside_services(settings["mask"])) if "mask" in settings else {}
+        self._masks = load_masks(resolve_path(settings["mask"])) if "mask" in settings else {}
         # Taught pictures are stored separately, because `pictures` may be read-only. All instances share this folder, and backups include
         # hidden folders.
         self._teachings = Teachings(service.here.data_path.with_name(f"{service.here.service}_1") / ".taught")
-        self._folders = beside_services(settings["pictures"]), self._teachings.folder
-        self._products = Products(self._new_product)
+        self._folders = resolve_path(settings["pictures"]), self._teachings.folder
+        self._products = ProductCache(self._new_product)
         self._write_log, self._list_log = Seldom(), Seldom()
-        self._asked: dict[tuple[str, ...], datetime] = {}  # when each confirmation was requested, keyed by user, product and picture
-        self._last: tuple[bytes, object] = b"", None  # the picture's bytes, and the kanban id and file that identify a retry
+        self._pending_confirmations: dict[tuple[str, ...], datetime] = {}  # when each confirmation was requested, keyed by user, product and picture
+        self._last_picture: tuple[bytes, object] = b"", None  # the picture's bytes, and the kanban id and file that identify a retry
         self._fault = ""
 
     def trouble(self) -> str:
         """Returns why the verdicts can't be trusted, or an empty string."""
         return self._fault or self._products.warning()
 
-    def follow_folders(self) -> None:
+    def watch_folders(self) -> None:
         """Polls the picture folders and learns from changes until the process stops."""
         while not self._service.stopping.is_set():
             try:
-                self._teachings.follow_files()
-            except aion.GiveUp as fault:
-                self._list_log.warning("the list of teachings is not current: %s", fault)
-            subfolders = (entry.name for folder in self._folders for entry in entries(folder) if entry.is_dir())
+                self._teachings.sync_with_files()
+            except aion.GiveUp as error:
+                self._list_log.warning("the list of teachings is not current: %s", error)
+            subfolders = (entry.name for folder in self._folders for entry in visible_entries(folder) if entry.is_dir())
             self._products.learn(list(subfolders) if "product" in self._settings else [""])
-            self._service.stopping.wait(SCAN_INTERVAL)
+            self._service.stopping.wait(SCAN_INTERVAL_SECONDS)
 
     def handle(self, work: aion.Work) -> None:
         """Sends a verdict for each picture in the kanban, unless the kanban teaches pictures or undoes a teaching."""
@@ -105,71 +105,73 @@ class Inspection:
                     self._teach(work, name, metadata["teach"], data)
             return
         # Drop the payloads, so that the verdict can go to several services.
-        kept = {key: value for key, value in metadata.items() if key != MEMBER}
+        forwarded = {key: value for key, value in metadata.items() if key != MEMBER}
         for data, files in pictures:
             # The same bytes in a different kanban or file mean a frozen camera. Retries and payloads (no files) do not count.
-            shot = (work.id, files) if files else None
-            repeated = data == self._last[0] and bool(shot) and self._last[1] not in (None, shot)
-            self._last = self._last if repeated else (data, shot)
-            verdict, reject = self._judge(name, data, repeated)
-            work.finish(kept | verdict, success=True, files=reject or files, data_path=work.kanban.data_path)
+            origin = (work.id, files) if files else None
+            is_repeated = data == self._last_picture[0] and bool(origin) and self._last_picture[1] not in (None, origin)
+            self._last_picture = self._last_picture if is_repeated else (data, origin)
+            verdict, reject = self._judge(name, data, is_repeated)
+            work.finish(forwarded | verdict, success=True, files=reject or files, data_path=work.kanban.data_path)
 
-    def _judge(self, name: str, data: bytes, repeated: bool) -> tuple[dict[str, Any], tuple[str, ...]]:
+    def _judge(self, name: str, data: bytes, is_repeated: bool) -> tuple[dict[str, Any], tuple[str, ...]]:
         """Returns the verdict's metadata and, for a reject, the paths of its saved pictures."""
-        seen, product = picture(data), self._products.get(name)
-        facts: dict[str, Any] = {"product": name, "taught": product.taught, "limit": None, "falseRejects": None}
+        image, product = picture(data), self._products.get(name)
+        details: dict[str, Any] = {"product": name, "taught": product.good_count, "limit": None, "falseRejects": None}
         good, score, anomaly = False, None, None
         if judge := product.judge:
-            score, anomaly = judge.score(self._patches(name, seen))
+            score, anomaly = judge.score(self._patches(name, image))
             good = score <= judge.limit
-            facts |= {"limit": judge.limit, "falseRejects": round(100 * judge.false_rejects)}
+            details |= {"limit": judge.limit, "falseRejects": round(100 * judge.false_rejects)}
         if product.warning:
-            facts["warning"] = product.warning
-        self._fault = BLANK_FAULT if is_blank(thumbnail(seen)) else FROZEN_FAULT if repeated else ""
+            details["warning"] = product.warning
+        self._fault = BLANK_FAULT if is_blank(thumbnail(image)) else FROZEN_FAULT if is_repeated else ""
         if self._fault:
-            good, facts["fault"] = False, self._fault
+            good, details["fault"] = False, self._fault
         elif not judge:
-            facts["fault"] = f"the product {product.fault}"
-        verdict = {"good": good, "score": score, "inspection": facts}
+            details["fault"] = f"the product {product.fault}"
+        verdict = {"good": good, "score": score, "inspection": details}
         try:
-            return verdict, () if good else keep_reject(self._service.here.data_path / "rejects", data, marked(self._masked(name, seen), anomaly))
+            return verdict, () if good else save_reject(
+                self._service.here.data_path / "rejects", data, mark_anomalies(self._masked(name, image), anomaly)
+            )
         except OSError as error:
             self._write_log.warning("rejects go on without their pictures, which can't be written: %s", error)
             return verdict, ()
 
     def _teach(self, work: aion.Work, name: str, kind: str, data: bytes) -> None:
         """Adds a picture to a product's good or bad examples. An unusual picture needs confirmation to be taught as good."""
-        if is_blank(thumbnail(seen := picture(data))):
+        if is_blank(thumbnail(image := picture(data))):
             raise aion.GiveUp(f"nothing was taught: {BLANK_FAULT}")
         product = self._products.get(name)
         if len(product.files(kind)) >= MAX_PICTURES:
             raise aion.GiveUp(f"this product has {MAX_PICTURES} {kind} pictures already; delete some, also in {self._teachings.folder / name}")
         score = None
         if judge := product.judge:
-            score = judge.score(self._patches(name, seen))[0]
-            if kind == "good" and score > judge.usual:
+            score = judge.score(self._patches(name, image))[0]
+            if kind == "good" and score > judge.usual_limit:
                 self._require_confirmation(work, (user_of(work), name, file_name(data)), score)
                 file = self._teachings.folder / name / kind / file_name(data)
                 log.warning("%s is taught as good, although it scores %.2f; if it shows a flaw, that flaw passes", file, score)
         self._teachings.add(name, kind, data, user_of(work), score, work.kanban.metadata.get("shown"))
-        self._last = b"", None  # Users resend the picture to see the effect, which must not count as a frozen camera.
+        self._last_picture = b"", None  # Users resend the picture to see the effect, which must not count as a frozen camera.
         product.learn()
 
-    def _require_confirmation(self, work: aion.Work, question: tuple[str, ...], score: float) -> None:
+    def _require_confirmation(self, work: aion.Work, key: tuple[str, ...], score: float) -> None:
         """Raises GiveUp to ask for confirmation, unless this kanban is the confirmation.
 
         A kanban resent from the dead-letter queue predates the question, so it does not confirm. For compatibility with earlier releases, a
         program is asked only if it sends `sure: false`.
         """
         now, metadata = datetime.now(UTC), work.kanban.metadata
-        self._asked = {one: at for one, at in self._asked.items() if abs(now - at) < MAX_CONFIRM_DELAY}
-        asked = self._asked.get(question)
+        self._pending_confirmations = {pending: at for pending, at in self._pending_confirmations.items() if abs(now - at) < MAX_CONFIRM_DELAY}
+        asked_at = self._pending_confirmations.get(key)
         # `sure` defaults to true for a program, and to false for a screen.
-        if metadata.get("sure", "aionPage" not in metadata) is True or (asked and template.flow_start(work) - asked >= MIN_CONFIRM_DELAY):
-            self._asked.pop(question, None)  # Ask again if the same picture is taught after an undo.
+        if metadata.get("sure", "aionPage" not in metadata) is True or (asked_at and template.flow_start(work) - asked_at >= MIN_CONFIRM_DELAY):
+            self._pending_confirmations.pop(key, None)  # Ask again if the same picture is taught after an undo.
             return
         if "aionPage" in metadata:
-            self._asked.setdefault(question, now)
+            self._pending_confirmations.setdefault(key, now)
         answer = "press again" if "aionPage" in metadata else "send it with 'sure: true'"
         raise aion.GiveUp(
             f"this picture differs from all good ones: it scores {score:.2f}, and they about 1. "
@@ -186,13 +188,13 @@ class Inspection:
         return name
 
     def _new_product(self, name: str) -> Product:
-        return Product([folder / name for folder in self._folders], lambda seen: self._patches(name, seen), self._settings["tolerance"] / 100)
+        return Product([folder / name for folder in self._folders], lambda image: self._patches(name, image), self._settings["tolerance"] / 100)
 
-    def _patches(self, name: str, seen: Image.Image) -> np.ndarray:
-        return self._model.patches(self._masked(name, seen), self._settings["pixels"])
+    def _patches(self, name: str, image: Image.Image) -> np.ndarray:
+        return self._model.patches(self._masked(name, image), self._settings["pixels"])
 
-    def _masked(self, name: str, seen: Image.Image) -> Image.Image:
-        return masked(seen, self._masks.get(name, self._masks.get("")))
+    def _masked(self, name: str, image: Image.Image) -> Image.Image:
+        return apply_mask(image, self._masks.get(name, self._masks.get("")))
 
 
 def user_of(work: aion.Work) -> str:
@@ -200,7 +202,7 @@ def user_of(work: aion.Work) -> str:
     return template.fill("{aionPage.user?}", work) or template.fill("{aionPage.name?}", work) or work.sender
 
 
-def beside_services(path: str) -> Path:
+def resolve_path(path: str) -> Path:
     """Resolves a path against the folder of services.yml."""
     return Path(os.environ.get("AION_SERVICES_DIR", ""), path)
 
@@ -208,10 +210,10 @@ def beside_services(path: str) -> Path:
 def main() -> None:
     settings, service = load(__file__, InspectSettings), Service()
     models = Path(os.environ.get("HF_HOME", service.here.home / "ready-made" / "models"))
-    model = weights.loaded(beside_services(settings["model"]) if "model" in settings else None, models)
+    model = weights.load(resolve_path(settings["model"]) if "model" in settings else None, models)
     inspection = Inspection(service, settings, model)
     service.outage = inspection.trouble
-    service.run(inspection.handle, inspection.follow_folders)
+    service.run(inspection.handle, inspection.watch_folders)
 
 
 if __name__ == "__main__":

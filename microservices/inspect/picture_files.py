@@ -14,18 +14,18 @@ MARKED_SIZE = 640, 640  # pixels at most
 MARK_THRESHOLD = 0.6  # threshold as a fraction of the range from the median to the most anomalous patch
 
 
-def marked(picture: Image.Image, anomaly: np.ndarray | None) -> bytes:
+def mark_anomalies(picture: Image.Image, anomaly: np.ndarray | None) -> bytes:
     """Returns a JPEG with a red outline around the most anomalous regions."""
-    shown = ImageOps.contain(picture, MARKED_SIZE)
+    image = ImageOps.contain(picture, MARKED_SIZE)
     if anomaly is not None:
-        smooth = np.asarray(Image.fromarray(anomaly.astype(np.float32)).resize(shown.size, Image.Resampling.BICUBIC))
+        smooth = np.asarray(Image.fromarray(anomaly.astype(np.float32)).resize(image.size, Image.Resampling.BICUBIC))
         region = Image.fromarray(smooth > MARK_THRESHOLD * anomaly.max() + (1 - MARK_THRESHOLD) * np.median(anomaly)).convert("L")
-        shown.paste("red", mask=ImageChops.subtract(region.filter(ImageFilter.BoxBlur(4)).point([0] + [255] * 255), region))
-    shown.save(jpeg := io.BytesIO(), "JPEG", quality=85)
+        image.paste("red", mask=ImageChops.subtract(region.filter(ImageFilter.BoxBlur(4)).point([0] + [255] * 255), region))
+    image.save(jpeg := io.BytesIO(), "JPEG", quality=85)
     return jpeg.getvalue()
 
 
-def keep_reject(folder: Path, original: bytes, marked_jpeg: bytes) -> tuple[str, ...]:
+def save_reject(folder: Path, original: bytes, marked_jpeg: bytes) -> tuple[str, ...]:
     """Saves a reject and deletes the oldest ones. Returns the paths of the marked and the original picture. Raises OSError."""
     folder.mkdir(parents=True, exist_ok=True)
     for old in sorted(folder.iterdir(), key=os.path.getmtime)[: -2 * (MAX_REJECTS - 1)]:
@@ -37,7 +37,7 @@ def keep_reject(folder: Path, original: bytes, marked_jpeg: bytes) -> tuple[str,
     return tuple(map(str, files))
 
 
-def keep_taught(folder: Path, kind: str, name: str, data: bytes) -> None:
+def save_taught(folder: Path, kind: str, name: str, data: bytes) -> None:
     """Saves a picture durably in the `good` or `bad` subfolder, and removes it from the other. Raises OSError."""
     replace_file(folder / kind / name, data)
     (folder / ("bad" if kind == "good" else "good") / name).unlink(missing_ok=True)
@@ -45,5 +45,5 @@ def keep_taught(folder: Path, kind: str, name: str, data: bytes) -> None:
 
 def file_name(data: bytes) -> str:
     """Derives a file name from the picture's content, so that a redelivered kanban creates no second file."""
-    kind = str(Image.open(io.BytesIO(data)).format).lower()
-    return f"{hashlib.sha256(data).hexdigest()[:20]}.{'jpg' if kind in ('jpeg', 'mpo') else kind}"
+    extension = str(Image.open(io.BytesIO(data)).format).lower()
+    return f"{hashlib.sha256(data).hexdigest()[:20]}.{'jpg' if extension in ('jpeg', 'mpo') else extension}"

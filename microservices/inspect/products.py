@@ -17,13 +17,13 @@ from typing import NamedTuple
 import aion
 import numpy as np
 from PIL import Image
-from readymade.model_input import picture, read
+from readymade.model_input import picture, read_file
 from scoring import MIN_GOOD, GoodPictures, Judge, are_alike, is_blank, thumbnail
 
 MAX_PICTURES = 100  # per product, for good and bad pictures each; every good picture slows each verdict
 MAX_PRODUCTS = 100  # products kept in memory, including those without pictures
 MAX_BYTES = 120 * 2**20  # memory for the patches of all products: 300 pictures at the default size
-SUFFIXES = ".jpg", ".jpeg", ".png", ".bmp", ".tif", ".tiff", ".webp", ".gif", ".ppm", ".pgm"
+PICTURE_SUFFIXES = ".jpg", ".jpeg", ".png", ".bmp", ".tif", ".tiff", ".webp", ".gif", ".ppm", ".pgm"
 SUBFOLDERS = {"good": ("", "good"), "bad": ("bad",)}
 BLANK_FAULT = "the picture is blank; check the camera, its light and its format"
 
@@ -31,7 +31,7 @@ log = logging.getLogger("inspect")
 
 
 class FileVersion(NamedTuple):
-    changed: int
+    ctime_ns: int
     size: int
     path: Path
 
@@ -49,58 +49,64 @@ class Product:
         self._folders = folders
         self._patches_of = patches_of
         self._tolerance = tolerance
-        self._learning = threading.Lock()
+        self._learn_lock = threading.Lock()
         self._files: list[list[FileVersion]] = []
         self._digests: dict[FileVersion, bytes | str] = {}  # a string is the reason why the file is skipped
         self._features: dict[bytes, Features] = {}
         self._good = GoodPictures()
-        self._learnt: list[bytes] = []  # the digests of the pictures in `_good`, in the same order
+        self._learned_digests: list[bytes] = []  # the digests of the pictures in `_good`, in the same order
         self.judge: Judge | None = None
         self.fault = ""
         """Why there is no judge, phrased to follow the product's name."""
         self.warning = ""
         """A warning that lists the good pictures that may show a defect."""
-        self.taught = 0
+        self.good_count = 0
         """The number of distinct good pictures."""
-        self.size = 0
+        self.size_bytes = 0
         """The memory used."""
 
     def files(self, kind: str) -> list[FileVersion]:
         """Returns the good or the bad pictures, oldest first."""
-        found = []
-        for file in (file for folder in self._folders for below in SUBFOLDERS[kind] for file in entries(folder / below)):
+        versions = []
+        for file in (file for folder in self._folders for subfolder in SUBFOLDERS[kind] for file in visible_entries(folder / subfolder)):
             with contextlib.suppress(OSError):
-                if file.suffix.lower() in SUFFIXES:
-                    found.append(FileVersion((stat := file.stat()).st_ctime_ns, stat.st_size, file))
-        return sorted(found)
+                if file.suffix.lower() in PICTURE_SUFFIXES:
+                    versions.append(FileVersion((stat := file.stat()).st_ctime_ns, stat.st_size, file))
+        return sorted(versions)
 
     def learn(self) -> None:
         """Updates the judge from the folders. Only new pictures are run through the model."""
-        with self._learning:
+        with self._learn_lock:
             # `files[0]` holds the good pictures, and `files[1]` the bad ones.
             if (files := [self.files("good"), self.files("bad")]) == self._files:
                 return
             if max(map(len, files)) > MAX_PICTURES:
                 log.warning("%s has too many pictures; only the newest %d good and bad ones count", self._folders[0], MAX_PICTURES)
-            self._digests = {file: self._digest(file) for some in files for file in some[-MAX_PICTURES:]}
+            self._digests = {file: self._digest(file) for group in files for file in group[-MAX_PICTURES:]}
             self._features = {digest: self._features[digest] for digest in self._digests.values() if isinstance(digest, bytes)}
             bad = {digest for file in files[1][-MAX_PICTURES:] if isinstance(digest := self._digests[file], bytes)}
             good, skipped = self._distinct(files[0][-MAX_PICTURES:], bad)
             # GoodPictures can only grow, so rebuild it if a picture was removed.
-            if not set(self._learnt) <= good.keys():
-                self._good, self._learnt = GoodPictures(), []
-            for digest in [digest for digest in good if digest not in self._learnt]:
-                self._good, self._learnt = self._good.adding(self._features[digest].patches), [*self._learnt, digest]
+            if not set(self._learned_digests) <= good.keys():
+                self._good, self._learned_digests = GoodPictures(), []
+            for digest in [digest for digest in good if digest not in self._learned_digests]:
+                self._good, self._learned_digests = self._good.adding(self._features[digest].patches), [*self._learned_digests, digest]
             self.fault = f"has {len(good)} good pictures and needs {MIN_GOOD}, so every part is rejected"
             self.fault += "".join(f"; {count} left out: {reason}" for reason, count in skipped.most_common(2))
-            self.judge = Judge(self._good, [self._features[one].patches for one in bad], self._tolerance) if len(good) >= MIN_GOOD else None
-            self._files, self.taught, self.size = files, len(good), sum(array.nbytes for one in self._features.values() for array in one)
+            self.judge = (
+                Judge(self._good, [self._features[bad_digest].patches for bad_digest in bad], self._tolerance) if len(good) >= MIN_GOOD else None
+            )
+            self._files, self.good_count, self.size_bytes = (
+                files,
+                len(good),
+                sum(array.nbytes for bad_digest in self._features.values() for array in bad_digest),
+            )
             # Don't warn about pictures taught by a kanban, because a user chose them deliberately.
-            chosen = {digest for file, digest in self._digests.items() if file.path.is_relative_to(self._folders[-1])}
-            outliers = [self._learnt[index] for index in (self.judge.strays if self.judge else ())]
-            names = ", ".join(sorted(good[digest].name for digest in outliers if digest not in chosen))
+            taught_digests = {digest for file, digest in self._digests.items() if file.path.is_relative_to(self._folders[-1])}
+            outliers = [self._learned_digests[index] for index in (self.judge.outliers if self.judge else ())]
+            names = ", ".join(sorted(good[digest].name for digest in outliers if digest not in taught_digests))
             self.warning = names and f"good pictures in {self._folders[0].name} may show a flaw, which would pass; remove them or teach them: {names}"
-            self._log_result([good[digest] for digest in self._learnt], len(bad))
+            self._log_result([good[digest] for digest in self._learned_digests], len(bad))
 
     def _distinct(self, files: Sequence[FileVersion], bad: set[bytes]) -> tuple[dict[bytes, Path], Counter[str]]:
         """Returns the distinct good pictures, and why others were skipped. Duplicates would understate how good parts vary."""
@@ -120,44 +126,44 @@ class Product:
         if file in self._digests:
             return self._digests[file]
         try:
-            data = read(file.path)
+            data = read_file(file.path)
             if (digest := hashlib.sha256(data).digest()) not in self._features:
-                if is_blank(small := thumbnail(image := picture(data))):
+                if is_blank(preview := thumbnail(image := picture(data))):
                     raise aion.GiveUp(BLANK_FAULT)
-                self._features[digest] = Features(self._patches_of(image), small)
-        except aion.GiveUp as fault:
-            log.warning("%s is left out: %s", file.path, fault)
-            return str(fault)
+                self._features[digest] = Features(self._patches_of(image), preview)
+        except aion.GiveUp as error:
+            log.warning("%s is left out: %s", file.path, error)
+            return str(error)
         return digest
 
-    def _log_result(self, good: Sequence[Path], bad: int) -> None:
+    def _log_result(self, good: Sequence[Path], bad_count: int) -> None:
         folder, judge = self._folders[0], self.judge
         if not judge:
             log.warning("%s %s", folder, self.fault)
             return
-        sentence = "%s has taught %d good and %d bad pictures; the limit %.2f will reject about %.0f %% of good parts"
-        log.info(sentence, folder, self.taught, bad, judge.limit, 100 * judge.false_rejects)
+        message = "%s has taught %d good and %d bad pictures; the limit %.2f will reject about %.0f %% of good parts"
+        log.info(message, folder, self.good_count, bad_count, judge.limit, 100 * judge.false_rejects)
         for file, score in zip(good, judge.scores, strict=True):
-            if score > judge.far:
+            if score > judge.far_limit:
                 log.warning("%s is far from all other good pictures, with the score %.2f; if it shows a flaw, that flaw passes", file, score)
         if self.warning:
             log.warning("%s", self.warning)
-        if judge.missed:
-            log.warning("%d of the bad pictures of %s would pass; show the flaw larger, or raise 'pixels'", judge.missed, folder)
+        if judge.missed_count:
+            log.warning("%d of the bad pictures of %s would pass; show the flaw larger, or raise 'pixels'", judge.missed_count, folder)
 
 
-class Products:
+class ProductCache:
     """A least-recently-used cache of products, limited by MAX_BYTES and MAX_PRODUCTS."""
 
-    def __init__(self, make: Callable[[str], Product]) -> None:
-        self._make = make
+    def __init__(self, create: Callable[[str], Product]) -> None:
+        self._create = create
         self._cache: dict[str, Product] = {}
         self._lock = threading.Lock()
 
     def get(self, name: str) -> Product:
         """Returns a product. Blocks if it has to be learned first."""
         with self._lock:
-            product = self._cache.pop(name, None) or self._make(name)
+            product = self._cache.pop(name, None) or self._create(name)
             while len(self._cache) > MAX_PRODUCTS or self._size() > MAX_BYTES:
                 del self._cache[next(iter(self._cache))]
             self._cache[name] = product
@@ -171,7 +177,7 @@ class Products:
             with self._lock:
                 if name not in self._cache and len(self._cache) < MAX_PRODUCTS and self._size() < MAX_BYTES * 0.75:
                     # Insert at the front, so that a preloaded product is evicted before any that was used.
-                    self._cache = {name: self._make(name)} | self._cache
+                    self._cache = {name: self._create(name)} | self._cache
                 product = self._cache.get(name)
             if product:
                 product.learn()
@@ -181,10 +187,10 @@ class Products:
         return max((product.warning for product in self._cache.copy().values()), default="")
 
     def _size(self) -> int:
-        return sum(product.size for product in self._cache.values())
+        return sum(product.size_bytes for product in self._cache.values())
 
 
-def entries(folder: Path) -> list[Path]:
+def visible_entries(folder: Path) -> list[Path]:
     """Lists a folder without its hidden entries. Returns an empty list if it can't be read."""
     try:
         return [entry for entry in folder.iterdir() if not entry.name.startswith(".")]

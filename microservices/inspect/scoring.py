@@ -21,15 +21,15 @@ MISSING_WEIGHT = 0.37  # weight of missing patches in the score; without it, a p
 MEDIAN_SHARE = 0.55  # fraction of the median patch to subtract; lighting affects all patches, a defect only a few
 # The typical spread (standard deviation) of good scores. It counts twice as much as the measured spread, which rests on few pictures.
 USUAL_SPREAD = 0.11
-SPREADS = 2.5  # distance from the median good score to the limit, in spreads
-FAR_FACTOR = 1.5  # `Judge.far` lies this many times as far above the median good score as the limit; few good parts score that high
-MIN_SPREADS = 1.5  # lower bound for SPREADS when bad pictures lower the limit
-BELOW_BAD = 0.95  # the limit as a fraction of a bad picture's score; the same defect may score a little lower next time
+LIMIT_SPREADS = 2.5  # distance from the median good score to the limit, in spreads
+FAR_FACTOR = 1.5  # `Judge.far_limit` lies this many times as far above the median good score as the limit; few good parts score that high
+MIN_LIMIT_SPREADS = 1.5  # lower bound for LIMIT_SPREADS when bad pictures lower the limit
+BAD_SCORE_SHARE = 0.95  # the limit as a fraction of a bad picture's score; the same defect may score a little lower next time
 MAD_TO_SPREAD = 1.4826  # converts the median absolute deviation to a standard deviation
-MINORITY = 5  # similar good pictures still count as outliers if they make up at most 1/MINORITY of all
+MINORITY_DIVISOR = 5  # similar good pictures still count as outliers if they make up at most 1/MINORITY_DIVISOR of all
 OUTLIER_FACTOR = 2.0  # outlier threshold, as a multiple of the median distance from the other pictures
 MIN_DISTANCE = 1e-3  # the smallest distance that 16-bit vectors can resolve
-THUMBNAIL = 64, 64  # pixels; averaging down to this size removes sensor noise
+THUMBNAIL_SIZE = 64, 64  # pixels; averaging down to this size removes sensor noise
 BLANK_RANGE = 6  # maximum brightness range of a blank thumbnail, out of 255
 ALIKE_TOLERANCE = 2  # maximum difference per pixel between two thumbnails of the same picture
 
@@ -44,8 +44,8 @@ class GoodPictures:
     def adding(self, new: np.ndarray) -> "GoodPictures":
         """Returns a copy that includes one more picture."""
         forward, backward = _distances(new, self.patches)
-        known = (others | {len(self.patches): one} for others, one in zip(self.distances, backward, strict=True))
-        return GoodPictures((*self.patches, new), (*known, dict(enumerate(forward))))
+        extended = (others | {len(self.patches): to_new} for others, to_new in zip(self.distances, backward, strict=True))
+        return GoodPictures((*self.patches, new), (*extended, dict(enumerate(forward))))
 
 
 class Judge:
@@ -56,34 +56,36 @@ class Judge:
         self._good = good.patches
         # For each good picture, the distance from each patch to the most similar patch of any other good picture.
         nearest = [np.min(list(others.values()), axis=0) for others in good.distances]
-        self._weights = LAYER_WEIGHTS / np.mean([one.mean(axis=(1, 2)) for one in nearest], axis=0)
+        self._weights = LAYER_WEIGHTS / np.mean([distances.mean(axis=(1, 2)) for distances in nearest], axis=0)
         # A missing patch counts less if other good pictures lack it too.
-        usual = [self._merged(np.mean(list(others.values()), axis=0)) for others in good.distances]
-        overall = np.mean([one.mean() for one in usual])
-        self._usual = [one + overall for one in usual]
+        typical = [self._merge_layers(np.mean(list(others.values()), axis=0)) for others in good.distances]
+        overall = np.mean([patch_map.mean() for patch_map in typical])
+        self._typical_distances = [patch_map + overall for patch_map in typical]
         # Score each good picture against the others, and scale the weights of new and missing patches so that the median is 1.
         maps = (self._maps(nearest[a], {b: good.distances[b][a] for b in others}) for a, others in enumerate(good.distances))
-        peaks = np.array([list(map(_peak, both)) for both in maps])
-        self._usual_peaks = np.median(peaks, axis=0)
-        shares = np.array([1 - MISSING_WEIGHT, MISSING_WEIGHT]) / self._usual_peaks
-        self._shares = shares / np.median(peaks @ shares)
-        scores, bad_scores = peaks @ self._shares, [self.score(one)[0] for one in bad]
+        peaks = np.array([list(map(_peak, pair)) for pair in maps])
+        self._median_peaks = np.median(peaks, axis=0)
+        peak_weights = np.array([1 - MISSING_WEIGHT, MISSING_WEIGHT]) / self._median_peaks
+        self._peak_weights = peak_weights / np.median(peaks @ peak_weights)
+        scores, bad_scores = peaks @ self._peak_weights, [self.score(bad_patches)[0] for bad_patches in bad]
         self.limit = round(tolerance * limit_for(scores, bad_scores), 2)
         """The highest score that passes."""
-        self.usual = min(self.limit, round(limit_for(scores, ()), 2))
+        self.usual_limit = min(self.limit, round(limit_for(scores, ()), 2))
         """A picture with a higher score may show a flaw, even if the tolerance lets it pass."""
-        self.far = round(1 + FAR_FACTOR * (limit_for(scores, ()) - 1), 2)
+        self.far_limit = round(1 + FAR_FACTOR * (limit_for(scores, ()) - 1), 2)
         """A picture with a higher score is far from all good pictures, regardless of the tolerance."""
         self.scores: list[float] = scores.round(2).tolist()
         """The leave-one-out score of each good picture."""
         self.false_rejects = (int(np.sum(scores > self.limit)) + 0.5) / (len(scores) + 1)
         """The expected fraction of good parts that are rejected, estimated from the leave-one-out scores."""
-        self.missed = sum(score <= self.limit for score in bad_scores)
+        self.missed_count = sum(score <= self.limit for score in bad_scores)
         """How many of the bad pictures would pass."""
         # Two pictures with the same defect are each other's nearest neighbours, so skip the nearest few.
-        further = (self._merged(np.sort(list(others.values()), axis=0)[max(len(scores) // MINORITY - 1, 1)]) for others in good.distances)
-        apart = np.array([_peak(one - MEDIAN_SHARE * np.median(one)) for one in further])
-        self.strays: list[int] = np.flatnonzero(apart > OUTLIER_FACTOR * np.median(apart)).tolist()
+        further_maps = (
+            self._merge_layers(np.sort(list(others.values()), axis=0)[max(len(scores) // MINORITY_DIVISOR - 1, 1)]) for others in good.distances
+        )
+        separation = np.array([_peak(patch_map - MEDIAN_SHARE * np.median(patch_map)) for patch_map in further_maps])
+        self.outliers: list[int] = np.flatnonzero(separation > OUTLIER_FACTOR * np.median(separation)).tolist()
         """The indexes of the good pictures that show something that nearly all others lack."""
 
     def score(self, patches: np.ndarray) -> tuple[float, np.ndarray]:
@@ -91,14 +93,16 @@ class Judge:
         forward, backward = _distances(patches, self._good)
         maps = self._maps(np.min(forward, axis=0), dict(enumerate(backward)))
         peaks = np.array(list(map(_peak, maps)))
-        return round(float(peaks @ self._shares), 2), maps[int(np.argmax(peaks / self._usual_peaks))]
+        return round(float(peaks @ self._peak_weights), 2), maps[int(np.argmax(peaks / self._median_peaks))]
 
     def _maps(self, nearest: np.ndarray, backward: Mapping[int, np.ndarray]) -> tuple[np.ndarray, np.ndarray]:
         """Returns the anomaly maps of the new patches and of the missing patches."""
-        new = self._merged(nearest)
-        return new - MEDIAN_SHARE * np.median(new), min((self._merged(one) / self._usual[b] for b, one in backward.items()), key=_peak)
+        new = self._merge_layers(nearest)
+        return new - MEDIAN_SHARE * np.median(new), min(
+            (self._merge_layers(distances) / self._typical_distances[b] for b, distances in backward.items()), key=_peak
+        )
 
-    def _merged(self, layers: np.ndarray) -> np.ndarray:
+    def _merge_layers(self, layers: np.ndarray) -> np.ndarray:
         return np.tensordot(self._weights, layers, 1)
 
 
@@ -108,36 +112,36 @@ def limit_for(good: np.ndarray, bad: Sequence[float]) -> float:
     Bad pictures can only lower the limit, because severe defects say nothing about subtle ones.
     """
     spread = (2 * USUAL_SPREAD + MAD_TO_SPREAD * float(np.median(np.abs(good - 1)))) / 3
-    lowest = 1 + MIN_SPREADS * spread
-    return min([1 + SPREADS * spread, *(max(BELOW_BAD * score, lowest) for score in bad if score > lowest)])
+    lowest = 1 + MIN_LIMIT_SPREADS * spread
+    return min([1 + LIMIT_SPREADS * spread, *(max(BAD_SCORE_SHARE * score, lowest) for score in bad if score > lowest)])
 
 
 def thumbnail(picture: Image.Image) -> np.ndarray:
     """Returns a downscaled copy for `is_blank` and `are_alike`."""
-    return np.asarray(picture.resize(THUMBNAIL, Image.Resampling.BOX), np.int16)
+    return np.asarray(picture.resize(THUMBNAIL_SIZE, Image.Resampling.BOX), np.int16)
 
 
-def is_blank(small: np.ndarray) -> bool:
+def is_blank(preview: np.ndarray) -> bool:
     """Returns whether a thumbnail has one uniform colour."""
-    return bool(np.ptp(small, axis=(0, 1)).max() <= BLANK_RANGE)
+    return bool(np.ptp(preview, axis=(0, 1)).max() <= BLANK_RANGE)
 
 
-def are_alike(small: np.ndarray, other: np.ndarray) -> bool:
+def are_alike(preview: np.ndarray, other: np.ndarray) -> bool:
     """Returns whether two thumbnails show the same picture, for example from a frozen camera or in two file formats."""
-    return bool(np.abs(small - other).max() <= ALIKE_TOLERANCE)
+    return bool(np.abs(preview - other).max() <= ALIKE_TOLERANCE)
 
 
 def _distances(patches: np.ndarray, others: Sequence[np.ndarray]) -> tuple[list[np.ndarray], list[np.ndarray]]:
     """Returns, for each other picture, the cosine distance from each patch to its nearest neighbour, in both directions."""
-    own, forward, backward = _flat(patches), [], []
+    own, forward, backward = _flatten(patches), [], []
     for other in others:
-        similarity = own @ _flat(other).mT
+        similarity = own @ _flatten(other).mT
         forward.append(np.maximum(1 - similarity.max(axis=2), MIN_DISTANCE).reshape(patches.shape[:3]))
         backward.append(np.maximum(1 - similarity.max(axis=1), MIN_DISTANCE).reshape(other.shape[:3]))
     return forward, backward
 
 
-def _flat(patches: np.ndarray) -> np.ndarray:
+def _flatten(patches: np.ndarray) -> np.ndarray:
     return patches.reshape(len(patches), -1, patches.shape[-1]).astype(np.float32)
 
 

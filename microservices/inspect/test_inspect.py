@@ -13,8 +13,8 @@ from pathlib import Path
 import numpy as np
 import pytest
 from aion import ids
-from conftest import PATIENCE, until
-from picture_files import MAX_REJECTS, file_name, keep_reject
+from conftest import WAIT_SECONDS, until
+from picture_files import MAX_REJECTS, file_name, save_reject
 from PIL import Image, ImageDraw
 from scoring import limit_for
 
@@ -72,18 +72,18 @@ def test_it_marks_a_flaw_and_learns_from_the_button_of_a_screen(device, tmp_path
     press, now = {"teach": "good", "shown": reject["metadata"], "aionPage": {"name": "station", "user": "kim"}}, time.time_ns() // 1000
     for began in now, now + 1000:  # a second press that came before the question is no answer
         device.put(press, ids.first_id(began), fileList=reject["fileList"])
-        assert device.dead()[1].endswith("If the part is really good, press again")
-    device.handled(device.put(press, ids.first_id(time.time_ns() // 1000 + 2_000_000), fileList=reject["fileList"]))
+        assert device.take_dead()[1].endswith("If the part is really good, press again")
+    device.await_handled(device.put(press, ids.first_id(time.time_ns() // 1000 + 2_000_000), fileList=reject["fileList"]))
     assert teachings(device, "product, kind, user, json_extract(shown, '$.kind')") == [("007", "good", "kim", "007")]
     again = judged(device, broken, kind="007")["metadata"]
     assert again["good"] and again["inspection"]["taught"] == 9
     put(device, broken, kind="007", teach="bad")
     assert not judged(device, broken, kind="007")["metadata"]["good"]
     device.put(press, ids.first_id(time.time_ns() // 1000 + 2_000_000), fileList=reject["fileList"])
-    assert device.dead()[1].endswith("press again")
+    assert device.take_dead()[1].endswith("press again")
 
     refused = [put(device, broken, kind="../007", teach="good"), put(device, b"no picture", kind="007", teach="good")]
-    assert [device.dead()[0] for _ in refused] == refused and device.resident_mib < 500
+    assert [device.take_dead()[0] for _ in refused] == refused and device.resident_mib < 500
 
 
 def test_nothing_is_good_until_it_is_taught_and_it_follows_its_folder(device, tmp_path):
@@ -92,14 +92,14 @@ def test_nothing_is_good_until_it_is_taught_and_it_follows_its_folder(device, tm
     device.start("inspect", settings)
     assert judged(device, pictures[0])["metadata"].items() >= {"good": False, "score": None}.items()
     assert "has 4 good pictures" in device.log and device.log.count("5.png is left out") == 1
-    device.handled(put(device, pictures[5], teach="good"))
+    device.await_handled(put(device, pictures[5], teach="good"))
     device.stop()
     device.start("inspect", settings)
     assert judged(device, pictures[0])["metadata"]["good"]
     (folder / "5.png").write_bytes(pictures[4])
-    device.logs("has taught 6 good")
+    device.await_log("has taught 6 good")
     folder.rename(tmp_path / "gone")
-    device.logs("has 1 good pictures")
+    device.await_log("has 1 good pictures")
     assert not judged(device, pictures[0])["metadata"]["good"]
 
 
@@ -111,10 +111,10 @@ def test_it_asks_before_it_learns_a_flaw_and_an_undo_brings_the_earlier_verdicts
     scratch, next_scratch = plate(100, "scratch"), plate(101, "scratch")
     before = judged(device, next_scratch)["metadata"]
     assert not before["good"] and before["inspection"]["taught"] == 8
-    device.logs("has taught 8 good")
+    device.await_log("has taught 8 good")
 
     put(device, scratch, teach="good", sure=False)
-    assert "differs from all good ones" in device.dead()[1] and judged(device, next_scratch)["metadata"] == before
+    assert "differs from all good ones" in device.take_dead()[1] and judged(device, next_scratch)["metadata"] == before
     put(device, scratch, teach="bad")
     put(device, scratch, teach="good")  # as a program does that knows no question
     put(device, scratch, teach="good", sure=True)
@@ -128,7 +128,7 @@ def test_it_asks_before_it_learns_a_flaw_and_an_undo_brings_the_earlier_verdicts
     assert (earlier.with_name("bad") / file_name(scratch)).exists()
     assert teachings(device, "number, kind, user, undone_by") == [(1, "good", None, None), (2, "bad", "sensor", None), (3, "good", "sensor", "ann")]
     device.put({"teach": {"undo": 4}})
-    assert "no teaching with the number 4" in device.dead()[1]
+    assert "no teaching with the number 4" in device.take_dead()[1]
     device.put({"teach": {"undo": "1"}})
     assert judged(device, next_scratch)["metadata"]["inspection"]["taught"] == 7
     (earlier.with_name("bad") / file_name(scratch)).unlink()
@@ -161,23 +161,23 @@ def test_the_format_changes_no_verdict_and_blank_or_equal_pictures_teach_nothing
         verdict = judged(device, data, kind=kind)["metadata"]
         assert not verdict["good"] and cause in verdict["inspection"]["fault"]
     put(device, plain(255), kind="mixed", teach="good", sure=True)
-    assert "the picture is blank" in device.dead()[1]
+    assert "the picture is blank" in device.take_dead()[1]
 
 
 def test_two_flaws_among_the_good_pictures_and_a_repeated_picture_are_troubles(device, tmp_path):
     fill(folder := tmp_path / "pictures", [*map(plate, range(10)), plate(100, "scratch"), plate(102, "scratch")])
     device.start("inspect", {"pictures": str(folder), "tolerance": 200, "pixels": 168})
-    device.reports_outage("teach them: 10.png, 11.png")
+    device.await_outage_report("teach them: 10.png, 11.png")
     put(device, plate(100, "scratch"), teach="good")
     assert judged(device, plate(20))["metadata"]["inspection"]["warning"].endswith("them: 11.png")
     (folder / "11.png").unlink()
-    device.reports_outage("")
+    device.await_outage_report("")
 
     fill(shots := tmp_path / "shots", [plate(21), plate(21)])
     for name, good in ("0.png", True), ("0.png", False), ("1.png", False):
         device.put({}, fileList=[str(shots / name)])
         assert device.take()["metadata"]["good"] == good
-    device.reports_outage("frozen")
+    device.await_outage_report("frozen")
     (shots / "1.png").write_bytes(plate(22))
     for metadata in {}, {"teach": "good"}, {}:
         device.put(metadata, fileList=[str(shots / "1.png")])
@@ -197,7 +197,7 @@ def test_a_mask_leaves_the_belt_out_and_a_faint_flaw_gets_the_question(device, t
     (masks / "masked.png").write_bytes(plate(0))
     settings = {"pictures": str(tmp_path / "pictures"), "product": "{kind}", "mask": str(masks), "pixels": 168, "tolerance": 130}
     device.start("inspect", settings)
-    assert device.process.wait(PATIENCE) == 1 and "masked.png can't be used: paint it white" in device.log
+    assert device.process.wait(WAIT_SECONDS) == 1 and "masked.png can't be used: paint it white" in device.log
     ImageDraw.Draw(mask := Image.new("1", (128, 96))).polygon([(13, 20), (20, 9), (116, 9), (116, 87), (13, 87)], 1)  # in another size
     mask.save(masks / "masked.png")
     device.start("inspect", settings)
@@ -206,7 +206,7 @@ def test_a_mask_leaves_the_belt_out_and_a_faint_flaw_gets_the_question(device, t
     assert judged(device, dirty_belt, kind="masked")["metadata"]["score"] == judged(device, plate(21), kind="masked")["metadata"]["score"]
     assert not judged(device, plate(100, "scratch"), kind="masked")["metadata"]["good"]
     put(device, plate(43, "missing hole"), kind="whole", teach="good", aionPage={"name": "station"})
-    assert device.dead()[1].endswith("press again")
+    assert device.take_dead()[1].endswith("press again")
 
 
 def test_the_assessment_shows_what_would_pass(tmp_path):
@@ -223,7 +223,7 @@ def test_the_assessment_shows_what_would_pass(tmp_path):
 def test_a_wrong_model_ends_it_with_the_cure(device, tmp_path):
     (tmp_path / "model.safetensors").write_bytes((2).to_bytes(8, "little") + b"{}")
     device.start("inspect", {"pictures": "pictures", "model": str(tmp_path)})
-    assert device.process.wait(PATIENCE) == 1 and "replace it with that of facebook/dinov2-small" in device.log
+    assert device.process.wait(WAIT_SECONDS) == 1 and "replace it with that of facebook/dinov2-small" in device.log
 
 
 def test_a_stray_picture_does_not_move_the_limit_and_a_close_bad_one_lowers_it():
@@ -234,5 +234,5 @@ def test_a_stray_picture_does_not_move_the_limit_and_a_close_bad_one_lowers_it()
 
 
 def test_only_the_last_rejects_stay(tmp_path):
-    kept = [keep_reject(tmp_path, plain(shade), b"") for shade in range(MAX_REJECTS + 9)]
+    kept = [save_reject(tmp_path, plain(shade), b"") for shade in range(MAX_REJECTS + 9)]
     assert len(list(tmp_path.iterdir())) == 2 * MAX_REJECTS and all(map(os.path.exists, kept[-1]))

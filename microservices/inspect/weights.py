@@ -4,19 +4,20 @@ import logging
 import os
 from pathlib import Path
 
-from dinov2 import PATCH, Dinov2
+from dinov2 import PATCH_PIXELS, Dinov2
 from PIL import Image
 from readymade.retry import log, one_line
 
 MODEL, FILE = "facebook/dinov2-small", "model.safetensors"
 
 
-def loaded(folder: Path | None, models: Path) -> Dinov2:
+def load(folder: Path | None, models: Path) -> Dinov2:
     """Loads the model from `folder` or, if that is None, from the download. Exits if the model is unusable."""
     file = folder / FILE if folder else downloaded(models)
     try:
         model = Dinov2(file)
-        model.patches(Image.new("RGB", (PATCH, PATCH)), PATCH)  # Fail at startup on a wrong model, or every kanban would be dead-lettered.
+        # Fail at startup on a wrong model, or every kanban would be dead-lettered.
+        model.patches(Image.new("RGB", (PATCH_PIXELS, PATCH_PIXELS)), PATCH_PIXELS)
     except (OSError, KeyError, ValueError) as error:
         raise SystemExit(f"{file} can't be used: {one_line(error)}; replace it with that of {MODEL}") from None
     return model
@@ -33,9 +34,9 @@ def downloaded(models: Path) -> Path:
     import huggingface_hub  # Imported late, because it reads its environment variables on import.
 
     try:
-        with open(part := huggingface_hub.hf_hub_download(MODEL, FILE, local_dir=file.parent / ".part"), "rb") as whole:
-            os.fsync(whole.fileno())
-        os.replace(part, file)
+        with open(partial_file := huggingface_hub.hf_hub_download(MODEL, FILE, local_dir=file.parent / ".part"), "rb") as file_to_sync:
+            os.fsync(file_to_sync.fileno())
+        os.replace(partial_file, file)
     except Exception as error:  # noqa: BLE001  The hub's client also passes on the errors of its HTTP library.
         if not file.exists():  # another instance may have finished the download first
             raise SystemExit(f"{MODEL} can't be downloaded: {one_line(error)}; without internet, copy its {FILE} here and set 'model'") from None

@@ -9,12 +9,12 @@ import time
 
 from options import LinesSettings
 from readymade import tcp
-from readymade.machine_connection import ANSWER_LIMIT
+from readymade.machine_connection import RESPONSE_TIMEOUT_SECONDS
 from readymade.serial_port import open_serial
 
 # A scanner may be silent for days. These keepalive options detect within half a minute that it has lost power.
 KEEPALIVE = {socket.TCP_KEEPIDLE: 10, socket.TCP_KEEPINTVL: 5, socket.TCP_KEEPCNT: 3, socket.TCP_USER_TIMEOUT: 25_000}
-ACK_POLL = 2  # polled because no event signals the peer's TCP acknowledgement
+ACK_POLL_MS = 2  # polled because no event signals the peer's TCP acknowledgement
 
 
 class Port:
@@ -27,7 +27,7 @@ class Port:
         if "serial" in settings:
             self._file = open_serial(settings["serial"], settings["baud"], settings["parity"], settings["stopBits"], settings["dataBits"])
         else:
-            self._file = socket.create_connection((settings["host"], settings["port"]), ANSWER_LIMIT)
+            self._file = socket.create_connection((settings["host"], settings["port"]), RESPONSE_TIMEOUT_SECONDS)
             self._file.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
             for option, value in KEEPALIVE.items():
                 self._file.setsockopt(socket.IPPROTO_TCP, option, value)
@@ -50,7 +50,7 @@ class Port:
             if self._closed:
                 raise ConnectionError(self._lost_reason)
             while data:
-                if not select.select([], [self._file], [], ANSWER_LIMIT)[1]:
+                if not select.select([], [self._file], [], RESPONSE_TIMEOUT_SECONDS)[1]:
                     raise TimeoutError
                 data = data[os.write(self._file.fileno(), data) :]
 
@@ -60,12 +60,12 @@ class Port:
             self.write(data)
             return
         with self._write_lock, tcp.expiring(connection, deadline):
-            ended = select.poll()
-            ended.register(connection, select.POLLHUP)
+            hangup_poll = select.poll()
+            hangup_poll.register(connection, select.POLLHUP)
             try:
                 self.write(data)
-                while tcp.unacknowledged(connection):
-                    if time.monotonic() > deadline or (ended.poll(ACK_POLL) and tcp.unacknowledged(connection)):
+                while tcp.has_unacknowledged_bytes(connection):
+                    if time.monotonic() > deadline or (hangup_poll.poll(ACK_POLL_MS) and tcp.has_unacknowledged_bytes(connection)):
                         raise TimeoutError
             except OSError:
                 with contextlib.suppress(OSError):

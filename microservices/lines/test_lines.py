@@ -9,8 +9,8 @@ import tty
 
 import pytest
 from aion import ids
-from conftest import PATIENCE, free_port, unplug, until
-from splitter import MAX_LINE, Splitter
+from conftest import WAIT_SECONDS, free_port, unplug, until
+from splitter import MAX_LINE_BYTES, LineSplitter
 from tests.contract import SourceContract, warnings
 
 
@@ -22,12 +22,12 @@ def connected(device):
         if not device.process:
             device.start("lines", {"host": "127.0.0.1", "port": port} | settings)
         connection = stack.enter_context(listener.accept()[0])
-        connection.settimeout(PATIENCE)
+        connection.settimeout(WAIT_SECONDS)
         connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         return connection
 
     with socket.create_server(("127.0.0.1", port := free_port())) as listener, contextlib.ExitStack() as stack:
-        listener.settimeout(PATIENCE)
+        listener.settimeout(WAIT_SECONDS)
         yield accept
 
 
@@ -50,8 +50,8 @@ LINES = [f"{n:05}品\x1d" for n in range(10_000)]
 
 @pytest.mark.parametrize("forms", [("{}\r", "{}\n", "{}\r\n"), ("\2{}\3", "\2{}\3\r\n", "\2{}\3\2", "\2{}\3\3")])
 def test_any_pieces_give_the_same_lines(forms):
-    splitter = Splitter("\2" in forms[0], lambda reason, _: pytest.fail(reason))
-    assert [line.decode() for piece in in_pieces(LINES, forms) for line in splitter.take(piece)] == LINES
+    splitter = LineSplitter("\2" in forms[0], lambda reason, _: pytest.fail(reason))
+    assert [line.decode() for piece in in_pieces(LINES, forms) for line in splitter.feed(piece)] == LINES
 
 
 def test_ten_thousand_lines_come_once_whole_and_in_order(device, connected):
@@ -65,8 +65,8 @@ def test_ten_thousand_lines_come_once_whole_and_in_order(device, connected):
 
 def test_half_a_line_is_never_a_value(device, connected):
     reader = connected()
-    reader.sendall(b"x" * 3 * MAX_LINE + b"\n007\n12")
-    device.logs("has no end after 5 s")
+    reader.sendall(b"x" * 3 * MAX_LINE_BYTES + b"\n007\n12")
+    device.await_log("has no end after 5 s")
     reader.sendall(b"34\n\xff\n008\n56")
     reader.close()
     connected().sendall(b"\n009\n")
@@ -77,9 +77,9 @@ def test_half_a_line_is_never_a_value(device, connected):
 def test_a_value_adds_no_command_and_an_old_kanban_is_not_sent(device, connected):
     printer = connected(send="LOT {lot};GO", framing="stx-etx", encoding="shift_jis", maxAge=3600)
     refused = [device.put({"lot": lot}) for lot in ("1\r\nRST", "1\3\2RST", "1;RST", "1^XZ", "한")] + [device.put({"lot": 1}, ids.first_id(10**15))]
-    device.handled(device.put({"lot": "007-品"}))
+    device.await_handled(device.put({"lot": "007-品"}))
     assert printer.recv(99) == "\2LOT 007-品;GO\3".encode("shift_jis")
-    assert [device.dead()[0] for _ in refused] == refused
+    assert [device.take_dead()[0] for _ in refused] == refused
 
 
 def test_a_scale_is_asked_also_after_its_adapter_was_unplugged(device, tmp_path):
@@ -97,15 +97,15 @@ def test_a_scale_is_asked_also_after_its_adapter_was_unplugged(device, tmp_path)
         (tmp_path / "tty").unlink()
         os.close(port)
         os.close(scale)
-    device.logs("does not match 'pattern'")
+    device.await_log("does not match 'pattern'")
 
 
 def test_a_text_that_meets_a_pulled_cable_goes_to_dead_and_never_arrives_later(device, connected):
     marker = connected(send="MARK {n}", maxAge=3600)
-    device.handled(device.put({"n": 1}))
+    device.await_handled(device.put({"n": 1}))
     repeating = unplug(marker)
     device.put({"n": 2}, ids.first_id(int((time.time() - 3597) * 1e6)))
-    assert "none of it" in device.dead()[1]
+    assert "none of it" in device.take_dead()[1]
     marker = connected()
     assert not repeating()
     device.put({"n": 3})
@@ -114,10 +114,10 @@ def test_a_text_that_meets_a_pulled_cable_goes_to_dead_and_never_arrives_later(d
 
 @pytest.mark.parametrize("byte", [b"\f", b"\0", b"\3", b"\6"])
 def test_a_lone_control_byte_costs_no_line(byte):
-    splitter = Splitter(False, lambda reason, _: pytest.fail(reason))
-    assert splitter.take(b"A\r\n" + byte) == [b"A"]
-    splitter.give_up("has paused")
-    assert splitter.take(b"B\r\n\fC\r\nD") + splitter.end_by_pause() == [b"B", b"C"]
+    splitter = LineSplitter(False, lambda reason, _: pytest.fail(reason))
+    assert splitter.feed(b"A\r\n" + byte) == [b"A"]
+    splitter.discard_partial("has paused")
+    assert splitter.feed(b"B\r\n\fC\r\nD") + splitter.end_by_pause() == [b"B", b"C"]
 
 
 def test_a_pause_ends_a_scan_without_framing(device, connected):

@@ -9,7 +9,7 @@ from options import LinesSettings
 from readymade import incoming, numerals, template
 from readymade.encoding import codec_of
 
-FRAMES = {"crlf": "{}\r\n", "cr": "{}\r", "lf": "{}\n", "none": "{}", "stx-etx": "\2{}\3"}
+FRAME_FORMATS = {"crlf": "{}\r\n", "cr": "{}\r", "lf": "{}\n", "none": "{}", "stx-etx": "\2{}\3"}
 _NUMBER = re.compile(r"[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d{1,3})?", re.ASCII)
 
 
@@ -24,7 +24,7 @@ class LineCodec:
             # Also accept the common syntax for named groups, which lacks Python's P.
             self._pattern = re.compile(re.sub(r"(?<!\\)\(\?<(?=\w)", "(?P<", settings.get("pattern", ".*")), re.DOTALL)
             # The command that polls the device, or empty if the device sends without being asked.
-            self.question = self._framed(settings["ask"]) if "ask" in settings else b""
+            self.poll_command = self._frame(settings["ask"]) if "ask" in settings else b""
         except re.error as error:
             raise SystemExit(f"'pattern' is not a regular expression: {error}") from None
         except ValueError as error:
@@ -43,21 +43,21 @@ class LineCodec:
         if "pattern" not in self._settings and text.startswith("{"):
             with contextlib.suppress(ValueError):
                 return {"line": text} | incoming.as_fields(incoming.parse_json(text))
-        if not (found := self._pattern.fullmatch(text)):
+        if not (match := self._pattern.fullmatch(text)):
             raise ValueError("does not match 'pattern'")
-        return {"line": text, **found.groupdict(), **{name: _number(name, found[name]) for name in self._settings.get("numbers", ())}}
+        return {"line": text, **match.groupdict(), **{name: _parse_number(name, match[name]) for name in self._settings.get("numbers", ())}}
 
     def command(self, work: aion.Work) -> bytes:
         """Builds the framed command for a kanban. Raises aion.GiveUp if a value can't be sent safely."""
         try:
-            return self._framed(template.fill(self._settings["send"], work, self._checked))
+            return self._frame(template.fill(self._settings["send"], work, self._require_safe))
         except UnicodeEncodeError as error:
             raise aion.GiveUp(f"nothing was sent: {self._settings['encoding']} has no {error.object[error.start]!r}") from None
 
-    def _framed(self, text: str) -> bytes:
-        return FRAMES[self._settings["framing"]].format(text).encode(self._encoding)
+    def _frame(self, text: str) -> bytes:
+        return FRAME_FORMATS[self._settings["framing"]].format(text).encode(self._encoding)
 
-    def _checked(self, value: str) -> str:
+    def _require_safe(self, value: str) -> str:
         """Rejects characters that could inject a command: line breaks, but also a semicolon in SCPI or a caret in ZPL."""
         for char in value:
             if not char.isprintable() or not (char.isalnum() or char in f" {self._settings['signs']}"):
@@ -66,7 +66,7 @@ class LineCodec:
         return value
 
 
-def _number(name: str, text: str | None) -> object:
+def _parse_number(name: str, text: str | None) -> object:
     # Weighing scales put spaces between the sign and the digits.
     if not (digits := re.sub(r"^([-+]) +", r"\1", (text or "").strip()).replace(",", ".")):
         return None

@@ -6,13 +6,13 @@ from typing import Any
 import pylogix
 from pylogix.lgx_comm import Connection
 from readymade.machine import MachineSettings
-from readymade.machine_connection import ANSWER_LIMIT
+from readymade.machine_connection import RESPONSE_TIMEOUT_SECONDS
 from readymade.retry import TryLater
 
-HEADER = 24  # the size of the EtherNet/IP encapsulation header
-CONNECTED_STATUS, UNCONNECTED_STATUS = 48, 42  # where a response has its CIP status
-SIGNED = {1: 0xC2, 2: 0xC3, 4: 0xC4, 8: 0xC5}  # signed CIP types, keyed by size in bytes
-CLOSE_TIMEOUT = 0.5
+HEADER_BYTES = 24  # the size of the EtherNet/IP encapsulation header
+CONNECTED_STATUS_OFFSET, UNCONNECTED_STATUS_OFFSET = 48, 42  # where a response has its CIP status
+SIGNED_TYPES = {1: 0xC2, 2: 0xC3, 4: 0xC4, 8: 0xC5}  # signed CIP types, keyed by size in bytes
+CLOSE_TIMEOUT_SECONDS = 0.5
 
 
 class LogixSettings(MachineSettings):
@@ -21,7 +21,7 @@ class LogixSettings(MachineSettings):
     slot: int
 
 
-def subject(settings: LogixSettings) -> str:
+def plc_name(settings: LogixSettings) -> str:
     """Returns the PLC's name for use in messages."""
     return f"the PLC {settings['host']}:{settings['port']}"
 
@@ -29,12 +29,12 @@ def subject(settings: LogixSettings) -> str:
 class _Connection(Connection):
     def receive_data(self) -> bytes:
         # pylogix's version loops forever if the connection closes in the middle of a response.
-        data, size = b"", HEADER
+        data, size = b"", HEADER_BYTES
         while len(data) < size:
             if not (chunk := self.Socket.recv(size - len(data))):
                 raise ConnectionError("it has closed the connection")
             data += chunk
-            if len(data) == HEADER:
+            if len(data) == HEADER_BYTES:
                 size += int.from_bytes(data[2:4], "little")
         if status := int.from_bytes(data[8:12], "little"):
             raise ConnectionError(f"it ends the session of EtherNet/IP with the status {status:#x}")
@@ -43,14 +43,14 @@ class _Connection(Connection):
     def _get_bytes(self, data: bytes, connected: bool) -> tuple[int, bytes]:
         self.Socket.sendall(data)
         answer = self.receive_data()
-        return answer[CONNECTED_STATUS if connected else UNCONNECTED_STATUS], answer
+        return answer[CONNECTED_STATUS_OFFSET if connected else UNCONNECTED_STATUS_OFFSET], answer
 
 
 class Client(pylogix.PLC):
     """A client that connects on construction. Its calls raise OSError and never reconnect."""
 
     def __init__(self, settings: LogixSettings) -> None:
-        super().__init__(settings["host"], settings["slot"], ANSWER_LIMIT, port=settings["port"])
+        super().__init__(settings["host"], settings["slot"], RESPONSE_TIMEOUT_SECONDS, port=settings["port"])
         self.conn = _Connection(self)
         self.StringEncoding = "latin-1"  # pylogix writes one byte per character anyway
         # Register the type WORD: its size, name and `struct` format.
@@ -63,9 +63,9 @@ class Client(pylogix.PLC):
     def close(self) -> None:
         """Releases the connection on the controller, with a short timeout in case it is unreachable."""
         with contextlib.suppress(OSError):
-            self.conn.Socket.settimeout(CLOSE_TIMEOUT)
+            self.conn.Socket.settimeout(CLOSE_TIMEOUT_SECONDS)
         self.Close()
 
     def _add_mod_write_service(self, ioi: bytes, data_type: int, mask_high: int, mask_low: int) -> Any:
         # pylogix computes signed masks, even for a bit of an unsigned type.
-        return super()._add_mod_write_service(ioi, SIGNED[self.CIPTypes[data_type][0]], mask_high, mask_low)
+        return super()._add_mod_write_service(ioi, SIGNED_TYPES[self.CIPTypes[data_type][0]], mask_high, mask_low)

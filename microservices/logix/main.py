@@ -6,7 +6,7 @@ from collections.abc import Callable
 from datetime import UTC, datetime
 from typing import TypeVar
 
-from client import Client, LogixSettings, subject
+from client import Client, LogixSettings, plc_name
 from readymade import tcp
 from readymade.machine import Link, link_to, run_machines
 from readymade.machine_connection import RetryTimer, Unit
@@ -16,8 +16,8 @@ from readymade.service import Service
 from readymade.settings import load
 from readymade.tags import addresses_to_read
 from readymade.values import Reading, Unreadable, ValueRefusedError
-from tag import Tag, answered
-from tag_list import dialect
+from tag import Tag, value_of
+from tag_list import address_parser
 
 Result = TypeVar("Result")
 
@@ -29,11 +29,11 @@ class LogixConnection:
         self._settings = settings
         self._connect()
 
-    def read(self, unit: Unit, _spare: float) -> list[Reading]:
-        return [self._reconnecting(lambda: self._read(unit))]
+    def read(self, unit: Unit, _wait_budget: float) -> list[Reading]:
+        return [self._with_reconnect(lambda: self._read(unit))]
 
     def prepare(self, unit: Unit, name: str, value: object) -> Callable[[], None]:
-        tag = self._reconnecting(lambda: Tag(self._client, unit.write[name].address))
+        tag = self._with_reconnect(lambda: Tag(self._client, unit.write[name].address))
         return functools.partial(tag.write, tag.encode(value))
 
     def expiring(self, deadline: float) -> contextlib.AbstractContextManager[None]:
@@ -46,9 +46,9 @@ class LogixConnection:
         self._client = Client(self._settings)
         self._tags: dict[str, Tag] = {}
         self._refused: dict[str, Unreadable] = {}
-        self._retry = RetryTimer()
+        self._retry_timer = RetryTimer()
 
-    def _reconnecting(self, read: Callable[[], Result]) -> Result:
+    def _with_reconnect(self, read: Callable[[], Result]) -> Result:
         """Runs `read` and, on failure, reconnects and retries once, because controllers drop idle connections."""
         try:
             return read()
@@ -59,7 +59,7 @@ class LogixConnection:
 
     def _read(self, unit: Unit) -> Reading:
         """Reads all tags, in a multi-tag request where possible. Tags that the controller refused are retried only occasionally."""
-        if self._refused and self._retry.due():
+        if self._refused and self._retry_timer.take_due():
             self._refused.clear()
         for name in unit.read.keys() - self._tags.keys() - self._refused.keys():
             try:
@@ -67,25 +67,25 @@ class LogixConnection:
             except ValueRefusedError as refusal:
                 self._refused[name] = Unreadable(str(refusal))
         now, values = datetime.now(UTC), dict.fromkeys(unit.read)
-        shared = {name: tag for name, tag in self._tags.items() if tag.shares_request}
-        answers = dict(zip(shared, self._client.Read([tag.name for tag in shared.values()]), strict=True)) if len(shared) > 1 else {}
+        batched = {name: tag for name, tag in self._tags.items() if tag.can_batch}
+        answers = dict(zip(batched, self._client.Read([tag.name for tag in batched.values()]), strict=True)) if len(batched) > 1 else {}
         for name, tag in self._tags.items():
             try:
-                values[name] = tag.decode(answered(answers[name])) if name in answers else tag.read()
+                values[name] = tag.decode(value_of(answers[name])) if name in answers else tag.read()
             except ValueRefusedError as refusal:
                 values[name] = Unreadable(str(refusal))
         # A non-atomic reading may have values from different scan cycles of the PLC.
-        return Reading(values | self._refused, now, piecemeal=len(values) > 1)
+        return Reading(values | self._refused, now, is_non_atomic=len(values) > 1)
 
 
 def main() -> None:
     settings, service = load(__file__, LogixSettings), Service()
-    read = addresses_to_read(settings.get("read", {}), schema_of(__file__), dialect)
+    read = addresses_to_read(settings.get("read", {}), schema_of(__file__), address_parser)
 
-    def link(name: str, machine: LogixSettings) -> Link:
-        return link_to(name, subject(machine), read, machine, lambda _: LogixConnection(machine))
+    def create_link(name: str, machine: LogixSettings) -> Link:
+        return link_to(name, plc_name(machine), read, machine, lambda _: LogixConnection(machine))
 
-    run_machines(service, settings, [link(name, machine) for name, machine in machines_of(settings, schema_of(__file__)).items()])
+    run_machines(service, settings, [create_link(name, machine) for name, machine in machines_of(settings, schema_of(__file__)).items()])
 
 
 if __name__ == "__main__":

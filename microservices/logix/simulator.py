@@ -10,9 +10,9 @@ from ethernetip.logix import data_types
 from ethernetip.logix.logix_dispatcher import LogixDispatcher
 from ethernetip.logix.tag_database import TagDatabase
 from ethernetip.protocol.eip_adapter import EipAdapter
-from readymade.simulation import TICK, press, simulate
+from readymade.simulation import TICK_SECONDS, press_values, simulate
 
-STRING, STRING_BYTES = 0x0FCE, 88
+STRING_HANDLE, STRING_BYTES = 0x0FCE, 88
 
 
 class Controller(LogixDispatcher):
@@ -24,7 +24,7 @@ class Controller(LogixDispatcher):
         return dataclasses.replace(answer, data=b"\xa0\x02" + answer.data) if answer.data and answer.data[1] else answer
 
 
-def add_structure(tags: TagDatabase, name: str, handle: int = STRING, size: int = STRING_BYTES, count: int = 1) -> Any:
+def add_structure(tags: TagDatabase, name: str, handle: int = STRING_HANDLE, size: int = STRING_BYTES, count: int = 1) -> Any:
     """Adds a structure tag without named members."""
     tag = tags.add_tag(name, data_types.SINT, size * count)
     tag.tag_type, tag.element_size, tag.element_count, tag.symbol_type = handle, size, count, data_types.SINT
@@ -48,9 +48,9 @@ async def serve(port: int) -> None:
     add_structure(tags, "Order")
     await listen(tags, port)
     while True:
-        for tag, form, value in zip((count, temperature), ("<i", "<f"), press(), strict=True):
-            tag.set_data(struct.pack(form, value))
-        await asyncio.sleep(TICK)
+        for tag, struct_format, value in zip((count, temperature), ("<i", "<f"), press_values(), strict=True):
+            tag.set_data(struct.pack(struct_format, value))
+        await asyncio.sleep(TICK_SECONDS)
 
 
 if __name__ == "__main__":

@@ -7,9 +7,9 @@ from readymade import tags
 from readymade.values import ValueRefusedError
 
 
-def dialect(rows: Sequence[tags.Row]) -> tags.AddressOf:
+def address_parser(rows: Sequence[tags.Row]) -> tags.AddressOf:
     """Returns the function that converts a row to an address. Raises UnreadableFileError if the list can't be used."""
-    suffix = tags.scaling(rows)
+    suffix = tags.scale_formatter(rows)
 
     def address_of(row: tags.Row) -> str:
         name = (f"Program:{row['scope']}." if row.get("scope") else "") + row.get("address", "")

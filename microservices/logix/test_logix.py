@@ -12,16 +12,16 @@ from types import SimpleNamespace
 
 import pytest
 from client import Client
-from conftest import Proxy, free_port, listens, server, simulator
+from conftest import Proxy, free_port, is_listening, server, simulator
 from ethernetip.logix import data_types
 from ethernetip.logix.tag_database import TagDatabase
 from main import LogixConnection
 from readymade.machine_connection import Unit
 from readymade.schema import schema_of
 from readymade.tags import addresses_to_read
-from readymade.values import ValueRefusedError, writables
+from readymade.values import ValueRefusedError, parse_writables
 from simulator import add_structure, listen
-from tag_list import dialect
+from tag_list import address_parser
 from tests.contract import warnings
 from tests.machine_contract import EXTREMES, Machine, MachineContract
 
@@ -35,7 +35,7 @@ def at(port):
 
 def exchange(port, read, write=()):
     """Writes the pairs of address and value, and then reads the addresses."""
-    unit = Unit("", {one: one for one in read}, writables({one: one for one, _ in write}))
+    unit = Unit("", {one: one for one in read}, parse_writables({one: one for one, _ in write}))
     with contextlib.closing(LogixConnection(at(port))) as connection:
         for address, value in write:
             connection.prepare(unit, address, value)()
@@ -55,7 +55,7 @@ def plc():
 def port(request, plc):
     if request.param == "cpppo":
         port, tags = free_port(), [*(f"A_{kind}={kind}[3]" for kind in ENDS), "Motor.Speed=INT", "Text=SSTRING"]
-        with server([Path(sys.executable).with_name("enip_server"), "--no-udp", "--address", f"127.0.0.1:{port}", *tags], lambda: listens(port)):
+        with server([Path(sys.executable).with_name("enip_server"), "--no-udp", "--address", f"127.0.0.1:{port}", *tags], lambda: is_listening(port)):
             yield port
     else:
         for kind, code in CODES.items():
@@ -139,12 +139,12 @@ def test_an_export_of_studio_5000(tmp_path):
         f'TAG,,Zones,"","REAL[4]","","(RADIX := Float, Constant := false)"\nCOMMENT,,Zones,"top",,"Zones[0]"\n{header}TAG,Main,Step,"","DINT","",""\n'
     )
     (tmp_path / "a.csv").write_text(f'remark,"CSV-Import-Export"\n0.3\n{header}{rows}')
-    assert addresses_to_read(str(tmp_path / "a.csv"), schema_of(__file__), dialect) == {"Zones": "Zones[0..3]", "Step": "Program:Main.Step"}
+    assert addresses_to_read(str(tmp_path / "a.csv"), schema_of(__file__), address_parser) == {"Zones": "Zones[0..3]", "Step": "Program:Main.Step"}
 
 
 def test_programs_share_names_and_comments_and_add_on_instructions_are_no_tags(tmp_path, caplog):
     rows = "TAG,Valve:AOI,Open,BOOL\nTAG,Filler,Step,DINT\nTAG,Filler,Open,BOOL\nTAG,Capper,Step,DINT\n" + "COMMENT,,Step,\n" * 5_001
     (tmp_path / "a.csv").write_text(f"TYPE,SCOPE,NAME,DATATYPE\n{rows}")
-    found = addresses_to_read(str(tmp_path / "a.csv"), schema_of(__file__), dialect)
+    found = addresses_to_read(str(tmp_path / "a.csv"), schema_of(__file__), address_parser)
     steps = {"Step": "Program:Filler.Step", "Filler_Step": "Program:Filler.Step", "Capper_Step": "Program:Capper.Step"}
     assert found == steps | {"Open": "Program:Filler.Open"} and not caplog.text

@@ -13,20 +13,20 @@ from datetime import UTC, datetime, timedelta, tzinfo
 
 import aion
 from aion.state import EPOCH, MILLISECOND
-from message import compose, compose_gathered, recipients, row_of
+from message import compose, compose_digest, recipients, row_of
 from options import Options
 from readymade import template
 
-MAX_ROWS = 20_000
-MAX_BYTES = 6_000_000  # after Base64 encoding this stays below Postfix's 10 MB limit
-MAX_ROW = 100_000  # a longer text is sent as a separate mail
+MAX_DIGEST_ROWS = 20_000
+MAX_DIGEST_BYTES = 6_000_000  # after Base64 encoding this stays below Postfix's 10 MB limit
+MAX_ROW_BYTES = 100_000  # a longer text is sent as a separate mail
 # A compromise, because the state holds at most 10,000 entries and rewrites a changed entry in full.
-ROWS_IN_ENTRY = 4
+ROWS_PER_ENTRY = 4
 MAX_ENTRIES, MAX_STATE_BYTES = 9_000, 12_000_000  # below the state's limits of 10,000 entries and 16 MiB
 RETENTION = timedelta(days=7)  # how long a rejected digest's rows are kept for `aionctl dead resend`
 
 
-class Gatherer:
+class DigestScheduler:
     """Keeps one digest for each set of recipients (a group). The state holds an open digest under its group, and a closed one under its id.
 
     Closing and sending use separate timers, because the state changes of a call are rolled back if the server rejects the mail. With one
@@ -49,11 +49,11 @@ class Gatherer:
                 if id not in work.state:
                     raise aion.GiveUp(f"this gathered mail was sent, or is older than {RETENTION.days} days")
                 to = work.state[id]["to"]
-                rows = [row for name in _entries(work, id) for row in work.state[name]]
-                self._send_now(to, compose_gathered(self._settings, work, to, rows, self._zone))
-                _forget(work, id)
+                rows = [row for name in _entry_names(work, id) for row in work.state[name]]
+                self._send_now(to, compose_digest(self._settings, work, to, rows, self._zone))
+                _delete_digest(work, id)
             case ["forget", id]:
-                _forget(work, id)
+                _delete_digest(work, id)
             case _:
                 self._send_or_gather(work)
 
@@ -61,49 +61,49 @@ class Gatherer:
         """Mails a kanban at once, or adds it to the open digest for its recipients."""
         settings = self._settings
         to, row = recipients(settings, work), row_of(settings, work, self._zone)
-        group, size, now = _group(to), len(json.dumps(row, ensure_ascii=False).encode()), datetime.now(UTC)
-        left = self._quiet_until.get(group, 0) - time.monotonic()
-        alone = not self._interval or size > MAX_ROW or "table" in settings or (settings["attach"] and work.kanban.file_list)
+        group, size, now = _group_key(to), len(json.dumps(row, ensure_ascii=False).encode()), datetime.now(UTC)
+        quiet_seconds = self._quiet_until.get(group, 0) - time.monotonic()
+        needs_own_mail = not self._interval or size > MAX_ROW_BYTES or "table" in settings or (settings["attach"] and work.kanban.file_list)
         # Send at once if the kanban does not suit a digest, is the first after a quiet interval, or the state is full.
-        if alone or (left <= 0 and group not in work.state) or _is_full(work):
+        if needs_own_mail or (quiet_seconds <= 0 and group not in work.state) or _is_full(work):
             self._send_now(to, compose(settings, work, to, row, self._zone))
             return
         if group not in work.state:
-            end = now + timedelta(seconds=left)
+            end = now + timedelta(seconds=quiet_seconds)
             work.state[group] = {"id": f"{group}-{time.time_ns()}", "to": to, "end": end.timestamp(), "rows": 0, "bytes": 0}
             work.set_timer(f"close {group}", end)
         if state := template.fill("{alarm.state?}", work)[:20]:
             row["alarm"] = state
-        mail = work.state[group]
-        work.state.setdefault(f"{mail['id']} {mail['rows'] // ROWS_IN_ENTRY}", []).append(row)
-        mail.update(rows=mail["rows"] + 1, bytes=mail["bytes"] + size)
+        digest = work.state[group]
+        work.state.setdefault(f"{digest['id']} {digest['rows'] // ROWS_PER_ENTRY}", []).append(row)
+        digest.update(rows=digest["rows"] + 1, bytes=digest["bytes"] + size)
         # Also check the wall clock. Timers run on event time, so a backlog or a clock that was set back would delay them.
-        if mail["rows"] >= MAX_ROWS or mail["bytes"] >= MAX_BYTES or not 0 < mail["end"] - now.timestamp() <= self._interval:
+        if digest["rows"] >= MAX_DIGEST_ROWS or digest["bytes"] >= MAX_DIGEST_BYTES or not 0 < digest["end"] - now.timestamp() <= self._interval:
             self._close(work, group, EPOCH)
 
     def _close(self, work: aion.Work, group: str, send_at: datetime) -> None:
         """Closes a group's digest and schedules it for `send_at`. EPOCH is in the past, so it means at once."""
-        mail = work.state.pop(group)
-        work.state[mail["id"]] = mail
+        digest = work.state.pop(group)
+        work.state[digest["id"]] = digest
         work.cancel_timer(f"close {group}")
-        work.set_timer(f"send {mail['id']}", send_at)
-        work.set_timer(f"forget {mail['id']}", max(send_at, datetime.now(UTC)) + RETENTION)
+        work.set_timer(f"send {digest['id']}", send_at)
+        work.set_timer(f"forget {digest['id']}", max(send_at, datetime.now(UTC)) + RETENTION)
         self._start_interval(group)
 
     def _send_now(self, to: list[str], mail: bytes) -> None:
         try:
             self._send(to, mail)
         except aion.GiveUp:
-            self._start_interval(_group(to))  # one invalid address must not flood the other recipients
+            self._start_interval(_group_key(to))  # one invalid address must not flood the other recipients
             raise
-        self._start_interval(_group(to))
+        self._start_interval(_group_key(to))
 
     def _start_interval(self, group: str) -> None:
         now = time.monotonic()
         self._quiet_until = {other: end for other, end in self._quiet_until.items() if now < end} | {group: now + self._interval}
 
 
-def _group(to: list[str]) -> str:
+def _group_key(to: list[str]) -> str:
     return hashlib.sha256(" ".join(sorted(to)).encode()).hexdigest()[:16]
 
 
@@ -116,12 +116,12 @@ def _is_full(work: aion.Work) -> bool:
     return len(names) > MAX_ENTRIES or sum(work.state[name]["bytes"] for name in names if " " not in name) > MAX_STATE_BYTES
 
 
-def _entries(work: aion.Work, id: str) -> list[str]:
+def _entry_names(work: aion.Work, id: str) -> list[str]:
     """Returns the names of the state entries with a digest's rows: "ID 0", "ID 1" and so on. Only these names contain a space."""
-    return [f"{id} {row // ROWS_IN_ENTRY}" for row in range(0, work.state[id]["rows"], ROWS_IN_ENTRY)]
+    return [f"{id} {row // ROWS_PER_ENTRY}" for row in range(0, work.state[id]["rows"], ROWS_PER_ENTRY)]
 
 
-def _forget(work: aion.Work, id: str) -> None:
-    for name in [*_entries(work, id), id]:
+def _delete_digest(work: aion.Work, id: str) -> None:
+    for name in [*_entry_names(work, id), id]:
         del work.state[name]
     work.cancel_timer(f"forget {id}")

@@ -6,16 +6,16 @@ import time
 
 import aion
 import smtp
-from gathering import Gatherer
+from gathering import DigestScheduler
 from options import Options
 from readymade import local_time, tls
-from readymade.oauth import Tokens
+from readymade.oauth import TokenCache
 from readymade.retry import TryLater, one_line
 from readymade.service import Service
 from readymade.settings import load
-from replies import Reply, ends_mail, ends_recipient, too_large
+from replies import Reply, is_too_large, should_give_up_mail, should_give_up_recipient
 
-PORTS = {"starttls": 587, "tls": 465, "none": 25}
+DEFAULT_PORTS = {"starttls": 587, "tls": 465, "none": 25}
 
 
 class Mailer:
@@ -23,10 +23,10 @@ class Mailer:
 
     def __init__(self, settings: Options) -> None:
         self._settings = settings
-        self._port = settings.get("port", PORTS[settings["security"]])
-        self._server = f"the mail server {settings['host']}:{self._port}"
+        self._port = settings.get("port", DEFAULT_PORTS[settings["security"]])
+        self._server_name = f"the mail server {settings['host']}:{self._port}"
         self._tls = tls.client_context(settings)
-        self._tokens = Tokens(settings["oauth"], self._tls) if "oauth" in settings else None
+        self._tokens = TokenCache(settings["oauth"], self._tls) if "oauth" in settings else None
         # When each address was first rejected with a temporary error (4xx), on the monotonic clock.
         self._refused_since: dict[str, float] = {}
 
@@ -43,12 +43,12 @@ class Mailer:
                 with contextlib.suppress(OSError):
                     server.quit()
         except smtplib.SMTPResponseException as answer:
-            raise TryLater(f"{self._server} answers {answer.smtp_code} {one_line(answer.smtp_error)}") from None
+            raise TryLater(f"{self._server_name} answers {answer.smtp_code} {one_line(answer.smtp_error)}") from None
         except OSError as error:
-            raise TryLater(f"{self._server} can't be used: {one_line(error)}") from None
+            raise TryLater(f"{self._server_name} can't be used: {one_line(error)}") from None
         if refused:
             others = "; the other recipients got the mail" if len(refused) < len(to) else ""
-            raise aion.GiveUp(f"{self._server} refuses {', '.join(f'{address} ({reply})' for address, reply in refused.items())}{others}")
+            raise aion.GiveUp(f"{self._server_name} refuses {', '.join(f'{address} ({reply})' for address, reply in refused.items())}{others}")
 
     def _sign_in(self, server: smtplib.SMTP) -> None:
         settings = self._settings
@@ -66,50 +66,50 @@ class Mailer:
             raise TryLater("'username' and 'password' of a mail server may have only ASCII characters") from None
         except smtplib.SMTPAuthenticationError as refusal:
             if self._tokens:
-                self._tokens.forget()
+                self._tokens.invalidate()
             hint = f"that the application of 'oauth' may send as {settings['from']}" if self._tokens else "'username' and 'password'"
-            raise TryLater(f"{self._server} answers {refusal.smtp_code} {one_line(refusal.smtp_error)}; check {hint}") from None
+            raise TryLater(f"{self._server_name} answers {refusal.smtp_code} {one_line(refusal.smtp_error)}; check {hint}") from None
 
     def _send_envelope(self, server: smtplib.SMTP, to: list[str], size: int) -> dict[str, Reply]:
         """Sends the envelope and returns the permanently rejected recipients.
 
         If any recipient has to be retried, the whole mail is postponed, so that nobody receives it twice.
         """
-        sender = Reply(*server.mail(self._settings["from"], [f"SIZE={size}"] if server.has_extn("size") else []))
-        if not sender.accepts:
-            raise self._too_large(size, sender) if too_large(sender) else self._try_later(sender)
+        sender_reply = Reply(*server.mail(self._settings["from"], [f"SIZE={size}"] if server.has_extn("size") else []))
+        if not sender_reply.is_success:
+            raise self._too_large_error(size, sender_reply) if is_too_large(sender_reply) else self._try_later(sender_reply)
         replies = {address: Reply(*server.rcpt(address)) for address in to}
-        refused = {address: reply for address, reply in replies.items() if not reply.accepts}
-        if all(map(too_large, replies.values())):
-            raise self._too_large(size, replies[to[0]])
+        refused = {address: reply for address, reply in replies.items() if not reply.is_success}
+        if all(map(is_too_large, replies.values())):
+            raise self._too_large_error(size, replies[to[0]])
         now = time.monotonic()
         for address in replies.keys() - refused.keys():
             self._refused_since.pop(address, None)
         since = {address: self._refused_since.setdefault(address, now) for address, reply in refused.items() if reply.code < 500}
         for address, reply in refused.items():
             # Decide whether to give up on this recipient. An address that is not literally in `to` came from a field of the kanban.
-            if not ends_recipient(reply, len(refused) < len(to), address not in self._settings["to"], now - since.get(address, now)):
+            if not should_give_up_recipient(reply, len(refused) < len(to), address not in self._settings["to"], now - since.get(address, now)):
                 raise self._try_later(reply, f" to {address}")
         return refused
 
     def _send_content(self, server: smtplib.SMTP, mail: bytes) -> None:
         try:
             reply = Reply(*server.data(mail))
-        except smtplib.SMTPDataError as early:
-            reply = Reply(early.smtp_code, one_line(early.smtp_error).encode())
-        if not reply.accepts:
-            raise aion.GiveUp(f"{self._server} refuses the mail: {reply}") if ends_mail(reply) else self._try_later(reply)
+        except smtplib.SMTPDataError as error:
+            reply = Reply(error.smtp_code, one_line(error.smtp_error).encode())
+        if not reply.is_success:
+            raise aion.GiveUp(f"{self._server_name} refuses the mail: {reply}") if should_give_up_mail(reply) else self._try_later(reply)
 
-    def _too_large(self, size: int, reply: Reply) -> aion.GiveUp:
-        return aion.GiveUp(f"{self._server} refuses the mail of {size} bytes: {reply}")
+    def _too_large_error(self, size: int, reply: Reply) -> aion.GiveUp:
+        return aion.GiveUp(f"{self._server_name} refuses the mail of {size} bytes: {reply}")
 
     def _try_later(self, reply: Reply, to: str = "") -> TryLater:
-        return TryLater(f"{self._server} takes no mail from {self._settings['from']}{to}: {reply}")
+        return TryLater(f"{self._server_name} takes no mail from {self._settings['from']}{to}: {reply}")
 
 
 def main() -> None:
     settings, service = load(__file__, Options), Service()
-    service.run(deliver=Gatherer(settings, local_time.plant_zone(), Mailer(settings).send).handle)
+    service.run(deliver=DigestScheduler(settings, local_time.plant_zone(), Mailer(settings).send).handle)
 
 
 if __name__ == "__main__":

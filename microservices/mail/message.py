@@ -18,10 +18,10 @@ from readymade import local_time, template
 
 # Excludes "=?", which starts an encoded word that could decode to other addresses.
 ADDRESS = re.compile(r"(?!.*=\?)[A-Za-z0-9.#$&'*+/=?^_`{|}~-]{1,64}@[A-Za-z0-9.-]{1,189}")
-BREAKS = re.compile(r"[\x00-\x1f\x7f-\x9f\u2028\u2029]")  # includes line breaks
-MAX_SUBJECT = 500
-MAX_CELL = 200  # applies to a digest's table; the attachment has the full text
-MAX_ATTACHED = 25 * 1024 * 1024  # all attachments together; few servers accept more
+CONTROL_CHARS = re.compile(r"[\x00-\x1f\x7f-\x9f\u2028\u2029]")  # includes line breaks
+MAX_SUBJECT_CHARS = 500
+MAX_CELL_CHARS = 200  # applies to a digest's table; the attachment has the full text
+MAX_ATTACHMENT_BYTES = 25 * 1024 * 1024  # all attachments together; few servers accept more
 # Write headers exactly as they are set, and encode the body as 7-bit so that every server accepts it.
 POLICY = policy.SMTP.clone(refold_source="none", cte_type="7bit")
 
@@ -50,45 +50,45 @@ class Row(TypedDict):
 
 def row_of(settings: Options, work: aion.Work, zone: tzinfo | None) -> Row:
     """Fills in the subject and text templates. Raises aion.GiveUp if that fails."""
-    shown = functools.partial(local_time.for_people, zone=zone)
-    text = template.fill(settings.get("text", "" if "table" in settings else "{$metadata}"), work, shown)
-    return {"time": template.as_text(template.flow_start(work)), "subject": template.fill(settings["subject"], work, shown), "text": text}
+    display = functools.partial(local_time.format_local, zone=zone)
+    text = template.fill(settings.get("text", "" if "table" in settings else "{$metadata}"), work, display)
+    return {"time": template.as_text(template.flow_start(work)), "subject": template.fill(settings["subject"], work, display), "text": text}
 
 
 def compose(settings: Options, work: aion.Work, to: list[str], row: Row, zone: tzinfo | None) -> bytes:
     """Builds the mail for one kanban."""
-    mail, shown, text = _new_mail(settings, work, to, row, zone), functools.partial(local_time.for_people, zone=zone), row["text"]
+    mail, display, text = _new_mail(settings, work, to, row, zone), functools.partial(local_time.format_local, zone=zone), row["text"]
     if field := settings.get("table", "").strip("{}"):
-        table = MailTable(field.rstrip("?"), template.value(f"{{{field}}}", work), shown)
+        table = MailTable(field.rstrip("?"), template.value(f"{{{field}}}", work), display)
         _add_table(mail, work, text, table, table)
     else:
         mail.set_content(text)
     for file, content in attachments(work) if settings["attach"] else []:
-        kind, compression = mimetypes.guess_type(file.name)
+        mime_type, compression = mimetypes.guess_type(file.name)
         # Python would treat message and multipart attachments as nested mails.
-        if not kind or compression or kind.startswith(("message/", "multipart/")):
-            kind = "application/octet-stream"
-        maintype, subtype = kind.split("/")
+        if not mime_type or compression or mime_type.startswith(("message/", "multipart/")):
+            mime_type = "application/octet-stream"
+        maintype, subtype = mime_type.split("/")
         mail.add_attachment(content, maintype=maintype, subtype=subtype, filename=printable(file.name).replace("=?", "=_"))
     return mail.as_bytes()
 
 
-def compose_gathered(settings: Options, work: aion.Work, to: list[str], rows: list[Row], zone: tzinfo | None) -> bytes:
+def compose_digest(settings: Options, work: aion.Work, to: list[str], rows: list[Row], zone: tzinfo | None) -> bytes:
     """Builds a digest: one mail with a table row for each of several kanban. `work` is the timer call that sends it."""
-    last, shown = rows[-1], functools.partial(local_time.for_people, zone=zone)
+    last, display = rows[-1], functools.partial(local_time.format_local, zone=zone)
     if len(rows) == 1:
         mail = _new_mail(settings, work, to, last, zone)
         mail.set_content(last["text"])
     else:
-        mail = _new_mail(settings, work, to, {**last, "subject": _gathered_subject(rows)}, zone)
+        mail = _new_mail(settings, work, to, {**last, "subject": _digest_subject(rows)}, zone)
         # Without the `text` setting, omit that column: it would hold the entire metadata, which is unreadable in a table.
-        short = [{name: str(cell)[:MAX_CELL] for name, cell in row.items() if name != "text" or name in settings} for row in rows]
-        span = f"{len(rows)} messages from {shown(rows[0]['time'])} to {shown(last['time'])}."
-        _add_table(mail, work, span, MailTable("", short, shown), MailTable("", rows, shown))
+        shortened = [{name: str(cell)[:MAX_CELL_CHARS] for name, cell in row.items() if name != "text" or name in settings} for row in rows]
+        span = f"{len(rows)} messages from {display(rows[0]['time'])} to {display(last['time'])}."
+        _add_table(mail, work, span, MailTable("", shortened, display), MailTable("", rows, display))
     return mail.as_bytes()
 
 
-def _gathered_subject(rows: list[Row]) -> str:
+def _digest_subject(rows: list[Row]) -> str:
     """Returns a digest's subject. Many people read only the subject, so a later 'cleared' must not hide a raised alarm."""
     if raised := [row for row in rows if row.get("alarm") == "raised"]:
         return f"{raised[-1]['subject']} ({len(rows)} messages, {len(raised)} raised)"
@@ -100,16 +100,16 @@ def _new_mail(settings: Options, work: aion.Work, to: list[str], row: Row, zone:
     mail = EmailMessage(POLICY)
     mail.set_raw("From", settings["from"])
     mail.set_raw("To", ",\r\n ".join(to))
-    mail.set_raw("Subject", subject(row["subject"]))
+    mail.set_raw("Subject", encode_subject(row["subject"]))
     mail.set_raw("Date", utils.format_datetime(datetime.fromisoformat(row["time"]).astimezone(zone or UTC)))
     mail.set_raw("Message-ID", f"<{template.header_id(work)}.{work.here.instance}@{settings['from'].rpartition('@')[2]}>")
     mail.set_raw("Auto-Submitted", "auto-generated")  # RFC 3834: no out-of-office replies
     return mail
 
 
-def _add_table(mail: EmailMessage, work: aion.Work, text: str, shown: MailTable, attached: MailTable) -> None:
-    mail.set_content(f"{text}\n\n{shown.as_text()}".lstrip("\n"))
-    mail.add_alternative(f"<p>{'<br>'.join(html.escape(text).splitlines())}</p>\n{shown.as_html()}", subtype="html")
+def _add_table(mail: EmailMessage, work: aion.Work, text: str, inline: MailTable, attached: MailTable) -> None:
+    mail.set_content(f"{text}\n\n{inline.as_text()}".lstrip("\n"))
+    mail.add_alternative(f"<p>{'<br>'.join(html.escape(text).splitlines())}</p>\n{inline.as_html()}", subtype="html")
     mail.add_attachment(attached.as_csv(), maintype="text", subtype="csv", filename=f"{work.here.service}.csv", params={"charset": "utf-8"})
 
 
@@ -118,30 +118,30 @@ def printable(text: str) -> str:
     return "".join(char if char.isprintable() else " " for char in text)
 
 
-def subject(text: str) -> str:
+def encode_subject(text: str) -> str:
     """Encodes a subject unless it is short ASCII. Text that resembles an encoded word is also encoded, so that it displays literally."""
-    line = BREAKS.sub(" ", text)[:MAX_SUBJECT]
-    plain = line.isascii() and "=?" not in line and len(line) < 70
-    return line if plain else Header(line, "utf-8", header_name="Subject").encode(linesep="\r\n")
+    line = CONTROL_CHARS.sub(" ", text)[:MAX_SUBJECT_CHARS]
+    is_plain = line.isascii() and "=?" not in line and len(line) < 70
+    return line if is_plain else Header(line, "utf-8", header_name="Subject").encode(linesep="\r\n")
 
 
 def attachments(work: aion.Work) -> list[tuple[Path, bytes]]:
     """Reads the files in `fileList`. They must be inside AION's Data folder, so that a kanban can't mail secrets."""
-    data = (work.here.home / "Data").resolve()
-    files, remaining = [], MAX_ATTACHED
+    data_folder = (work.here.home / "Data").resolve()
+    files, remaining = [], MAX_ATTACHMENT_BYTES
     for name in work.kanban.file_list:
         try:
-            file = (data / (work.kanban.data_path or f"{work.sender}_{work.here.number}") / name).resolve()
+            file = (data_folder / (work.kanban.data_path or f"{work.sender}_{work.here.number}") / name).resolve()
             if file.name.endswith(".snapshot.jpg") and not file.exists():
                 continue  # The snapshot was deleted or is on another node. Send the alarm without it.
-            if not file.is_relative_to(data) or not file.is_file():
-                raise aion.GiveUp(f"{name!r} of its fileList is not a file in {data}")
+            if not file.is_relative_to(data_folder) or not file.is_file():
+                raise aion.GiveUp(f"{name!r} of its fileList is not a file in {data_folder}")
             with open(file, "rb") as opened:
                 content = opened.read(remaining + 1)
         except (OSError, ValueError) as error:
             raise aion.GiveUp(f"{name!r} of its fileList can't be read: {error}") from None
         remaining -= len(content)
         if remaining < 0:
-            raise aion.GiveUp(f"its files have more than {MAX_ATTACHED} bytes, which is too much for a mail")
+            raise aion.GiveUp(f"its files have more than {MAX_ATTACHMENT_BYTES} bytes, which is too much for a mail")
         files.append((file, content))
     return files

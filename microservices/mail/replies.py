@@ -8,12 +8,12 @@ from typing import NamedTuple
 
 from readymade.retry import one_line
 
-RECIPIENT_PATIENCE = 600.0  # how long a temporarily rejected recipient is retried; greylisting ends after about 300
+RECIPIENT_RETRY_SECONDS = 600.0  # how long a temporarily rejected recipient is retried; greylisting ends after about 300
 # Enhanced status codes (RFC 3463), without their first digit.
-MAILBOX = re.compile(r"1\.(?:[1-46]|10)|2\.[12]")  # unknown, without a domain, disabled or full
-TOO_LARGE = re.compile(r"2\.3|3\.4|2\.270")
+MAILBOX_STATUS = re.compile(r"1\.(?:[1-46]|10)|2\.[12]")  # unknown, without a domain, disabled or full
+TOO_LARGE_STATUS = re.compile(r"2\.3|3\.4|2\.270")
 # Account problems: a bad sender, Gmail's daily limit, SPF and DKIM, and Microsoft's limits, throttling, authentication and send-as rights.
-ACCOUNT = re.compile(r"1\.[78]|4\.5|7\.2[0-7]|1\.90|2\.25[1-5]|7\.23[23]|7\.57|7\.60|7\.7[05][0-9]")
+ACCOUNT_STATUS = re.compile(r"1\.[78]|4\.5|7\.2[0-7]|1\.90|2\.25[1-5]|7\.23[23]|7\.57|7\.60|7\.7[05][0-9]")
 ACCOUNT_WORDS = re.compile(
     r"sender|from address|send ?as|not verified|\b(?:helo|ehlo)\b|client host|authenticat|outboundspam|throttl"
     r"|(?:submission|sending|daily|hourly|message|mail) ?(?:quota|rate|limit)|rate limit|too many (?:e-?mails|mails|messages)"
@@ -33,54 +33,54 @@ class Reply(NamedTuple):
         return f"{self.code} {one_line(self.text)}"
 
     @property
-    def accepts(self) -> bool:
+    def is_success(self) -> bool:
         return 200 <= self.code < 300
 
     @property
     def status(self) -> str:
         """The enhanced status code without its first digit, such as 1.1; empty if there is none."""
-        found = re.match(rb"#?[45]\.(\d+\.\d+)", self.text)
-        return found[1].decode() if found else ""
+        match = re.match(rb"#?[45]\.(\d+\.\d+)", self.text)
+        return match[1].decode() if match else ""
 
-    def says(self, words: re.Pattern[str]) -> bool:
+    def mentions(self, words: re.Pattern[str]) -> bool:
         """Returns whether the reply's text matches. Ignores addresses and links, which may contain any word."""
         return bool(words.search(" ".join(word for word in self.text.decode("latin-1").lower().split() if "@" not in word and "://" not in word)))
 
 
-def too_large(reply: Reply) -> bool:
+def is_too_large(reply: Reply) -> bool:
     """Returns whether the mail is permanently too large. A server can report this in reply to any command."""
-    if reply.code == 552 and not (reply.status or reply.says(SERVER_WORDS) or _about_account(reply)):
+    if reply.code == 552 and not (reply.status or reply.mentions(SERVER_WORDS) or _is_about_account(reply)):
         return True  # RFC 1870 defines 552 as "message too large"
-    return reply.code >= 500 and bool(TOO_LARGE.fullmatch(reply.status) or reply.says(SIZE_WORDS))
+    return reply.code >= 500 and bool(TOO_LARGE_STATUS.fullmatch(reply.status) or reply.mentions(SIZE_WORDS))
 
 
-def ends_recipient(reply: Reply, others_accepted: bool, from_kanban: bool, refused_for: float) -> bool:
+def should_give_up_recipient(reply: Reply, others_accepted: bool, from_kanban: bool, refused_for: float) -> bool:
     """Returns whether to give up on this recipient. Otherwise the mail is retried, which also delays all later mails.
 
     `from_kanban` is true if the address came from a placeholder. `refused_for` is the seconds since its first temporary rejection.
     """
-    mailbox, timed_out = bool(MAILBOX.fullmatch(reply.status)), refused_for >= RECIPIENT_PATIENCE
+    is_mailbox_error, timed_out = bool(MAILBOX_STATUS.fullmatch(reply.status)), refused_for >= RECIPIENT_RETRY_SECONDS
     if others_accepted:
         # An accepted recipient proves that sender, login and quota are fine. Postfix reports even a nonexistent domain as a temporary
         # error.
-        return reply.code >= 500 or mailbox or timed_out
+        return reply.code >= 500 or is_mailbox_error or timed_out
     if not from_kanban:
         return False  # a fixed address would fail for every later mail too
     if reply.code < 500:
-        return mailbox and timed_out
-    return (mailbox and b"sender address rejected" not in reply.text.lower()) or not _about_account(reply)
+        return is_mailbox_error and timed_out
+    return (is_mailbox_error and b"sender address rejected" not in reply.text.lower()) or not _is_about_account(reply)
 
 
-def ends_mail(reply: Reply) -> bool:
+def should_give_up_mail(reply: Reply) -> bool:
     """Returns whether the reply to the message content means that this mail must be given up."""
-    if reply.code < 500 or ACCOUNT.fullmatch(reply.status):
+    if reply.code < 500 or ACCOUNT_STATUS.fullmatch(reply.status):
         return False
-    if reply.says(CONTENT_WORDS) or too_large(reply):
+    if reply.mentions(CONTENT_WORDS) or is_too_large(reply):
         return True
     # In reply to the content, Microsoft 365 uses these two status codes for the sender's mailbox.
-    return not (reply.status in ("2.0", "2.2") or _about_account(reply) or reply.says(SERVER_WORDS))
+    return not (reply.status in ("2.0", "2.2") or _is_about_account(reply) or reply.mentions(SERVER_WORDS))
 
 
-def _about_account(reply: Reply) -> bool:
+def _is_about_account(reply: Reply) -> bool:
     """Returns whether the reply concerns the sending account, and so would affect every mail. 530 means "authentication required"."""
-    return reply.code == 530 or bool(ACCOUNT.fullmatch(reply.status)) or reply.says(ACCOUNT_WORDS)
+    return reply.code == 530 or bool(ACCOUNT_STATUS.fullmatch(reply.status)) or reply.mentions(ACCOUNT_WORDS)

@@ -6,41 +6,41 @@ import socket
 import ssl
 from typing import Any
 
-from readymade.retry import TIMEOUT
+from readymade.retry import TIMEOUT_SECONDS
 
 # See section 4.5.3.2. A server is silent while it scans a mail, and a client that times out too early sends the mail twice.
-REPLY_LIMIT = 300.0  # applies to one reply, or to one block of the mail
-LAST_REPLY_LIMIT = 600.0  # applies from the DATA command on
-BLOCK = 16_384
-FULL_NAME = re.compile(r"(?!localhost\.)(?:[A-Za-z0-9][A-Za-z0-9-]*\.)+[A-Za-z]{2,}")
+REPLY_TIMEOUT_SECONDS = 300.0  # applies to one reply, or to one block of the mail
+DATA_TIMEOUT_SECONDS = 600.0  # applies from the DATA command on
+BLOCK_BYTES = 16_384
+QUALIFIED_NAME = re.compile(r"(?!localhost\.)(?:[A-Za-z0-9][A-Za-z0-9-]*\.)+[A-Za-z]{2,}")
 
 
-def own_name(host_name: str, address: str) -> str:
+def ehlo_name(host_name: str, address: str) -> str:
     """Returns the name for EHLO. Servers reject a name without a domain, so it falls back to an address literal (section 4.1.4)."""
-    if FULL_NAME.fullmatch(host_name):
+    if QUALIFIED_NAME.fullmatch(host_name):
         return host_name
     return f"[IPv6:{address.partition('%')[0]}]" if ":" in address else f"[{address}]"
 
 
 class _LongTimeoutSmtp(smtplib.SMTP):
-    limit = REPLY_LIMIT
+    reply_timeout = REPLY_TIMEOUT_SECONDS
 
     def send(self, data: Any) -> None:
         # Send in blocks, because a socket's timeout applies to a whole call, however large the data and slow the link.
-        for at in range(0, len(data), BLOCK):
-            super().send(data[at : at + BLOCK])
+        for offset in range(0, len(data), BLOCK_BYTES):
+            super().send(data[offset : offset + BLOCK_BYTES])
 
     def getreply(self) -> tuple[int, bytes]:
         if self.sock:
-            self.sock.settimeout(self.limit)
+            self.sock.settimeout(self.reply_timeout)
         return super().getreply()
 
     def data(self, msg: Any) -> tuple[int, bytes]:
-        self.limit = LAST_REPLY_LIMIT
+        self.reply_timeout = DATA_TIMEOUT_SECONDS
         try:
             return super().data(msg)
         finally:
-            self.limit = TIMEOUT  # only QUIT follows
+            self.reply_timeout = TIMEOUT_SECONDS  # only QUIT follows
 
 
 class _LongTimeoutSmtpTls(_LongTimeoutSmtp, smtplib.SMTP_SSL):
@@ -51,7 +51,11 @@ def connect(host: str, port: int, tls: ssl.SSLContext | None) -> smtplib.SMTP:
     """Connects and waits for the server's greeting. Raises OSError."""
     # Pass a host name, so that smtplib skips its DNS lookup, which is slow on a device without DNS.
     name = socket.gethostname()
-    smtp = _LongTimeoutSmtpTls(host, port, name, timeout=TIMEOUT, context=tls) if tls else _LongTimeoutSmtp(host, port, name, timeout=TIMEOUT)
+    smtp = (
+        _LongTimeoutSmtpTls(host, port, name, timeout=TIMEOUT_SECONDS, context=tls)
+        if tls
+        else _LongTimeoutSmtp(host, port, name, timeout=TIMEOUT_SECONDS)
+    )
     assert smtp.sock
-    smtp.local_hostname = own_name(name, smtp.sock.getsockname()[0])
+    smtp.local_hostname = ehlo_name(name, smtp.sock.getsockname()[0])
     return smtp

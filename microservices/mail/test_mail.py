@@ -16,7 +16,7 @@ import pytest
 import smtp as connections
 from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import AuthResult
-from conftest import PATIENCE, Proxy, free_port, until
+from conftest import WAIT_SECONDS, Proxy, free_port, until
 from tests.contract import Contract, Counterpart
 from tests.token_endpoint import token_endpoint
 
@@ -56,7 +56,7 @@ class Mailbox:
 @contextlib.contextmanager
 def smtp(spam=b"lottery", **options):
     mailbox = Mailbox(spam)
-    controller = Controller(mailbox, "127.0.0.1", free_port(), server_hostname="test", ready_timeout=PATIENCE, **options)
+    controller = Controller(mailbox, "127.0.0.1", free_port(), server_hostname="test", ready_timeout=WAIT_SECONDS, **options)
     controller.start()
     try:
         with Proxy(controller.port) as proxy:
@@ -83,11 +83,11 @@ def test_text_stays_text(device):
     with smtp() as (mails, settings, _):
         device.start("mail", settings | {"subject": "{subject}", "text": "{text}", "to": ["shift@example.com", "{to?}"]})
         two = device.put({"subject": "", "text": "", "to": "a@example.com>\r\nRCPT TO:<evil@example.com"})
-        device.handled([device.put({"subject": subject, "text": text}) for subject in subjects][-1])
+        device.await_handled([device.put({"subject": subject, "text": text}) for subject in subjects][-1])
     assert [one.mail["Subject"] for one in mails] == [subject.replace("\r\n", "  ") for subject in subjects]
     for one in mails:
         assert (one.to, one.mail["Bcc"], one.mail.get_content().splitlines()) == (["shift@example.com"], None, text.splitlines())
-    assert device.dead() == (two, "'{to?}' of 'to' is not one mail address in this kanban")
+    assert device.take_dead() == (two, "'{to?}' of 'to' is not one mail address in this kanban")
 
 
 def test_a_refusal_for_now_waits_and_one_for_good_goes_to_dead(device):
@@ -95,12 +95,12 @@ def test_a_refusal_for_now_waits_and_one_for_good_goes_to_dead(device):
         settings |= {"to": ["shift@example.com", "{to?}"]}
         unknown, spam, large = device.put({"to": "nobody@example.com"}), device.put({"a": "lottery"}), device.put({"a": "x" * 6000})
         device.start("mail", settings | {"from": "old@example.com"})
-        device.logs("takes no mail from old@example.com")
+        device.await_log("takes no mail from old@example.com")
         device.stop()
         device.start("mail", settings)
-        device.handled(device.put({"to": "grey@example.com", "a": "hurry"}))
+        device.await_handled(device.put({"to": "grey@example.com", "a": "hurry"}))
     assert [one.to for one in mails] == [["shift@example.com"], ["shift@example.com", "grey@example.com"]]
-    dead = dict(device.dead() for _ in range(3))
+    dead = dict(device.take_dead() for _ in range(3))
     assert "recipient table); the other recipients got" in dead[unknown] and "554 5.7.1 Spam" in dead[spam] and "552" in dead[large]
 
 
@@ -113,10 +113,10 @@ def test_it_attaches_only_files_of_the_data_folder(device):
     with smtp() as (mails, settings, _):
         device.start("mail", settings | {"attach": True})
         refused = {device.put({}, fileList=[name]) for name in ("../../token", "link", "gone")}
-        device.handled(device.put({}, fileList=['写真\n"1".jpg']))
+        device.await_handled(device.put({}, fileList=['写真\n"1".jpg']))
     [attached] = [part for one in mails for part in one.mail.iter_attachments()]
     assert (attached.get_filename(), attached.get_content_type(), attached.get_content()) == ('写真 "1".jpg', "image/jpeg", b"\xff\xd8")
-    assert {device.dead()[0] for _ in refused} == refused
+    assert {device.take_dead()[0] for _ in refused} == refused
 
 
 @pytest.mark.filterwarnings("ignore:Session.login_data", "ignore:Requiring AUTH")
@@ -134,10 +134,10 @@ def test_an_unknown_certificate_and_a_wrong_password_keep_the_kanban(device, cer
         settings |= {"security": security, "username": "aion", "password": "wrong"}
         for more, words in (({}, "certificate verify failed"), ({"ca": certificate[0].read_text()}, "check 'username' and 'password'")):
             device.start("mail", settings := settings | more)
-            device.logs(words)
+            device.await_log(words)
             device.stop()
         device.start("mail", settings | {"password": "sesame"})
-        device.handled(id)
+        device.await_handled(id)
     assert len(mails) == 1
 
 
@@ -151,7 +151,7 @@ def test_it_signs_in_with_a_token_and_gets_a_new_one_after_a_refusal(device, cer
     ):
         endpoint.refusals = 4
         device.start("mail", settings | endpoint.settings | {"security": "starttls"})
-        device.handled([device.put({}) for _ in range(2)][-1])
+        device.await_handled([device.put({}) for _ in range(2)][-1])
     form = {"grant_type": "client_credentials", "client_id": "app", "client_secret": "se&same+", "scope": "https://outlook.office365.com/.default"}
     assert endpoint.granted == [form] * 2 and len(mails) == 2
     assert device.log.count("Invalid client secret") == device.log.count("may send as aion@example.com") == 1 and "se&same" not in device.log
@@ -159,7 +159,7 @@ def test_it_signs_in_with_a_token_and_gets_a_new_one_after_a_refusal(device, cer
 
 def test_an_upload_may_take_longer_than_any_time_limit(monkeypatch):
     limit, mail = 1.0, b"x" * 3_000_000 + b"\r\n"
-    for name in ("TIMEOUT", "LAST_REPLY_LIMIT"):
+    for name in ("TIMEOUT_SECONDS", "DATA_TIMEOUT_SECONDS"):
         monkeypatch.setattr(connections, name, limit)
 
     def slow_link(listener):
@@ -185,14 +185,14 @@ def test_a_table_keeps_its_texts_and_times_are_the_plants(device, monkeypatch):
     with smtp() as (mails, settings, _):
         device.start("mail", settings | {"table": "row.list", "subject": "From {row.list[0].at?}"})
         without = device.put({})
-        device.handled([device.put({"row": {"list": one}}) for one in (rows, [])][-1])
+        device.await_handled([device.put({"row": {"list": one}}) for one in (rows, [])][-1])
     full, empty = (one.mail for one in mails)
     assert full["Subject"] == "From 2026-03-04 09:30:00 JST" and full["Date"].endswith("+0900")
     assert full.get_body("plain").get_content().splitlines()[:2] == [f"品名    n     {'at':25}seconds.run", "<b>007  -1.5  2026-03-04 09:30:00 JST"]
     assert ">&lt;b&gt;007</td>" in full.get_body("html").get_content()
     attached = next(full.iter_attachments()).get_content().replace('"', "").splitlines()
     assert attached == ["\ufeff品名,n,at,seconds.run", "<b>007,-1.5,2026-03-04 09:30:00 JST,", "'=1+1,,,7"]
-    assert "no rows" in empty.get_body("plain").get_content() and device.dead()[0] == without
+    assert "no rows" in empty.get_body("plain").get_content() and device.take_dead()[0] == without
 
 
 def subjects(mails):
@@ -209,18 +209,18 @@ def test_a_flood_is_two_mails_through_a_kill_and_an_outage(device):
     with smtp() as (mails, settings, proxy):
         settings |= {"subject": "{alarm}", "gather": 3600}
         device.start("mail", settings)
-        device.handled([device.put({"alarm": alarm}) for alarm in flood[:-100]][-1])
+        device.await_handled([device.put({"alarm": alarm}) for alarm in flood[:-100]][-1])
         for alarm in flood[-100:]:
             device.put({"alarm": alarm})
         device.kill()
         device.start("mail", settings)
-        device.handled(device.put({"alarm": "after the kill"}))
+        device.await_handled(device.put({"alarm": "after the kill"}))
         device.stop()
         assert subjects(mails) == [flood[:1]]
         with proxy.refusing():
             device.start("mail", settings | {"gather": 1})  # so the mail is overdue with its next kanban
             device.put({"alarm": "the end"})
-            device.reports_outage("127.0.0.1")
+            device.await_outage_report("127.0.0.1")
             device.kill()
         device.start("mail", settings)
         until(lambda: len(mails) == 2)
@@ -252,7 +252,7 @@ def test_a_gathered_mail_is_titled_by_its_raised_alarm_and_a_lost_snapshot_stops
         settings |= {"subject": "{alarm.state}: {alarm.text}", "attach": True}
         device.start("mail", settings | {"gather": 3600})
         device.put({"alarm": {"state": "raised", "text": "door"}}, fileList=["zone.snapshot.jpg"])
-        device.handled(device.put({"alarm": {"state": "raised", "text": "oven"}}))
+        device.await_handled(device.put({"alarm": {"state": "raised", "text": "oven"}}))
         device.stop()
         device.start("mail", settings | {"gather": 1})
         device.put({"alarm": {"state": "cleared", "text": "door"}})

@@ -1,8 +1,8 @@
 """Refusals as Postfix, Exim, Sendmail, Gmail, Microsoft 365 and others word them."""
 
 import pytest
-from replies import RECIPIENT_PATIENCE, Reply, ends_mail, ends_recipient, too_large
-from smtp import own_name
+from replies import RECIPIENT_RETRY_SECONDS, Reply, is_too_large, should_give_up_mail, should_give_up_recipient
+from smtp import ehlo_name
 
 OF_THE_RECIPIENT = [
     "550 5.1.1 <gone@plant.example>: Recipient address rejected: User unknown in relay recipient table",
@@ -32,9 +32,9 @@ def reply(line):
 
 @pytest.mark.parametrize("line", OF_THE_RECIPIENT + OF_THE_SETTINGS)
 def test_a_refused_recipient_stops_only_mails_that_would_fare_alike(line):
-    assert ends_recipient(reply(line), others_accepted=True, from_kanban=False, refused_for=0)
-    assert ends_recipient(reply(line), others_accepted=False, from_kanban=True, refused_for=0) == (line in OF_THE_RECIPIENT)
-    assert not ends_recipient(reply(line), others_accepted=False, from_kanban=False, refused_for=0) and not too_large(reply(line))
+    assert should_give_up_recipient(reply(line), others_accepted=True, from_kanban=False, refused_for=0)
+    assert should_give_up_recipient(reply(line), others_accepted=False, from_kanban=True, refused_for=0) == (line in OF_THE_RECIPIENT)
+    assert not should_give_up_recipient(reply(line), others_accepted=False, from_kanban=False, refused_for=0) and not is_too_large(reply(line))
 
 
 @pytest.mark.parametrize(
@@ -48,7 +48,7 @@ def test_a_refused_recipient_stops_only_mails_that_would_fare_alike(line):
 )
 def test_a_recipient_that_is_refused_for_now_holds_others_up_for_a_limited_time(line, beside_others, alone):
     for others, wanted in ((True, beside_others), (False, alone)):
-        assert [ends_recipient(reply(line), others, True, seconds) for seconds in (0, RECIPIENT_PATIENCE)] == wanted
+        assert [should_give_up_recipient(reply(line), others, True, seconds) for seconds in (0, RECIPIENT_RETRY_SECONDS)] == wanted
 
 
 @pytest.mark.parametrize(
@@ -72,15 +72,15 @@ def test_a_recipient_that_is_refused_for_now_holds_others_up_for_a_limited_time(
     ],
 )
 def test_only_a_refusal_of_the_content_ends_a_mail(line, ends):
-    assert ends_mail(reply(line)) == ends
+    assert should_give_up_mail(reply(line)) == ends
 
 
 @pytest.mark.parametrize("line", ["552 Exceeded storage allocation", "550 5.3.4 Rejected", "554 Message too large"])
 def test_servers_have_many_ways_to_say_that_a_mail_is_too_large(line):
-    assert too_large(reply(line))
+    assert is_too_large(reply(line))
 
 
 def test_it_greets_with_a_full_name_or_with_its_address():
-    assert own_name("press7.plant.example", "10.0.0.7") == "press7.plant.example"
-    assert {own_name(name, "10.0.0.7") for name in ("press7", "localhost.localdomain", "press_7.lan", "プレス.lan")} == {"[10.0.0.7]"}
-    assert own_name("press7", "fe80::1%eth0") == "[IPv6:fe80::1]"
+    assert ehlo_name("press7.plant.example", "10.0.0.7") == "press7.plant.example"
+    assert {ehlo_name(name, "10.0.0.7") for name in ("press7", "localhost.localdomain", "press_7.lan", "プレス.lan")} == {"[10.0.0.7]"}
+    assert ehlo_name("press7", "fe80::1%eth0") == "[IPv6:fe80::1]"

@@ -4,18 +4,18 @@ import contextlib
 import re
 from dataclasses import dataclass
 
-from readymade.layouts import NUMBERS, SCALE, TYPE, Bit, Number, Point, Scale
-from readymade.values import ValueRefusedError, fitted
+from readymade.layouts import SCALE_PATTERN, STRUCT_CODES, TYPE_PATTERN, Bit, Number, Point, Scale
+from readymade.values import ValueRefusedError, fit_to_type
 
 # Device types and their codes in a binary frame. In a Point, a bit device occupies one byte and a word device two.
-BITS = {"X": 0x9C, "Y": 0x9D, "M": 0x90, "L": 0x92, "F": 0x93, "V": 0x94, "S": 0x98, "B": 0xA0, "SM": 0x91, "SB": 0xA1}
-BITS |= {"TS": 0xC1, "TC": 0xC0, "STS": 0xC7, "STC": 0xC6, "CS": 0xC4, "CC": 0xC3}
-WORDS = {"D": 0xA8, "W": 0xB4, "R": 0xAF, "ZR": 0xB0, "Z": 0xCC, "SD": 0xA9, "SW": 0xB5, "TN": 0xC2, "STN": 0xC8, "CN": 0xC5}
-HEXADECIMAL = ("X", "Y", "B", "W", "SB", "SW")
+BIT_DEVICES = {"X": 0x9C, "Y": 0x9D, "M": 0x90, "L": 0x92, "F": 0x93, "V": 0x94, "S": 0x98, "B": 0xA0, "SM": 0x91, "SB": 0xA1}
+BIT_DEVICES |= {"TS": 0xC1, "TC": 0xC0, "STS": 0xC7, "STC": 0xC6, "CS": 0xC4, "CC": 0xC3}
+WORD_DEVICES = {"D": 0xA8, "W": 0xB4, "R": 0xAF, "ZR": 0xB0, "Z": 0xCC, "SD": 0xA9, "SW": 0xB5, "TN": 0xC2, "STN": 0xC8, "CN": 0xC5}
+HEXADECIMAL_DEVICES = ("X", "Y", "B", "W", "SB", "SW")
 OCTAL_SERIES = ("iQ-F", "FX5")
-ORDER = "DCBA"  # the low byte and the low word first
-_AREAS = "|".join(sorted(BITS | WORDS, key=len, reverse=True))
-_ADDRESS = re.compile(rf"(?P<area>{_AREAS})(?P<number>[0-9A-F]+)(?:\.(?P<bit>[0-9A-F]))?{TYPE}{SCALE}")
+BYTE_ORDER = "DCBA"  # the low byte and the low word first
+_AREAS = "|".join(sorted(BIT_DEVICES | WORD_DEVICES, key=len, reverse=True))
+_ADDRESS = re.compile(rf"(?P<area>{_AREAS})(?P<number>[0-9A-F]+)(?:\.(?P<bit>[0-9A-F]))?{TYPE_PATTERN}{SCALE_PATTERN}")
 
 
 @dataclass(frozen=True)
@@ -32,36 +32,38 @@ class ShiftJisText:
 
     def decode(self, data: bytes) -> object:
         try:
-            return self._ordered(data)[: self.capacity].partition(b"\0")[0].decode("cp932")
+            return self._swap_if_needed(data)[: self.capacity].partition(b"\0")[0].decode("cp932")
         except UnicodeDecodeError:
             raise ValueRefusedError("its bytes are not text in Shift_JIS, or its length cuts a character") from None
 
     def encode(self, value: object) -> bytes:
         with contextlib.suppress(UnicodeEncodeError):
-            data: bytes = fitted(value, "s").encode("cp932")
-            if len(data) <= self.capacity and self.decode(words := self._ordered(data.ljust(self.size, b"\0"))) == value:
+            data: bytes = fit_to_type(value, "s").encode("cp932")
+            if len(data) <= self.capacity and self.decode(words := self._swap_if_needed(data.ljust(self.size, b"\0"))) == value:
                 return words
         raise ValueRefusedError(f"it takes at most {self.capacity} bytes of Shift_JIS")
 
-    def _ordered(self, data: bytes) -> bytes:
+    def _swap_if_needed(self, data: bytes) -> bytes:
         # `index ^ 1` is the other byte of the same word.
-        return bytes(data[at ^ 1] for at in range(len(data))) if self.high_byte_first else data
+        return bytes(data[index ^ 1] for index in range(len(data))) if self.high_byte_first else data
 
 
-def point(text: str, series: str) -> Point:
+def parse_point(text: str, series: str) -> Point:
     """Parses an address whose type the schema has validated. Raises ValueRefusedError if this PLC series has no such device."""
-    if not (found := _ADDRESS.fullmatch(text)):
+    if not (match := _ADDRESS.fullmatch(text)):
         raise ValueRefusedError(f"'{text}' is not a device")
-    area, length = found["area"], int(found["length"] or 0)
-    base, called = (8, "octal") if area in ("X", "Y") and series in OCTAL_SERIES else (16, "hexadecimal") if area in HEXADECIMAL else (10, "decimal")
+    area, length = match["area"], int(match["length"] or 0)
+    base, base_name = (
+        (8, "octal") if area in ("X", "Y") and series in OCTAL_SERIES else (16, "hexadecimal") if area in HEXADECIMAL_DEVICES else (10, "decimal")
+    )
     try:
-        number = int(found["number"], base)
+        number = int(match["number"], base)
     except ValueError:
-        raise ValueRefusedError(f"there is no {area}{found['number']}, because {area} is {called} on the series {series}") from None
-    if area in BITS:
+        raise ValueRefusedError(f"there is no {area}{match['number']}, because {area} is {base_name} on the series {series}") from None
+    if area in BIT_DEVICES:
         return Point(area, number, Bit(), length)
-    if found["bit"]:
-        return Point(area, 2 * number, Bit(2, int(found["bit"], 16), ORDER))
-    if (kind := (found["type"] or "INT").upper()) == "STRING":
+    if match["bit"]:
+        return Point(area, 2 * number, Bit(2, int(match["bit"], 16), BYTE_ORDER))
+    if (type_name := (match["type"] or "INT").upper()) == "STRING":
         return Point(area, 2 * number, ShiftJisText(length, series == "KV"))
-    return Point(area, 2 * number, Number(NUMBERS[kind], ORDER, Scale.parse(found["factor"], found["offset"])), length)
+    return Point(area, 2 * number, Number(STRUCT_CODES[type_name], BYTE_ORDER, Scale.parse(match["factor"], match["offset"])), length)

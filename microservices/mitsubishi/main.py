@@ -4,8 +4,8 @@ import contextlib
 import functools
 from collections.abc import Callable
 
-from addresses import point
-from plc import MAX_BYTES, MitsubishiSettings, Plc, subject
+from addresses import parse_point
+from plc import MAX_REQUEST_BYTES, MitsubishiSettings, Plc, plc_name
 from readymade.machine import link_to, run_machines
 from readymade.machine_connection import Unit
 from readymade.machine_list import machines_of
@@ -14,10 +14,10 @@ from readymade.schema import schema_of
 from readymade.service import Service
 from readymade.settings import load
 from readymade.tags import addresses_to_read
-from readymade.values import Reading, Unreadable, attempted, writables
-from tag_list import dialect
+from readymade.values import Reading, Unreadable, parse_writables, value_or_unreadable
+from tag_list import address_parser
 
-MAX_GAP = 200  # a CPU answers only between scans, so an extra request costs much more than a longer one
+MAX_GAP_BYTES = 200  # a CPU answers only between scans, so an extra request costs much more than a longer one
 
 
 class MitsubishiConnection:
@@ -25,14 +25,14 @@ class MitsubishiConnection:
 
     def __init__(self, settings: MitsubishiSettings, unit: Unit) -> None:
         self._series = settings["series"]
-        self._reader = BlockReader({name: point(text, self._series) for name, text in unit.read.items()}, MAX_BYTES, MAX_GAP)
+        self._reader = BlockReader({name: parse_point(text, self._series) for name, text in unit.read.items()}, MAX_REQUEST_BYTES, MAX_GAP_BYTES)
         self._plc = Plc(settings)
 
-    def read(self, _unit: Unit, _spare: float) -> list[Reading]:
+    def read(self, _unit: Unit, _wait_budget: float) -> list[Reading]:
         return [self._reader.read(self._plc.read_bytes)]
 
     def prepare(self, unit: Unit, name: str, value: object) -> Callable[[], None]:
-        target = point(unit.write[name].address, self._series)
+        target = parse_point(unit.write[name].address, self._series)
         data = target.layout.encode(value)
         # Read first, to check that the PLC responds and has this address before anything is written.
         self._plc.read_bytes(target.area, target.start, len(data))
@@ -47,13 +47,13 @@ class MitsubishiConnection:
 
 def main() -> None:
     settings, service = load(__file__, MitsubishiSettings), Service()
-    read = addresses_to_read(settings.get("read", {}), schema_of(__file__), functools.partial(dialect, settings["series"]))
-    write = writables(settings.get("write", {}))
-    points = (attempted(point, text, settings["series"]) for text in (*read.values(), *(one.address for one in write.values())))
-    if faults := [one.reason for one in points if isinstance(one, Unreadable)]:
-        raise SystemExit(f"{'; '.join(faults)}; correct the address or 'series'")
+    read = addresses_to_read(settings.get("read", {}), schema_of(__file__), functools.partial(address_parser, settings["series"]))
+    write = parse_writables(settings.get("write", {}))
+    points = (value_or_unreadable(parse_point, text, settings["series"]) for text in (*read.values(), *(entry.address for entry in write.values())))
+    if errors := [point.reason for point in points if isinstance(point, Unreadable)]:
+        raise SystemExit(f"{'; '.join(errors)}; correct the address or 'series'")
     machines = machines_of(settings, schema_of(__file__))
-    links = [link_to(name, subject(own), read, own, functools.partial(MitsubishiConnection, own)) for name, own in machines.items()]
+    links = [link_to(name, plc_name(machine), read, machine, functools.partial(MitsubishiConnection, machine)) for name, machine in machines.items()]
     run_machines(service, settings, links)
 
 

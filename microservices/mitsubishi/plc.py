@@ -10,23 +10,26 @@ import contextlib
 import socket
 import struct
 
-from addresses import BITS, WORDS
+from addresses import BIT_DEVICES, WORD_DEVICES
 from readymade import tcp
 from readymade.machine import MachineSettings
-from readymade.machine_connection import ANSWER_LIMIT
+from readymade.machine_connection import RESPONSE_TIMEOUT_SECONDS
 from readymade.retry import TryLater
 from readymade.values import ValueRefusedError
 
-REQUEST, ANSWER = b"\x50\0", b"\xd0\0"
+REQUEST_SUBHEADER, RESPONSE_SUBHEADER = b"\x50\0", b"\xd0\0"
 OWN_CPU = b"\0\xff\xff\x03\0"  # network, station, module and multidrop station numbers of the directly connected CPU
-READ, WRITE = 0x0401, 0x1401
-MONITORING_TIMER = 16  # in units of 250 ms, so that the PLC times out before ANSWER_LIMIT
-MAX_BYTES = 960  # half of what most CPUs accept
+READ_COMMAND, WRITE_COMMAND = 0x0401, 0x1401
+MONITORING_TIMER = 16  # in units of 250 ms, so that the PLC times out before RESPONSE_TIMEOUT_SECONDS
+MAX_REQUEST_BYTES = 960  # half of what most CPUs accept
 SETUP_HINT = "check that this port is open for SLMP or MC protocol, and that the communication data code is binary, not ASCII"
 # End codes that would affect every request.
-OUTAGES = {0xC050: "is set to ASCII; set its communication data code to binary", 0xC201: "is locked by a remote password; remove that for this port"}
+OUTAGE_CODES = {
+    0xC050: "is set to ASCII; set its communication data code to binary",
+    0xC201: "is locked by a remote password; remove that for this port",
+}
 # End codes that reject only one request.
-REFUSALS = {
+REFUSAL_CODES = {
     **dict.fromkeys((0x0055, 0x4010), "it takes no writes while it runs; enable online change in the parameters of its Ethernet port"),
     **dict.fromkeys((0x4030, 0xC05B, 0xC05C), "it has no such kind of device"),
     **dict.fromkeys((0x4031, 0xC056), "the device is beyond its range"),
@@ -39,17 +42,17 @@ class MitsubishiSettings(MachineSettings):
     series: str
 
 
-def subject(settings: MitsubishiSettings) -> str:
+def plc_name(settings: MitsubishiSettings) -> str:
     """Returns the PLC's name for use in messages."""
     return f"the PLC {settings['host']}:{settings['port']}"
 
 
-def packed(bits: bytes) -> bytes:
+def pack_bits(bits: bytes) -> bytes:
     """Packs two bit devices into each byte, as a frame requires."""
     return bytes.fromhex(bits.hex()[1::2] + "0" * (len(bits) % 2))
 
 
-def unpacked(data: bytes, count: int) -> bytes:
+def unpack_bits(data: bytes, count: int) -> bytes:
     """Unpacks bit devices from a frame to one byte each."""
     return bytes(digit != "0" for digit in data.hex()[:count])
 
@@ -67,18 +70,18 @@ class Plc:
     def read_bytes(self, area: str, start: int, size: int) -> bytes:
         """Reads `size` bytes: two per word device, or one per bit device. Reconnects if the PLC has closed an idle connection."""
         try:
-            data = self._request(READ, area, start, size)
+            data = self._request(READ_COMMAND, area, start, size)
         except ConnectionError:
             self.close()
             self._connect()
-            data = self._request(READ, area, start, size)
-        if len(data) != ((size + 1) // 2 if area in BITS else size):
+            data = self._request(READ_COMMAND, area, start, size)
+        if len(data) != ((size + 1) // 2 if area in BIT_DEVICES else size):
             raise TryLater("answers with another number of devices than it was asked for")
-        return unpacked(data, size) if area in BITS else data
+        return unpack_bits(data, size) if area in BIT_DEVICES else data
 
     def write_bytes(self, area: str, start: int, data: bytes) -> None:
         """Writes devices in a single request, which is never retried."""
-        self._request(WRITE, area, start, len(data), packed(data) if area in BITS else data)
+        self._request(WRITE_COMMAND, area, start, len(data), pack_bits(data) if area in BIT_DEVICES else data)
 
     def expiring(self, deadline: float) -> contextlib.AbstractContextManager[None]:
         """Returns a context in which a write can't be delivered after the deadline."""
@@ -88,27 +91,34 @@ class Plc:
         self._socket.close()
 
     def _connect(self) -> None:
-        self._socket = socket.create_connection(self._address, ANSWER_LIMIT)
-        self._answered = False
+        self._socket = socket.create_connection(self._address, RESPONSE_TIMEOUT_SECONDS)
+        self._has_responded = False
 
     def _request(self, command: int, area: str, start: int, size: int, data: bytes = b"") -> bytes:
         """Sends a command and returns its data. `start` and `size` are in bytes. A failure before any response suggests a setup error."""
-        code, width = (BITS[area], 1) if area in BITS else (WORDS[area], 2)
-        body = struct.pack("<HHH3sBH", MONITORING_TIMER, command, area in BITS, (start // width).to_bytes(3, "little"), code, size // width) + data
+        code, width = (BIT_DEVICES[area], 1) if area in BIT_DEVICES else (WORD_DEVICES[area], 2)
+        body = (
+            struct.pack("<HHH3sBH", MONITORING_TIMER, command, area in BIT_DEVICES, (start // width).to_bytes(3, "little"), code, size // width)
+            + data
+        )
         try:
-            self._socket.sendall(REQUEST + OWN_CPU + struct.pack("<H", len(body)) + body)
-            if self._receive(2) != ANSWER or (length := int.from_bytes(self._receive(7)[5:], "little")) < 2:
+            self._socket.sendall(REQUEST_SUBHEADER + OWN_CPU + struct.pack("<H", len(body)) + body)
+            if self._receive(2) != RESPONSE_SUBHEADER or (length := int.from_bytes(self._receive(7)[5:], "little")) < 2:
                 raise TryLater(f"does not answer with a binary 3E frame ({SETUP_HINT})")
             answer = self._receive(length)
         except (TimeoutError, ConnectionError) as error:
-            if self._answered:
+            if self._has_responded:
                 raise
             if isinstance(error, TimeoutError):
                 raise TryLater(f"takes the connection, but does not answer ({SETUP_HINT})") from None
             raise TryLater(f"closes the connection (each of its ports serves one program at a time; also {SETUP_HINT})") from None
-        self._answered = True
-        if end := int.from_bytes(answer[:2], "little"):
-            raise TryLater(OUTAGES[end]) if end in OUTAGES else ValueRefusedError(f"{REFUSALS.get(end, 'see its manual')} (end code {end:04X})")
+        self._has_responded = True
+        if end_code := int.from_bytes(answer[:2], "little"):
+            raise (
+                TryLater(OUTAGE_CODES[end_code])
+                if end_code in OUTAGE_CODES
+                else ValueRefusedError(f"{REFUSAL_CODES.get(end_code, 'see its manual')} (end code {end_code:04X})")
+            )
         return answer[2:]
 
     def _receive(self, size: int) -> bytes:

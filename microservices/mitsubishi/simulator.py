@@ -4,23 +4,23 @@ import contextlib
 import socketserver
 import struct
 
-from readymade.simulation import press, simulate
+from readymade.simulation import press_values, simulate
 
-POINTS = 8_192
+DEVICES_PER_TYPE = 8_192
 # The codes of the device types D and M in a frame.
 D, M = 0xA8, 0x90
-WORDS = {code: bytearray(2 * POINTS) for code in (D, 0xB4, 0xAF)}  # D, W and R
+WORDS = {code: bytearray(2 * DEVICES_PER_TYPE) for code in (D, 0xB4, 0xAF)}  # D, W and R
 # M, X, Y, L and B. Each bit is stored as its hexadecimal digit in a frame.
-BITS = {code: bytearray(b"0" * POINTS) for code in (M, 0x9C, 0x9D, 0x92, 0xA0)}
+BITS = {code: bytearray(b"0" * DEVICES_PER_TYPE) for code in (M, 0x9C, 0x9D, 0x92, 0xA0)}
 READ, WRITE = 0x0401, 0x1401
 # End codes.
 BEYOND_RANGE, NO_COMMAND, NO_DEVICE, WRONG_LENGTH = 0xC056, 0xC059, 0xC05C, 0xC061
 
 
-def answer(request: bytes) -> tuple[int, bytes]:
+def execute(request: bytes) -> tuple[int, bytes]:
     """Executes a request, and returns the end code and the response data."""
     _, command, bitwise, first, code, count = struct.unpack_from("<HHH3sBH", request)
-    strokes, temperature = press()
+    strokes, temperature = press_values()
     struct.pack_into("<If", WORDS[D], 0, strokes, temperature)
     BITS[M][:1] = b"%d" % (strokes % 2)
     if command not in (READ, WRITE) or bitwise > 1:
@@ -43,8 +43,8 @@ class Session(socketserver.StreamRequestHandler):
         with contextlib.suppress(OSError, struct.error):
             while (head := self.rfile.read(9)).startswith(b"\x50\0"):
                 request = self.rfile.read(int.from_bytes(head[7:], "little"))
-                end, data = answer(request)
-                body = struct.pack("<H", end) + (head[2:7] + request[2:6] if end else data)
+                end_code, data = execute(request)
+                body = struct.pack("<H", end_code) + (head[2:7] + request[2:6] if end_code else data)
                 self.wfile.write(b"\xd0\0" + head[2:7] + struct.pack("<H", len(body)) + body)
 
 

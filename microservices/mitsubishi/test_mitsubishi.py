@@ -10,15 +10,15 @@ from pathlib import Path
 
 import pytest
 import slmp
-from conftest import Proxy, free_port, listens, server, simulator
+from conftest import Proxy, free_port, is_listening, server, simulator
 from main import MitsubishiConnection
-from readymade.layouts import NUMBERS
+from readymade.layouts import STRUCT_CODES
 from readymade.machine_connection import Unit
 from readymade.retry import TryLater
 from readymade.schema import schema_of
 from readymade.tags import addresses_to_read
-from readymade.values import ValueRefusedError, writables
-from tag_list import dialect
+from readymade.values import ValueRefusedError, parse_writables
+from tag_list import address_parser
 from tests.contract import warnings
 from tests.machine_contract import EXTREMES, Machine, MachineContract
 from virtual_plc import FaultPlan, Server
@@ -39,7 +39,7 @@ def words(port, device, count):
 
 def exchange(port, address, *written, series="Q"):
     """Writes the value, if there is one, and reads the address."""
-    unit = Unit("", {"v": address}, writables({"v": address}))
+    unit = Unit("", {"v": address}, parse_writables({"v": address}))
     with contextlib.closing(MitsubishiConnection(at(port, series), unit)) as connection:
         for value in written:
             connection.prepare(unit, "v", value)()
@@ -56,7 +56,7 @@ def virtual(*faults):
 def port(request):
     if request.param == "aslmp":
         port = free_port()
-        with server([Path(sys.executable).with_name("aslmp"), "serve", "--healthy", "--port", str(port)], lambda: listens(port)):
+        with server([Path(sys.executable).with_name("aslmp"), "serve", "--healthy", "--port", str(port)], lambda: is_listening(port)):
             yield port
     else:
         with simulator("mitsubishi") if request.param == "ours" else virtual() as port:
@@ -76,7 +76,7 @@ class TestContract(MachineContract):
 
 
 def test_each_type_is_exact_at_its_ends_and_leaves_its_neighbours(port):
-    cases = [(kind, value, struct.pack(f"<{NUMBERS[kind]}", value)) for kind, ends in EXTREMES.items() for value in ends]
+    cases = [(kind, value, struct.pack(f"<{STRUCT_CODES[kind]}", value)) for kind, ends in EXTREMES.items() for value in ends]
     for kind, value, data in [*cases, ("STRING[7]", "表ｱ①07", b"\x95\x5c\xb1\x87\x4007\0"), ("INT * 0.1", 21.3, b"\xd5\0")]:
         with other_client(port) as client:
             client.write_devices("W1F", [0x5555] * 6, bit_unit=False)
@@ -105,7 +105,7 @@ def test_answers_in_pieces_and_a_plc_that_closes_or_is_silent_as_with_ascii(monk
         assert exchange(port, "D0 DINT", 0x11223344) == 0x11223344
     with virtual({"match": {"command": 0x1401}, "action": {"type": "close_after_response"}}) as port:
         assert exchange(port, "D0", 7) == 7
-    monkeypatch.setattr("plc.ANSWER_LIMIT", 0.5)
+    monkeypatch.setattr("plc.RESPONSE_TIMEOUT_SECONDS", 0.5)
     with virtual({"action": {"type": "drop"}}) as port, pytest.raises(TryLater, match="binary, not ASCII"):
         exchange(port, "D0")
 
@@ -116,7 +116,7 @@ def test_ascii_and_a_refused_write_get_one_sentence_each_and_it_goes_on(device):
         device.start("mitsubishi", at(port) | {"read": {"n": "D0"}, "write": {"n": "D0"}, "every": 50})
         device.take()
         device.put({"n": 1})
-        assert "takes no writes while it runs" in device.dead()[1]
+        assert "takes no writes while it runs" in device.take_dead()[1]
         device.put({"n": 2})
         device.take_where(lambda values: values["n"] == 2)
         assert sum("is set to ASCII" in one for one in warnings(device)) == 1
@@ -141,13 +141,13 @@ def test_a_missing_device_among_good_ones_and_a_look(device):
 )
 def test_a_list_of_labels(tmp_path, caplog, content):
     (tmp_path / "a.csv").write_text(content, "utf-16")
-    found = addresses_to_read(str(tmp_path / "a.csv"), schema_of(__file__), functools.partial(dialect, "FX5"))
+    found = addresses_to_read(str(tmp_path / "a.csv"), schema_of(__file__), functools.partial(address_parser, "FX5"))
     assert found == {"a": "D0 INT[3]", "b": "D4 STRING[8]"} and "there is no X8" in caplog.text
 
 
 def test_device_comments_with_timers_counters_and_the_same_words(tmp_path):
     (tmp_path / "a.csv").write_text("Oven\nDevice Name\tComment\nT0\ttime\nST2\ttime\nC1\ttrays\n")
-    found = addresses_to_read(str(tmp_path / "a.csv"), schema_of(__file__), functools.partial(dialect, "Q"))
+    found = addresses_to_read(str(tmp_path / "a.csv"), schema_of(__file__), functools.partial(address_parser, "Q"))
     assert found == {"time": "TN0", "T0_time": "TN0", "ST2_time": "STN2", "trays": "CN1"}
 
 

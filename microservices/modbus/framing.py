@@ -8,28 +8,28 @@ import struct
 
 from readymade.retry import TryLater
 
-EXCEPTION = 0x80  # added to the function code in an exception response
-READS = (1, 2, 3, 4)  # function codes
-MAX_BUFFERED = 2_048  # limits the buffer on a noisy line; a frame has at most 256 bytes
+EXCEPTION_FLAG = 0x80  # added to the function code in an exception response
+READ_FUNCTIONS = (1, 2, 3, 4)  # function codes
+MAX_BUFFERED_BYTES = 2_048  # limits the buffer on a noisy line; a frame has at most 256 bytes
 
 
 class TcpFraming:
     """Modbus TCP framing. The transaction id in the MBAP header distinguishes a late response from the expected one."""
 
-    echoes = False
-    garbled = False
+    has_echo = False
+    is_garbled = False
 
     def __init__(self) -> None:
         self._transaction = 0
         self._unit = 0
         self._buffer = b""
 
-    def request(self, unit: int, pdu: bytes, _answer_size: int) -> bytes:
+    def encode_request(self, unit: int, pdu: bytes, _answer_size: int) -> bytes:
         """Returns the frame for a request."""
         self._transaction, self._unit = self._transaction % 0xFFFF + 1, unit
         return struct.pack(">HHHB", self._transaction, 0, len(pdu) + 1, unit) + pdu
 
-    def answer(self, data: bytes) -> bytes | None:
+    def feed(self, data: bytes) -> bytes | None:
         """Consumes received bytes, and returns the response PDU for the last request once it is complete. Raises TryLater."""
         self._buffer += data
         answer = None
@@ -50,42 +50,42 @@ class RtuFraming:
     """RTU framing: unit id, PDU and CRC. Responses are found by length, because adapters and gateways distort inter-frame gaps."""
 
     def __init__(self) -> None:
-        self.echoes: bool | None = None
+        self.has_echo: bool | None = None
         """Whether requests are echoed, as by some two-wire adapters. Detected on reads, since a write's response looks like its echo."""
         self._request = b""
         self._answer_size = 0
         self._buffer = b""
 
     @property
-    def garbled(self) -> bool:
+    def is_garbled(self) -> bool:
         """Whether the bytes received since the request are neither a valid frame, whose CRC is 0, nor empty."""
         return crc(self._after_echo()) not in (b"\0\0", crc(b""))
 
-    def request(self, unit: int, pdu: bytes, answer_size: int) -> bytes:
+    def encode_request(self, unit: int, pdu: bytes, answer_size: int) -> bytes:
         """Returns the frame for a request. `answer_size` is the PDU length of a successful response."""
         body = bytes([unit]) + pdu
         self._request, self._answer_size, self._buffer = body + crc(body), answer_size, b""
         return self._request
 
-    def answer(self, data: bytes) -> bytes | None:
+    def feed(self, data: bytes) -> bytes | None:
         """Consumes received bytes, and returns the response PDU for the last request once it is complete."""
-        self._buffer = (self._buffer + data)[-MAX_BUFFERED:]
+        self._buffer = (self._buffer + data)[-MAX_BUFFERED_BYTES:]
         if not self._request:
             return None
         received, (unit, function) = self._after_echo(), self._request[:2]
-        for code, size in ((function, self._answer_size), (function | EXCEPTION, 2)):
-            at = -1
-            while (at := received.find(bytes([unit, code]), at + 1)) >= 0:
+        for code, size in ((function, self._answer_size), (function | EXCEPTION_FLAG, 2)):
+            start = -1
+            while (start := received.find(bytes([unit, code]), start + 1)) >= 0:
                 # A frame adds three bytes to the PDU: the unit id and the CRC.
-                frame = received[at : at + size + 3]
+                frame = received[start : start + size + 3]
                 if len(frame) == size + 3 and crc(frame[:-2]) == frame[-2:]:
-                    if function in READS:
-                        self.echoes = self._request in self._buffer[: len(self._buffer) - len(received) + at]
+                    if function in READ_FUNCTIONS:
+                        self.has_echo = self._request in self._buffer[: len(self._buffer) - len(received) + start]
                     return frame[1:-2]
         return None
 
     def _after_echo(self) -> bytes:
-        if self.echoes is False or self._request not in self._buffer:
+        if self.has_echo is False or self._request not in self._buffer:
             return self._buffer
         return self._buffer.partition(self._request)[2]
 

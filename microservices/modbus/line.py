@@ -8,24 +8,24 @@ import time
 from collections.abc import Collection, Iterator
 
 import serial
-from framing import EXCEPTION, READS, RtuFraming, TcpFraming
+from framing import EXCEPTION_FLAG, READ_FUNCTIONS, RtuFraming, TcpFraming
 from options import ModbusSettings
 from readymade import tcp
-from readymade.machine_connection import ANSWER_LIMIT, InconclusiveTimeoutError, NoResponseError
+from readymade.machine_connection import RESPONSE_TIMEOUT_SECONDS, InconclusiveTimeoutError, NoResponseError
 from readymade.retry import log
 from readymade.serial_port import open_serial
 from readymade.waiting import thread
 
-SHARED_TIMEOUT = 1.0  # the default timeout where a silent unit would block a shared line
-SHORTEST_WAIT = 0.05  # the operating system alone can delay a response this long
+SHARED_TIMEOUT_SECONDS = 1.0  # the default timeout where a silent unit would block a shared line
+MIN_TIMEOUT_SECONDS = 0.05  # the operating system alone can delay a response this long
 LATE_FACTOR = 2  # multiples of the timeout during which an overdue RTU response may still arrive
-LISTEN_WINDOW = 0.6  # for 0.5 s after a request to another unit, libmodbus devices treat any frame as its response
-STALE = 15.0  # after this idle time, a missing response may mean that a router dropped the connection
+LISTEN_WINDOW_SECONDS = 0.6  # for 0.5 s after a request to another unit, libmodbus devices treat any frame as its response
+STALE_AFTER_SECONDS = 15.0  # after this idle time, a missing response may mean that a router dropped the connection
 BITS_PER_CHAR = 11  # includes the start, parity and stop bits
-SHORTEST_GAP = 0.00175  # see "Modbus over serial line", 2.5.1.1
+MIN_FRAME_GAP_SECONDS = 0.00175  # see "Modbus over serial line", 2.5.1.1
 
 
-def subject(settings: ModbusSettings) -> str:
+def line_name(settings: ModbusSettings) -> str:
     """Returns the line's name for use in messages."""
     return f"the serial port {settings['serial']}" if "serial" in settings else f"the Modbus device {settings['host']}:{settings['port']}"
 
@@ -42,51 +42,60 @@ class Line:
         """`units` are the ids that are read in turn."""
         self._units = units
         # The units for which the device has disconnected instead of answering, since the last response.
-        self._closed_for: set[int] = set()
+        self._disconnecting_units: set[int] = set()
         self._settings = settings
         self._rtu = RtuFraming() if speaks_rtu(settings) else None  # remembers a detected echo across reconnects
-        self._timeout = settings.get("timeout", 0) / 1000 or (SHARED_TIMEOUT if self._rtu or "units" in settings else ANSWER_LIMIT)
-        self._char_time = BITS_PER_CHAR / settings["baud"] if "serial" in settings else 0
-        self._pause = max(settings["pause"] / 1000, max(3.5 * self._char_time, SHORTEST_GAP) if self._char_time else 0)
+        self._timeout = settings.get("timeout", 0) / 1000 or (
+            SHARED_TIMEOUT_SECONDS if self._rtu or "units" in settings else RESPONSE_TIMEOUT_SECONDS
+        )
+        self._char_seconds = BITS_PER_CHAR / settings["baud"] if "serial" in settings else 0
+        self._pause = max(settings["pause"] / 1000, max(3.5 * self._char_seconds, MIN_FRAME_GAP_SECONDS) if self._char_seconds else 0)
         # Each unit's latest response time, in seconds.
         self._answer_times: dict[int, float] = {}
         # Until when a late response may arrive, keyed by the request's shape: its unit, function code and response size.
-        self._overdue: dict[tuple[int, int, int], float] = {}
-        self._unanswered = (-1, -math.inf)  # the unit and time of the last unanswered request
-        # Whether to pause for LISTEN_WINDOW after an unanswered request, because other units would miss a request. `ask` detects this.
-        self._neighbours_listen = False
+        self._overdue_until: dict[tuple[int, int, int], float] = {}
+        self._last_unanswered = (-1, -math.inf)  # the unit and time of the last unanswered request
+        # Whether to pause for LISTEN_WINDOW_SECONDS after an unanswered request, because other units would miss a request. `ask` detects
+        # this.
+        self._should_pause_after_timeout = False
         self._deadline = math.inf
         self._open()
 
-    def ask(self, unit: int, pdu: bytes, answer_size: int, spare: float = math.inf) -> bytes:
+    def ask(self, unit: int, pdu: bytes, answer_size: int, wait_budget: float = math.inf) -> bytes:
         """Sends a request and returns the response PDU. Raises NoResponseError, TryLater or OSError.
 
-        `spare` shortens the timeout for a unit that was silent before, so that it does not delay the others. It is in seconds, and
+        `wait_budget` shortens the timeout for a unit that was silent before, so that it does not delay the others. It is in seconds, and
         infinite for a healthy unit.
         """
-        wait = min(self._timeout, max(spare, SHORTEST_WAIT, 2 * max(self._answer_times.values(), default=0)))
+        timeout = min(self._timeout, max(wait_budget, MIN_TIMEOUT_SECONDS, 2 * max(self._answer_times.values(), default=0)))
         # An RTU response does not identify its addresses, so delay a request of the same shape until an overdue response can no longer
         # arrive.
-        kind = (unit, pdu[0], answer_size)
-        if kind in self._overdue:
-            thread.waits.sleep(self._overdue.pop(kind) - time.monotonic())
-        silent_unit, asked_at = self._unanswered
-        if self._neighbours_listen:
-            thread.waits.sleep(asked_at + LISTEN_WINDOW - time.monotonic())
+        shape = (unit, pdu[0], answer_size)
+        if shape in self._overdue_until:
+            thread.waits.sleep(self._overdue_until.pop(shape) - time.monotonic())
+        silent_unit, asked_at = self._last_unanswered
+        if self._should_pause_after_timeout:
+            thread.waits.sleep(asked_at + LISTEN_WINDOW_SECONDS - time.monotonic())
         started = time.monotonic()
-        answer = self._read(unit, pdu, answer_size, wait) if pdu[0] in READS else self._write(unit, pdu, answer_size, wait)
+        answer = self._read(unit, pdu, answer_size, timeout) if pdu[0] in READ_FUNCTIONS else self._write(unit, pdu, answer_size, timeout)
         if answer is not None:
             return answer
-        # A previously healthy unit (infinite `spare`) timed out just after another unit did. Pause after timeouts from now on.
-        if self._rtu and unit != silent_unit and math.isinf(spare) and started < asked_at + LISTEN_WINDOW and not self._neighbours_listen:
-            self._neighbours_listen = True
-            sentence = "unit %d of %s has missed a request that closely followed one to the silent unit %d; the wire now rests %.1f s after those"
-            log.info(sentence, unit, subject(self._settings), silent_unit, LISTEN_WINDOW)
-        self._unanswered = unit, started + self._pause
+        # A previously healthy unit (infinite `wait_budget`) timed out just after another unit did. Pause after timeouts from now on.
+        if (
+            self._rtu
+            and unit != silent_unit
+            and math.isinf(wait_budget)
+            and started < asked_at + LISTEN_WINDOW_SECONDS
+            and not self._should_pause_after_timeout
+        ):
+            self._should_pause_after_timeout = True
+            message = "unit %d of %s has missed a request that closely followed one to the silent unit %d; the wire now rests %.1f s after those"
+            log.info(message, unit, line_name(self._settings), silent_unit, LISTEN_WINDOW_SECONDS)
+        self._last_unanswered = unit, started + self._pause
         # The seconds during which the response may still arrive. Modbus TCP needs no such wait, because it has transaction ids.
-        late = self._timeout - wait + LATE_FACTOR * self._timeout if self._rtu else 0
-        self._overdue[kind] = time.monotonic() + late
-        raise NoResponseError(self._timeout_reason(), late)
+        late_seconds = self._timeout - timeout + LATE_FACTOR * self._timeout if self._rtu else 0
+        self._overdue_until[shape] = time.monotonic() + late_seconds
+        raise NoResponseError(self._timeout_reason(), late_seconds)
 
     @contextlib.contextmanager
     def expiring(self, deadline: float) -> Iterator[None]:
@@ -105,84 +114,84 @@ class Line:
         self._port = _open_port(self._settings)
         self._framing = self._rtu or TcpFraming()
         # The number of requests on this connection, and whether any of them got a response.
-        self._requests, self._answered = 0, False
+        self._request_count, self._has_responded = 0, False
         self._received_at = time.monotonic()
 
     def _reopen(self) -> None:
         self.close()
         self._open()
 
-    def _read(self, unit: int, pdu: bytes, answer_size: int, wait: float) -> bytes | None:
+    def _read(self, unit: int, pdu: bytes, answer_size: int, timeout: float) -> bytes | None:
         """Sends a read request, and retries where that may help. Unlike a write, a read is safe to repeat."""
-        stale = "host" in self._settings and time.monotonic() - self._received_at > STALE
+        is_stale = "host" in self._settings and time.monotonic() - self._received_at > STALE_AFTER_SECONDS
         try:
-            answer = self._exchange(unit, pdu, answer_size, wait)
+            answer = self._exchange(unit, pdu, answer_size, timeout)
         except ConnectionError:
             # If the connection has worked before or was idle, a new one may help. The recursion ends, because a new connection has done
             # neither.
-            if self._answered or stale:
+            if self._has_responded or is_stale:
                 self._reopen()
-                return self._read(unit, pdu, answer_size, wait)
+                return self._read(unit, pdu, answer_size, timeout)
             # Some devices disconnect when asked for a dead unit or a missing address. Fail the whole line only if that has happened for
             # every unit and then happens again.
-            if self._closed_for.issuperset(self._units):
+            if self._disconnecting_units.issuperset(self._units):
                 raise
-            self._closed_for.add(unit)
+            self._disconnecting_units.add(unit)
             self._reopen()
             # Until some unit has returned data, only another request can show whether this unit is unreachable.
             raise (NoResponseError if self._answer_times else InconclusiveTimeoutError)(
-                "closes the connection instead of answering", SHORTEST_WAIT
+                "closes the connection instead of answering", MIN_TIMEOUT_SECONDS
             ) from None
-        if answer is None and stale:
+        if answer is None and is_stale:
             self._reopen()
-        elif answer is None and self._requests == 1 and not self._rtu:
-            return self._exchange(unit, pdu, answer_size, wait)  # some devices ignore the first request after connecting
+        elif answer is None and self._request_count == 1 and not self._rtu:
+            return self._exchange(unit, pdu, answer_size, timeout)  # some devices ignore the first request after connecting
         return answer
 
-    def _write(self, unit: int, pdu: bytes, answer_size: int, wait: float) -> bytes | None:
+    def _write(self, unit: int, pdu: bytes, answer_size: int, timeout: float) -> bytes | None:
         self._await_quiet()
         if time.monotonic() > self._deadline:
             raise NoResponseError("could not be asked within 'maxAge'")
         if not isinstance(self._port, socket.socket):
-            return self._request(unit, pdu, answer_size, wait)
+            return self._request(unit, pdu, answer_size, timeout)
         with tcp.expiring(self._port, self._deadline):
-            answer = self._request(unit, pdu, answer_size, wait)
-        if answer is None and tcp.unacknowledged(self._port):
+            answer = self._request(unit, pdu, answer_size, timeout)
+        if answer is None and tcp.has_unacknowledged_bytes(self._port):
             raise TimeoutError  # closes the connection, which discards the undelivered request
         return answer
 
-    def _exchange(self, unit: int, pdu: bytes, answer_size: int, wait: float) -> bytes | None:
+    def _exchange(self, unit: int, pdu: bytes, answer_size: int, timeout: float) -> bytes | None:
         self._await_quiet()
-        return self._request(unit, pdu, answer_size, wait)
+        return self._request(unit, pdu, answer_size, timeout)
 
-    def _request(self, unit: int, pdu: bytes, answer_size: int, wait: float) -> bytes | None:
-        frame, echoed = self._framing.request(unit, pdu, answer_size), self._framing.echoes
+    def _request(self, unit: int, pdu: bytes, answer_size: int, timeout: float) -> bytes | None:
+        frame, had_echo = self._framing.encode_request(unit, pdu, answer_size), self._framing.has_echo
         # The transmission time in seconds. RTU adds 3 bytes to the response: the unit and the checksum.
-        on_wire = (len(frame) + answer_size + 3) * self._char_time
-        self._requests += 1
+        wire_seconds = (len(frame) + answer_size + 3) * self._char_seconds
+        self._request_count += 1
         self._send(frame)
         started = time.monotonic()
-        while data := self._receive(started + on_wire + wait):
-            if answer := self._framing.answer(data):
-                self._answered = True
-                self._closed_for.clear()
-                if not answer[0] & EXCEPTION:
-                    self._answer_times[unit] = time.monotonic() - started - on_wire
-                if self._framing.echoes and not echoed:
-                    log.info("%s echoes each request; AION skips the echo", subject(self._settings))
+        while data := self._receive(started + wire_seconds + timeout):
+            if answer := self._framing.feed(data):
+                self._has_responded = True
+                self._disconnecting_units.clear()
+                if not answer[0] & EXCEPTION_FLAG:
+                    self._answer_times[unit] = time.monotonic() - started - wire_seconds
+                if self._framing.has_echo and not had_echo:
+                    log.info("%s echoes each request; AION skips the echo", line_name(self._settings))
                 return answer
-            if time.monotonic() > started + on_wire + wait:
+            if time.monotonic() > started + wire_seconds + timeout:
                 break
         return None
 
     def _await_quiet(self) -> None:
         """Waits for the inter-frame pause, and discards unsolicited bytes."""
-        limit = time.monotonic() + self._pause + self._timeout
+        deadline = time.monotonic() + self._pause + self._timeout
         try:
-            while time.monotonic() < limit and (data := self._receive(self._received_at + self._pause)):
-                self._framing.answer(data)
+            while time.monotonic() < deadline and (data := self._receive(self._received_at + self._pause)):
+                self._framing.feed(data)
         except ConnectionError:
-            if not self._answered:
+            if not self._has_responded:
                 raise
             self._reopen()
             self._await_quiet()
@@ -193,9 +202,9 @@ class Line:
         except OSError:
             raise self._closed_error() from None
 
-    def _receive(self, until: float) -> bytes:
+    def _receive(self, deadline: float) -> bytes:
         """Returns the next available bytes, or no bytes if the deadline passes first."""
-        if not thread.waits.readable(self._port.fileno(), until):
+        if not thread.waits.wait_readable(self._port.fileno(), deadline):
             return b""
         try:
             data = os.read(self._port.fileno(), 4_096)
@@ -210,15 +219,15 @@ class Line:
         return ConnectionError("it was unplugged" if "serial" in self._settings else "it has closed the connection")
 
     def _timeout_reason(self) -> str:
-        wire = "'baud', 'parity', 'stopBits' and the wires" if "serial" in self._settings else "'port' and 'framing'"
-        if self._framing.garbled:
-            return f"answers with garbled bytes (check {wire}, and that no two devices have the same 'unit')"
-        return f"gives no valid answer within {self._timeout * 1000:.0f} ms (check 'unit', 'timeout', {wire})"
+        settings_to_check = "'baud', 'parity', 'stopBits' and the wires" if "serial" in self._settings else "'port' and 'framing'"
+        if self._framing.is_garbled:
+            return f"answers with garbled bytes (check {settings_to_check}, and that no two devices have the same 'unit')"
+        return f"gives no valid answer within {self._timeout * 1000:.0f} ms (check 'unit', 'timeout', {settings_to_check})"
 
 
 def _open_port(settings: ModbusSettings) -> socket.socket | serial.Serial:
     if "serial" not in settings:
-        connection = thread.waits.connect(settings["host"], settings["port"], ANSWER_LIMIT)
+        connection = thread.waits.connect(settings["host"], settings["port"], RESPONSE_TIMEOUT_SECONDS)
         connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         return connection
     return open_serial(settings["serial"], settings["baud"], settings["parity"], settings["stopBits"])

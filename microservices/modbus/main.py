@@ -11,9 +11,9 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Iterator, Mapping
 from typing import NamedTuple
 
-from addresses import point
+from addresses import parse_point
 from functions import read_bytes, write_bytes
-from line import Line, speaks_rtu, subject
+from line import Line, line_name, speaks_rtu
 from options import ModbusSettings, UnitSettings
 from readymade.layouts import Point
 from readymade.machine import Link, run_machines
@@ -24,10 +24,10 @@ from readymade.schema import schema_of
 from readymade.service import Service
 from readymade.settings import load
 from readymade.tags import addresses_to_read
-from readymade.values import Reading, ValueRefusedError, writables
-from tag_list import dialect
+from readymade.values import Reading, ValueRefusedError, parse_writables
+from tag_list import address_parser
 
-_shared_point = functools.cache(point)  # machines of the same type share their addresses
+_cached_point = functools.cache(parse_point)  # machines of the same type share their addresses
 
 
 class Device(NamedTuple):
@@ -45,14 +45,14 @@ class ModbusConnection:
         self._line = Line(settings, {device.id for unit, device in devices.items() if unit.read})
         self._devices = devices
 
-    def read(self, unit: Unit, spare: float) -> list[Reading]:
+    def read(self, unit: Unit, wait_budget: float) -> list[Reading]:
         device = self._devices[unit]
 
-        # `spare` is the number of seconds that a silent unit may take without delaying the other units on the line.
+        # `wait_budget` is the number of seconds that a silent unit may take without delaying the other units on the line.
         def fetch(table: str, start: int, size: int) -> bytes:
-            nonlocal spare
-            wait, spare = spare, math.inf  # once the unit has answered, it gets the full timeout
-            return read_bytes(self._line, device.id, table, start, size, wait)
+            nonlocal wait_budget
+            budget, wait_budget = wait_budget, math.inf  # once the unit has answered, it gets the full timeout
+            return read_bytes(self._line, device.id, table, start, size, budget)
 
         return [device.reader.read(fetch)]
 
@@ -77,40 +77,40 @@ def devices_of(settings: ModbusSettings, shared: dict[str, str] | None = None) -
 
     A key in an entry of `units` overrides the top-level key. `shared` holds the addresses of the top-level `read`, if already resolved.
     """
-    several, devices = "units" in settings, {}
-    shared = _to_read(settings) if shared is None else shared
+    has_units, devices = "units" in settings, {}
+    shared = _read_addresses(settings) if shared is None else shared
     for entry in settings.get("units", [UnitSettings(unit=settings["unit"])]):
         id, order = entry["unit"], entry.get("order", settings["order"])
-        # `name` identifies the unit in its readings. In error messages, `label` precedes the line's name, which `subject` returns.
-        name = entry.get("name", str(id)) if several else ""
-        label = f"unit {id}{f' ({name})' if 'name' in entry else ''} of " if several or "serial" in settings else ""
-        read = _to_read(entry) if "read" in entry else shared
+        # `name` identifies the unit in its readings. In error messages, `label` precedes the line's name, which `line_name` returns.
+        name = entry.get("name", str(id)) if has_units else ""
+        label = f"unit {id}{f' ({name})' if 'name' in entry else ''} of " if has_units or "serial" in settings else ""
+        read = _read_addresses(entry) if "read" in entry else shared
         unit = Unit(
-            label + subject(settings),
+            label + line_name(settings),
             read,
-            writables(entry.get("write", settings.get("write", {}))),
+            parse_writables(entry.get("write", settings.get("write", {}))),
             name,
             # The member of a reading's `machine` field that holds the name.
             "name" if "machines" in settings else "unit",
         )
         # `blockSize` counts registers of two bytes.
-        reader = BlockReader({key: _shared_point(text, order) for key, text in unit.read.items()}, 2 * settings["blockSize"])
-        devices[unit] = Device(id, reader, {key: point(one.address, order) for key, one in unit.write.items()})
-    faults = [f"'units' has the name '{name}' more than once" for name, count in Counter(unit.name for unit in devices).items() if count > 1]
-    faults += [f"{unit.subject} has neither 'read' nor 'write'" for unit in devices if not unit.read and not unit.write]
-    if any("countsFrom" in keys and not isinstance(keys.get("read"), str) for keys in (settings, *settings.get("units", ()))):
-        faults.append("'table' and 'countsFrom' have no effect unless the 'read' beside them names a tag list; remove them")
-    if several and settings["unit"] != 1:
-        faults.append("'unit' has no effect beside 'units'; make it an entry there")
+        reader = BlockReader({key: _cached_point(text, order) for key, text in unit.read.items()}, 2 * settings["blockSize"])
+        devices[unit] = Device(id, reader, {key: parse_point(writable.address, order) for key, writable in unit.write.items()})
+    errors = [f"'units' has the name '{name}' more than once" for name, count in Counter(unit.name for unit in devices).items() if count > 1]
+    errors += [f"{unit.subject} has neither 'read' nor 'write'" for unit in devices if not unit.read and not unit.write]
+    if any("countsFrom" in section and not isinstance(section.get("read"), str) for section in (settings, *settings.get("units", ()))):
+        errors.append("'table' and 'countsFrom' have no effect unless the 'read' beside them names a tag list; remove them")
+    if has_units and settings["unit"] != 1:
+        errors.append("'unit' has no effect beside 'units'; make it an entry there")
     if speaks_rtu(settings) and any(device.id == 0 for device in devices.values()):
-        faults.append("with RTU, 'unit' must not be 0: every device on the wire takes such a write, and none answers")
-    if faults:
-        raise SystemExit("; ".join(faults))
+        errors.append("with RTU, 'unit' must not be 0: every device on the wire takes such a write, and none answers")
+    if errors:
+        raise SystemExit("; ".join(errors))
     return devices
 
 
-def _to_read(keys: ModbusSettings | UnitSettings) -> dict[str, str]:
-    return addresses_to_read(keys.get("read", {}), schema_of(__file__), functools.partial(dialect, keys))
+def _read_addresses(section: ModbusSettings | UnitSettings) -> dict[str, str]:
+    return addresses_to_read(section.get("read", {}), schema_of(__file__), functools.partial(address_parser, section))
 
 
 def _link(settings: ModbusSettings, devices: Mapping[Unit, Device], label: str) -> Link:
@@ -119,21 +119,21 @@ def _link(settings: ModbusSettings, devices: Mapping[Unit, Device], label: str) 
 
 def _links_to_machines(settings: ModbusSettings) -> Iterator[Link]:
     """Yields one link per host and port. Machines that share both are units of a gateway, which may allow only one connection."""
-    read = _to_read(settings)
+    read = _read_addresses(settings)
     hosts: dict[str, dict[str, ModbusSettings]] = defaultdict(dict)
-    for name, own in machines_of(settings, schema_of(__file__)).items():
-        hosts[subject(own)][name] = own
+    for name, machine in machines_of(settings, schema_of(__file__)).items():
+        hosts[line_name(machine)][name] = machine
     for label, machines in hosts.items():
         first = next(iter(machines.values()))
         # Treat the machines as entries of `units`. The top-level `unit` must then have its default, 1.
-        gateway: ModbusSettings = {**first, "unit": 1, "units": [UnitSettings(unit=own["unit"], name=name) for name, own in machines.items()]}
+        gateway: ModbusSettings = {**first, "unit": 1, "units": [UnitSettings(unit=machine["unit"], name=name) for name, machine in machines.items()]}
         devices = devices_of(gateway, read)
         yield _link(gateway, devices, label) if len(devices) > 1 else _link(first, devices, next(iter(devices)).subject)
 
 
 def main() -> None:
     settings, service = load(__file__, ModbusSettings), Service()
-    links = list(_links_to_machines(settings)) if "machines" in settings else [_link(settings, devices_of(settings), subject(settings))]
+    links = list(_links_to_machines(settings)) if "machines" in settings else [_link(settings, devices_of(settings), line_name(settings))]
     # `cooperative` polls all links on one event loop, instead of on a thread each.
     run_machines(service, settings, links, cooperative=True)
 

@@ -7,10 +7,10 @@ from typing import Any
 
 from pymodbus.server import ModbusTcpServer
 from pymodbus.simulator import DataType, SimData, SimDevice
-from readymade.simulation import press, simulate
+from readymade.simulation import press_values, simulate
 
-REGISTERS = 1_000
-BITS = 16
+REGISTER_COUNT = 1_000
+BIT_COUNT = 16
 ANY_UNIT = 0
 
 
@@ -23,12 +23,12 @@ def raw_pressure(seconds: int) -> int:
 async def serve(port: int) -> None:
     async def on_request(function: int, _start: int, _address: int, _count: int, registers: list[int], _values: Any) -> None:
         if function in (3, 4):  # reads holding or input registers
-            registers[:4] = struct.unpack(">4H", struct.pack(">If", *press()))
+            registers[:4] = struct.unpack(">4H", struct.pack(">If", *press_values()))
         if function == 4:
-            registers[4] = raw_pressure(press()[0])
+            registers[4] = raw_pressure(press_values()[0])
 
-    bits = [[SimData(0, values=[False] * BITS, datatype=DataType.BITS)] for _ in range(2)]
-    registers = [[SimData(0, count=REGISTERS, datatype=DataType.REGISTERS)] for _ in range(2)]
+    bits = [[SimData(0, values=[False] * BIT_COUNT, datatype=DataType.BITS)] for _ in range(2)]
+    registers = [[SimData(0, count=REGISTER_COUNT, datatype=DataType.REGISTERS)] for _ in range(2)]
     server = ModbusTcpServer(SimDevice(ANY_UNIT, (bits[0], bits[1], registers[0], registers[1]), action=on_request), address=("127.0.0.1", port))
     await server.serve_forever()
 

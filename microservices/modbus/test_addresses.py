@@ -1,7 +1,7 @@
 """What the bytes at an address mean."""
 
 import pytest
-from addresses import point
+from addresses import parse_point
 from readymade.schema import accepts, schema_of
 from readymade.values import Doubtful, ValueRefusedError
 
@@ -23,12 +23,12 @@ KEYS = schema_of(__file__)
 )
 def test_it_is_the_same_in_both_directions(address, data, value):
     assert accepts(KEYS["read"]["additionalProperties"], address) and accepts(KEYS["write"]["additionalProperties"], address)
-    assert point(address, "ABCD").decode(bytes.fromhex(data)) == value
-    assert point(address, "ABCD").layout.encode(value).hex() == data
+    assert parse_point(address, "ABCD").decode(bytes.fromhex(data)) == value
+    assert parse_point(address, "ABCD").layout.encode(value).hex() == data
 
 
 def test_an_array_keeps_the_elements_that_are_numbers():
-    zones = point("40001 REAL[3] CDAB * 10", "ABCD").decode(bytes.fromhex("00003f80 00007fc0 00004000"))
+    zones = parse_point("40001 REAL[3] CDAB * 10", "ABCD").decode(bytes.fromhex("00003f80 00007fc0 00004000"))
     assert zones == Doubtful([10, None, 20], "at 1, it is NaN, which is not a number")
 
 
@@ -43,7 +43,7 @@ def test_an_array_keeps_the_elements_that_are_numbers():
 )
 def test_a_value_that_would_change_is_refused(address, value, reason):
     with pytest.raises(ValueRefusedError, match=reason):
-        point(address, "ABCD").layout.encode(value)
+        parse_point(address, "ABCD").layout.encode(value)
 
 
 def test_the_schema_refuses_what_cannot_work():

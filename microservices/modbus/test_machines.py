@@ -18,7 +18,7 @@ from aion import reading_batch
 from conftest import simulator, until
 from readymade.machine_connection import Unit
 from readymade.machine_list import machines_of
-from readymade.many_machines import SENTENCES, WRITES_AT_ONCE, LogRateLimit
+from readymade.many_machines import MAX_CONCURRENT_WRITES, MAX_MESSAGES_PER_PERIOD, LogRateLimit
 from readymade.retry import log
 from readymade.schema import schema_of
 from tests.contract import warnings
@@ -93,11 +93,11 @@ def test_a_slow_machine_delays_neither_readings_nor_writes_and_gets_its_own_in_o
     plant.silent.add(slow["port"])
     waiting = [write(device, "slow", speed) for speed in range(100)]
     device.start("modbus", {"machines": {"slow": slow, "fast": fast}, "read": READ, "write": WRITE, "every": 20, "timeout": 60_000, "maxAge": 3600})
-    device.handled(write(device, "fast", 7))
+    device.await_handled(write(device, "fast", 7))
     assert {device.take()["metadata"]["machine"]["name"] for _ in range(10)} == {"fast"}
     assert plant.written == {fast["port"]: [7]} and warnings(device) == []
     plant.silent.clear()
-    device.handled(waiting[-1])
+    device.await_handled(waiting[-1])
     assert plant.written[slow["port"]] == list(range(100))
 
 
@@ -117,7 +117,7 @@ def test_machines_that_hang_in_the_connect_or_never_stop_sending_delay_no_other(
         machines = {name: {"host": "127.0.0.1", "port": one.getsockname()[1]} for name, one in (("hangs", full), ("noisy", noisy))}
         device.start("modbus", {"machines": machines | {"named": plant.add() | {"host": "localhost"}}, "read": READ, "every": 20, "timeout": 60_000})
         assert {device.take()["metadata"]["machine"]["name"] for _ in range(3)} == {"named"} and warnings(device) == []
-        device.logs("can't be reached: no answer in time")
+        device.await_log("can't be reached: no answer in time")
         device.stop()
 
 
@@ -137,12 +137,12 @@ def test_writes_for_a_machine_that_is_away_never_fill_the_window(device, plant, 
     machines = {"away": refusing(), "near": plant.add()}
     device.start("modbus", {"machines": machines, "write": WRITE, "maxAge": 3600})
     channel, device.channel = device.channel, device.channel.connection.channel()  # without a confirm for each
-    for _ in range(WRITES_AT_ONCE + 1):
+    for _ in range(MAX_CONCURRENT_WRITES + 1):
         write(device, "away", 1)
     write(device, "near", 2)
     device.channel = channel
     until(lambda: plant.written[machines["near"]["port"]] == [2])
-    assert "too many kanban wait" in device.dead()[1]
+    assert "too many kanban wait" in device.take_dead()[1]
 
 
 def test_a_saved_list_takes_effect_with_the_writes_that_wait_and_a_broken_one_does_not(device, plant, refusing, tmp_path):
@@ -155,11 +155,11 @@ def test_a_saved_list_takes_effect_with_the_writes_that_wait_and_a_broken_one_do
     waiting = [write(device, "typo", speed) for speed in range(20)]
     device.take()
     save()
-    device.reports_outage("the earlier list stays in effect")
-    device.handled(write(device, "near", 7))
+    device.await_outage_report("the earlier list stays in effect")
+    device.await_handled(write(device, "near", 7))
     save(near=near, typo=corrected, added=plant.add())
     device.take_where(lambda values: values["machine"]["name"] == "added")
-    device.handled(waiting[-1])
+    device.await_handled(waiting[-1])
     assert plant.written == {near["port"]: [7], corrected["port"]: list(range(20))} and device.count("dead") == 0
     device.stop()
 
@@ -175,8 +175,8 @@ def test_machines_behind_one_gateway_share_its_connection(device, plant):
 def test_a_write_may_name_a_unit_by_its_identity(device, plant):
     device.start("modbus", plant.add() | {"units": [{"unit": 1, "name": "left"}, {"unit": 2}], "write": WRITE, "maxAge": 3600})
     foreign = write(device, "other/left", 1)
-    device.handled(write(device, "a/left", 2))
-    assert device.dead()[0] == foreign and list(plant.written.values()) == [[2]]
+    device.await_handled(write(device, "a/left", 2))
+    assert device.take_dead()[0] == foreign and list(plant.written.values()) == [[2]]
 
 
 def test_redelivered_writes_for_an_unreachable_machine_hold_up_no_other(device, plant, refusing):
@@ -184,7 +184,7 @@ def test_redelivered_writes_for_an_unreachable_machine_hold_up_no_other(device, 
     for speed in range(2):
         device.start("modbus", settings)
         write(device, "away", speed)
-        device.handled(write(device, "near", speed))
+        device.await_handled(write(device, "near", speed))
         device.kill()
     assert list(plant.written.values()) == [[0, 1]] and device.count("dead") == 0
 
@@ -208,10 +208,10 @@ def test_500_machines_fit_into_a_small_process_and_their_outage_into_a_few_lines
     machines = {f"m{n}": refusing() for n in range(499)} | {"m499": plant.add()}
     device.start("modbus", {"machines": machines, "read": READ})
     assert device.take()["metadata"]["machine"]["name"] == "m499"
-    device.reports_outage("499 of 500 machines are away (m0, m1, m2, m3, m4, ...): unit 1 (m0) of the Modbus device 127.0.0.1:")
+    device.await_outage_report("499 of 500 machines are away (m0, m1, m2, m3, m4, ...): unit 1 (m0) of the Modbus device 127.0.0.1:")
     until(lambda: device.count("offline") == 499)
     assert device.resident_mib < 100 and len(list(Path(f"/proc/{device.process.pid}/task").iterdir())) < 10
-    assert len([line for line in map(json.loads, device.log.splitlines()) if "can't be reached" in line["message"]]) <= 2 * SENTENCES
+    assert len([line for line in map(json.loads, device.log.splitlines()) if "can't be reached" in line["message"]]) <= 2 * MAX_MESSAGES_PER_PERIOD
     device.stop()
 
 
@@ -219,13 +219,13 @@ def test_the_log_counts_what_it_leaves_out(caplog):
     limit = LogRateLimit([Unit("", {}, {}, "a", outage="no answer"), Unit("", {}, {}, "b")], period=1)
     log.addFilter(limit)
     try:
-        for n in range(SENTENCES + 3):
+        for n in range(MAX_MESSAGES_PER_PERIOD + 3):
             log.warning("%d", n)
-        until(lambda: len(caplog.messages) > SENTENCES)
+        until(lambda: len(caplog.messages) > MAX_MESSAGES_PER_PERIOD)
         log.warning("later")
     finally:
         log.removeFilter(limit)
-    assert caplog.messages[SENTENCES:] == ["the log has left out 3 further sentences about machines; away now: a", "later"]
+    assert caplog.messages[MAX_MESSAGES_PER_PERIOD:] == ["the log has left out 3 further sentences about machines; away now: a", "later"]
 
 
 def listed(tmp_path, text, encoding="utf-8"):

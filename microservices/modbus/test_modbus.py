@@ -5,7 +5,7 @@ import time
 
 import pytest
 from aion import ids
-from conftest import PATIENCE, Proxy, simulator, until
+from conftest import WAIT_SECONDS, Proxy, simulator, until
 from pymodbus.client import ModbusTcpClient
 from tests.machine_contract import Machine, MachineContract
 
@@ -19,7 +19,7 @@ def port():
 @pytest.fixture
 def plc(port):
     """The test's own connection. Registers from 10 on are zero."""
-    with ModbusTcpClient("127.0.0.1", port=port, timeout=PATIENCE) as client:
+    with ModbusTcpClient("127.0.0.1", port=port, timeout=WAIT_SECONDS) as client:
         client.write_registers(10, [0] * 100)
         yield client
 
@@ -111,16 +111,16 @@ def test_only_changes_and_a_machine_that_is_away(device, plc, proxy):
     start(device, proxy, read={"a": "40011", "b": "40012"}, onlyChanges=True)
     assert device.take()["metadata"]["a"] == 0
     until(lambda: len(requests) > 3)
-    proxy.away = True
+    proxy.is_unreachable = True
     proxy.cut()
-    device.logs("trying again with growing pauses")
-    device.reports_outage("can't be reached")
+    device.await_log("trying again with growing pauses")
+    device.await_outage_report("can't be reached")
     plc.write_register(10, 7)
-    proxy.away = False
+    proxy.is_unreachable = False
     metadata = device.take()["metadata"]
     assert (metadata["a"], metadata["b"]) == (7, 0)
-    device.logs("works again")
-    device.reports_outage("")
+    device.await_log("works again")
+    device.await_outage_report("")
     device.stop()
 
 
@@ -131,12 +131,12 @@ def test_one_kanban_says_offline_where_next_service_has_that_entry(device, plc, 
     device.channel.queue_bind("out", "after.a", "offline.1")
     start(device, proxy, read={"a": "40011"}, onlyChanges=True)
     assert device.take()["metadata"]["a"] == 0
-    proxy.away = True
+    proxy.is_unreachable = True
     proxy.cut()
     until(lambda: proxy.refused > 2)
     if not entry:
         plc.write_register(10, 7)
-    proxy.away = False
+    proxy.is_unreachable = False
     if entry:
         offline = device.take()
         assert offline["connectionKey"] == "offline" and offline["metadata"]["a"] is None
@@ -162,10 +162,10 @@ def test_it_writes_only_what_the_settings_allow(device, plc, proxy):
     }
     reasons = {device.put(metadata): reason for reason, metadata in refused.items()}
     for _ in refused:
-        id, reason = device.dead()
+        id, reason = device.take_dead()
         assert reasons[id] in reason
     assert registers(plc, 10, 10) == [0] * 10
-    device.handled(device.put({"speed": -10, "heat": 21.3, "gain": 1, "name": "ABC", "on": True, "kept": 1}))
+    device.await_handled(device.put({"speed": -10, "heat": 21.3, "gain": 1, "name": "ABC", "on": True, "kept": 1}))
     assert registers(plc, 10, 10) == [65526, 213, 0x3F80, 0, 0x4142, 0x4300, 0, 0, 0, 0]
     assert plc.read_coils(9).bits[0]
 
@@ -173,48 +173,48 @@ def test_it_writes_only_what_the_settings_allow(device, plc, proxy):
 def test_a_write_that_has_waited_too_long_is_not_made(device, plc, proxy):
     old = device.put({"a": 1}, ids.first_id((time.time_ns() - 3600 * 10**9) // 1000))
     start(device, proxy, write={"a": "40011"}, maxAge=1)
-    id, reason = device.dead()
+    id, reason = device.take_dead()
     assert id == old and "'maxAge'" in reason
-    proxy.away = True
+    proxy.is_unreachable = True
     waiting = device.put({"a": 2})
-    id, reason = device.dead()
+    id, reason = device.take_dead()
     assert id == waiting and "'maxAge'" in reason
     assert registers(plc, 10, 1) == [0]
 
 
 def test_a_write_is_made_in_time_after_a_long_outage(device, plc, proxy):
     start(device, proxy, write={"a": "40011"}, maxAge=10)
-    proxy.away = True
-    assert device.put({"a": 1}) == device.dead()[0]
+    proxy.is_unreachable = True
+    assert device.put({"a": 1}) == device.take_dead()[0]
     # The pause has doubled meanwhile, and the next one would be longer than `maxAge`.
     refused = proxy.refused
     waiting = device.put({"a": 2})
     until(lambda: proxy.refused > refused)
-    proxy.away = False
-    device.handled(waiting)
+    proxy.is_unreachable = False
+    device.await_handled(waiting)
     assert registers(plc, 10, 1) == [2]
 
 
 def test_a_write_survives_a_closed_connection_but_is_never_repeated(device, plc, proxy):
     settings = {"write": {"a": "40011", "b": "40012"}, "maxAge": 3600}
     start(device, proxy, **settings)
-    device.handled(device.put({"a": 1}))
+    device.await_handled(device.put({"a": 1}))
     proxy.cut()
-    device.handled(device.put({"a": 2}))
+    device.await_handled(device.put({"a": 2}))
     proxy.cut_after = lambda data: data[7:10] == bytes([6, 0, 11])
     unconfirmed = device.put({"b": 3, "a": 3})
-    id, reason = device.dead()
+    id, reason = device.take_dead()
     assert id == unconfirmed and "'b', which may have been written" in reason and reason.endswith("written before it: a")
     assert proxy.cuts == 1
-    proxy.away = True
+    proxy.is_unreachable = True
     device.put({"a": 4})
-    device.reports_outage("can't be reached")
+    device.await_outage_report("can't be reached")
     device.kill()
-    proxy.away, proxy.cut_after = False, None
+    proxy.is_unreachable, proxy.cut_after = False, None
     device.put({"b": 5}, unconfirmed)  # a sender's duplicate, with another value so that a write would show
     start(device, proxy, **settings)
-    id, reason = device.dead()
+    id, reason = device.take_dead()
     assert id == unconfirmed and "delivered before" in reason
     assert registers(plc, 10, 2) == [4, 3]
-    device.handled(device.put({"b": 6}, unconfirmed, {"aion-resent": 1}))
+    device.await_handled(device.put({"b": 6}, unconfirmed, {"aion-resent": 1}))
     assert registers(plc, 10, 2) == [4, 6]

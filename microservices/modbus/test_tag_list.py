@@ -4,10 +4,10 @@ import functools
 import re
 
 import pytest
-from addresses import point
+from addresses import parse_point
 from readymade.schema import schema_of
 from readymade.tags import addresses_to_read
-from tag_list import SYNONYMS, TEXTS, dialect
+from tag_list import STRING_TYPES, TYPE_SYNONYMS, address_parser
 
 
 @pytest.fixture
@@ -16,7 +16,7 @@ def tags(tmp_path, monkeypatch):
 
     def read(text, encoding="utf-8", **settings):
         (tmp_path / "list.csv").write_bytes(text.encode(encoding))
-        return addresses_to_read("list.csv", schema_of(__file__), functools.partial(dialect, settings))
+        return addresses_to_read("list.csv", schema_of(__file__), functools.partial(address_parser, settings))
 
     return read
 
@@ -113,7 +113,7 @@ def test_the_linear_scaling_of_kepware_is_exact_and_does_not_clamp(tags, caplog)
     found = tags("\n".join(rows))
 
     def scaled(name, *raws):
-        return [point(found[name], "ABCD").decode(raw.to_bytes(2, signed=True)) for raw in raws]
+        return [parse_point(found[name], "ABCD").decode(raw.to_bytes(2, signed=True)) for raw in raws]
 
     assert scaled("heat", -6912, 0, 6912, 27648) == [-100, -50, 0, 150] and scaled("draft", 819, 4095) == [0, -10]
     assert found["count"] == "400003 DINT" and len(found) == 3 and len(caplog.messages) == 2
@@ -121,4 +121,4 @@ def test_the_linear_scaling_of_kepware_is_exact_and_does_not_clamp(tags, caplog)
 
 def test_check_knows_each_name_of_a_type():
     form = schema_of(__file__)["read"]["cells"]["type"]
-    assert [name for name in (*SYNONYMS, *SYNONYMS.values(), *TEXTS) if not re.fullmatch(form, name)] == []
+    assert [name for name in (*TYPE_SYNONYMS, *TYPE_SYNONYMS.values(), *STRING_TYPES) if not re.fullmatch(form, name)] == []

@@ -10,11 +10,11 @@ from pathlib import Path
 
 import aion
 import pytest
-from conftest import PATIENCE, until
+from conftest import WAIT_SECONDS, until
 from line import Line
 from main import ModbusConnection, devices_of
 from readymade.machine_connection import InconclusiveTimeoutError, NoResponseError
-from readymade.machine_writer import addressed_unit
+from readymade.machine_writer import target_unit
 from readymade.retry import TryLater
 from readymade.schema import schema_of
 from readymade.values import ValueRefusedError
@@ -190,10 +190,10 @@ def test_units_take_turns_while_one_is_dead_and_the_adapter_is_unplugged(device,
         assert asked.count(1) > asked.count(2)
 
         device.put({"set": 5})
-        assert "must name one of these units: 1, 2, oven" in device.dead()[1]
+        assert "must name one of these units: 1, 2, oven" in device.take_dead()[1]
         waiting = device.put({"set": 6, "machine": {"unit": 2}})
         wire.ignores = lambda *_: False
-        device.handled(waiting)
+        device.await_handled(waiting)
         assert [memory.holding[10] for memory in wire.memory.values()] == [10, 6, 10]
 
         wire.unplug()
@@ -220,10 +220,10 @@ def test_units_that_are_due_together_are_sent_together_and_in_turn(device):
 
 def test_a_write_goes_to_one_unit_or_to_none():
     units = list(devices_of(DEFAULTS | {"host": "plc", "units": [{"unit": 1, "write": {"a": "40001"}}, {"unit": 2, "write": {"b": "40001"}}]}))
-    assert addressed_unit(units, {"b": 1, "machine": {"time": ""}}) is units[1]
+    assert target_unit(units, {"b": 1, "machine": {"time": ""}}) is units[1]
     for metadata in ({"a": 1, "b": 1}, {"b": 1, "machine": {"unit": "1"}}):
         with pytest.raises(aion.GiveUp, match="must name one of these units"):
-            addressed_unit(units, metadata)
+            target_unit(units, metadata)
 
 
 def test_settings_that_cannot_work_are_named_at_once():
@@ -234,7 +234,7 @@ def test_settings_that_cannot_work_are_named_at_once():
 def test_look_shows_an_address_in_each_type_and_order(tmp_path):
     def look(*arguments):
         command = [Path(__file__).parent.with_name("run"), "--look", "modbus", "--serial", tmp_path / "tty", "--timeout", "60000", *arguments]
-        done = subprocess.run(command, capture_output=True, text=True, timeout=PATIENCE, check=False)
+        done = subprocess.run(command, capture_output=True, text=True, timeout=WAIT_SECONDS, check=False)
         return " ".join((done.stdout + done.stderr).split())
 
     with Wire([1]) as wire:
@@ -256,12 +256,12 @@ def test_each_bad_surrounding_gets_one_sentence_and_the_readings_go_on(device, t
         wire.echo, wire.baud = True, termios.B19200
         port = wire.plug(tmp_path / "tty")
         device.start("modbus", {"serial": port, "read": str(tmp_path / "list.csv"), "every": 50})
-        device.logs("check 'baud'")
+        device.await_log("check 'baud'")
         wire.baud = termios.B9600
         reads(11)
         assert [device.log.count(words) for words in ("line 2 has that name already", "check 'baud'", "echoes each request")] == [1, 1, 1]
         wire.unplug()
-        device.logs("can't be opened")
+        device.await_log("can't be opened")
         wire.plug(port)
         reads(12)
         assert device.log.count("can't be opened") == 1

@@ -33,39 +33,39 @@ class Candidates:
 
 
 @dataclass(frozen=True, slots=True)
-class Plan:
+class DetectorPlan:
     """Describes how to run a detector. Its single input is N x 3 x height x width, with RGB values from 0 to 1."""
 
     labels: Sequence[str]
     width: int
     height: int
-    keeps_shape: bool
+    keeps_aspect_ratio: bool
     """Whether a picture with a different aspect ratio is padded. Otherwise it is stretched."""
     decode: Callable[[Sequence[np.ndarray]], Candidates]
     """Decodes the model's outputs. The corners are fractions of the model's input size."""
 
 
-def side(length: int | str | None, otherwise: int) -> int:
-    """Returns a dimension's length, or `otherwise` if the dimension is dynamic."""
-    return length if isinstance(length, int) and length > 0 else otherwise
+def fixed_length(length: int | str | None, default: int) -> int:
+    """Returns a dimension's length, or `default` if the dimension is dynamic."""
+    return length if isinstance(length, int) and length > 0 else default
 
 
-def best_rows(found: Candidates, least: float) -> tuple[list[int], list[int]]:
-    """Applies non-maximum suppression per class to the rows that score at least `least`.
+def best_rows(candidates: Candidates, min_score: float) -> tuple[list[int], list[int]]:
+    """Applies non-maximum suppression per class to the rows that score at least `min_score`.
 
     Returns up to MOST kept rows and the suppressed rows, both best first.
     """
-    corners = np.clip(found.corners, 0, 1)
+    corners = np.clip(candidates.corners, 0, 1)
     areas = (corners[:, 2:] - corners[:, :2]).prod(axis=1)
-    left = np.flatnonzero((found.scores >= least) & (corners[:, :2] < corners[:, 2:]).all(axis=1))
-    left = left[np.argsort(-found.scores[left], kind="stable")]
+    remaining = np.flatnonzero((candidates.scores >= min_score) & (corners[:, :2] < corners[:, 2:]).all(axis=1))
+    remaining = remaining[np.argsort(-candidates.scores[remaining], kind="stable")]
     kept: list[int] = []
     suppressed: list[int] = []
-    while len(left) and len(kept) < MOST:
-        row, left = int(left[0]), left[1:]
-        overlap = (np.minimum(corners[left, 2:], corners[row, 2:]) - np.maximum(corners[left, :2], corners[row, :2])).clip(0).prod(axis=1)
-        duplicate = (overlap > SAME * (areas[row] + areas[left] - overlap)) & (found.classes[left] == found.classes[row])
+    while len(remaining) and len(kept) < MOST:
+        row, remaining = int(remaining[0]), remaining[1:]
+        overlap = (np.minimum(corners[remaining, 2:], corners[row, 2:]) - np.maximum(corners[remaining, :2], corners[row, :2])).clip(0).prod(axis=1)
+        duplicate = (overlap > SAME * (areas[row] + areas[remaining] - overlap)) & (candidates.classes[remaining] == candidates.classes[row])
         kept.append(row)
-        suppressed += left[duplicate].tolist()
-        left = left[~duplicate]
-    return kept, sorted(suppressed, key=lambda row: -found.scores[row])
+        suppressed += remaining[duplicate].tolist()
+        remaining = remaining[~duplicate]
+    return kept, sorted(suppressed, key=lambda row: -candidates.scores[row])

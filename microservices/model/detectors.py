@@ -8,52 +8,54 @@ import detectnet
 import numpy as np
 import ssd
 import yolo
-from detection import Candidates, Plan, Tensor
+from detection import Candidates, DetectorPlan, Tensor
 
-TYPES = {"tensor(float)": np.float32, "tensor(float16)": np.float16}
-GREY = 114  # the colour that YOLO was trained with
+INPUT_TYPES = {"tensor(float)": np.float32, "tensor(float16)": np.float16}
+PADDING_GREY = 114  # the colour that YOLO was trained with
 
-Scaled = Callable[[int, int], np.ndarray]
+ScaledPicture = Callable[[int, int], np.ndarray]
 """A function that returns the picture scaled to a given width and height, as rows of RGB bytes."""
 
 
 class OnnxDetector:
-    """Runs an ONNX export of YOLO, PeopleNet or TrafficCamNet. A Plan holds the model's input size and labels, and decodes its outputs."""
+    """Runs an ONNX export of YOLO, PeopleNet or TrafficCamNet. A DetectorPlan describes the model's input and outputs."""
 
     def __init__(self, session: Any) -> None:
         """Wraps an ONNX Runtime session. Raises ValueError for an unsupported model. The caller puts the model's name before the message."""
         self._session = session
-        inputs, outputs = ([Tensor(one.name, one.shape, one.type) for one in ends] for ends in (session.get_inputs(), session.get_outputs()))
-        found = "; ".join(f"{name} {' x '.join(map(str, shape))} {kind}" for name, shape, kind in (*inputs, *outputs))
-        plan: Plan | None = None
-        if inputs[0].type in TYPES:
-            self._input, self._type = inputs[0].name, TYPES[inputs[0].type]
+        inputs, outputs = (
+            [Tensor(tensor.name, tensor.shape, tensor.type) for tensor in nodes] for nodes in (session.get_inputs(), session.get_outputs())
+        )
+        signature = "; ".join(f"{name} {' x '.join(map(str, shape))} {kind}" for name, shape, kind in (*inputs, *outputs))
+        plan: DetectorPlan | None = None
+        if inputs[0].type in INPUT_TYPES:
+            self._input, self._type = inputs[0].name, INPUT_TYPES[inputs[0].type]
             try:
                 plan = detectnet.plan(inputs, outputs) or yolo.plan(inputs, outputs, session.get_modelmeta().custom_metadata_map, self._run_blank)
                 if plan:
                     plan.decode(self._run_blank(plan.height, plan.width))
             except Exception as error:
-                pictures, *sides = inputs[0].shape or [1]
-                several = isinstance(pictures, int) and pictures != 1
-                advice = f"; expected an input of {' x '.join(map(str, (1, *sides)))}, so export it with batch=1" if several else ""
-                raise ValueError(f"can't look at a single picture: found {found}{advice}: {error}") from error
+                batch_size, *sides = inputs[0].shape or [1]
+                is_batched = isinstance(batch_size, int) and batch_size != 1
+                advice = f"; expected an input of {' x '.join(map(str, (1, *sides)))}, so export it with batch=1" if is_batched else ""
+                raise ValueError(f"can't look at a single picture: found {signature}{advice}: {error}") from error
         if plan is None:
-            raise ValueError(f"is not a supported model: found {found}; expected {yolo.EXPECTED}, or {detectnet.EXPECTED}")
+            raise ValueError(f"is not a supported model: found {signature}; expected {yolo.SUPPORTED_MODELS}, or {detectnet.SUPPORTED_MODELS}")
         self._plan = plan
         self.labels, self.width, self.height = plan.labels, plan.width, plan.height
 
-    def find(self, width: int, height: int, scaled: Scaled) -> Candidates:
+    def find(self, width: int, height: int, scaled: ScaledPicture) -> Candidates:
         """Detects objects in a picture of the given size."""
-        wide, high = self.width, self.height
+        scaled_width, scaled_height = self.width, self.height
         # Keep the aspect ratio, and pad the picture at the right or the bottom.
-        if self._plan.keeps_shape:
-            factor = min(wide / width, high / height)
-            wide, high = max(round(width * factor), 1), max(round(height * factor), 1)
-        planes = np.full((1, 3, self.height, self.width), GREY, np.float32)
-        planes[0, :, :high, :wide] = scaled(wide, high).transpose(2, 0, 1)
+        if self._plan.keeps_aspect_ratio:
+            factor = min(scaled_width / width, scaled_height / height)
+            scaled_width, scaled_height = max(round(width * factor), 1), max(round(height * factor), 1)
+        planes = np.full((1, 3, self.height, self.width), PADDING_GREY, np.float32)
+        planes[0, :, :scaled_height, :scaled_width] = scaled(scaled_width, scaled_height).transpose(2, 0, 1)
         found = self._plan.decode(self._run(planes / 255))
         # Convert the corners from fractions of the padded input to fractions of the picture.
-        return Candidates(found.corners * ((self.width / wide, self.height / high) * 2), found.scores, found.classes)
+        return Candidates(found.corners * ((self.width / scaled_width, self.height / scaled_height) * 2), found.scores, found.classes)
 
     def _run_blank(self, height: int, width: int) -> list[np.ndarray]:
         """Returns the model's outputs for a black picture."""
@@ -79,12 +81,12 @@ class SsdDetector:
         except (ValueError, RuntimeError) as error:
             raise ValueError(f"can't be read as a TFLite model: {error}") from error
         inputs, outputs = self.interpreter.get_input_details(), self.interpreter.get_output_details()
-        shapes = [tuple(int(side) for side in one["shape"]) for one in (*inputs, *outputs)]
+        shapes = [tuple(int(side) for side in tensor["shape"]) for tensor in (*inputs, *outputs)]
         if shapes != ssd.SHAPES:
             raise ValueError(f"is another model: found the shapes {shapes}, expected {ssd.SHAPES}; bring your own as ONNX")
-        self._input, self._outputs = inputs[0]["index"], [one["index"] for one in outputs]
+        self._input, self._outputs = inputs[0]["index"], [tensor["index"] for tensor in outputs]
 
-    def find(self, width: int, height: int, scaled: Scaled) -> Candidates:
+    def find(self, width: int, height: int, scaled: ScaledPicture) -> Candidates:
         """Detects objects in a picture, which is stretched to the model's input size."""
         self.interpreter.set_tensor(self._input, scaled(ssd.SIDE, ssd.SIDE)[np.newaxis].astype(np.float32) / 127.5 - 1)
         self.interpreter.invoke()

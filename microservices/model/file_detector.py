@@ -12,7 +12,7 @@ from PIL import Image
 from providers import Runtime
 from readymade.retry import one_line
 from settings import ModelSettings
-from tiles import joined, tiles
+from tiles import merge_boxes, tiles
 from zones import Point
 
 
@@ -22,13 +22,13 @@ class FileDetector:
     def __init__(self, file: Path, runtime: Runtime, settings: ModelSettings, zone: Sequence[Point]) -> None:
         self._zone = zone
         self._min_score = settings["minScore"] / 100
-        lite = file.suffix.lower() == ".tflite"
-        if lite and settings["provider"] != "cpu":
+        is_tflite = file.suffix.lower() == ".tflite"
+        if is_tflite and settings["provider"] != "cpu":
             raise UnusableModelError("runs only on the processor; remove 'provider', or take an ONNX file")
         try:
-            self._detector = SsdDetector(file, settings["threads"]) if lite else OnnxDetector(runtime.open(file))
-        except ValueError as fault:
-            raise UnusableModelError(f"{fault}; a model on readings needs 'fields'") from None
+            self._detector = SsdDetector(file, settings["threads"]) if is_tflite else OnnxDetector(runtime.open(file))
+        except ValueError as problem:
+            raise UnusableModelError(f"{problem}; a model on readings needs 'fields'") from None
         except Exception as error:  # noqa: BLE001  The libraries have no common class of errors.
             raise UnusableModelError(f"can't be opened: {one_line(error)}; take a detector that is exported to ONNX") from None
 
@@ -36,7 +36,7 @@ class FileDetector:
         # The detector scales its input down, which loses small objects. So search both the whole picture and enlarged sections (tiles) of
         # the watched zone, and merge the results.
         by_tile = {tile: self._find(picture.crop(tile)) for tile in tiles(picture.size, (self._detector.width, self._detector.height), self._zone)}
-        found = joined(self._find(picture), by_tile, picture.size)
+        found = merge_boxes(self._find(picture), by_tile, picture.size)
         rows, _ = best_rows(found, self._min_score)
         corners, labels = np.clip(found.corners, 0, 1), self._detector.labels
         return {

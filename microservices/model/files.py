@@ -23,9 +23,9 @@ TASKS = {
     "MPNetModel": "embedding texts",
 }
 # The file names that Hugging Face's exporter uses for each network of a model, in order of preference.
-SINGLE = (("model.onnx",),)
+SINGLE_NETWORK = (("model.onnx",),)
 ENCODER_DECODER = (("encoder_model.onnx",), ("decoder_model_merged.onnx", "decoder_model.onnx"))
-POOLING = "1_Pooling/config.json"  # where Sentence Transformers specifies how tokens are pooled into one embedding
+POOLING_CONFIG = "1_Pooling/config.json"  # where Sentence Transformers specifies how tokens are pooled into one embedding
 EXPORTERS = ("Xenova", "onnx-community")  # accounts that publish Hugging Face's ONNX exports under the original name
 
 log = logging.getLogger("model")
@@ -48,36 +48,36 @@ def config_of(folder: Path) -> dict[str, Any]:
 def task_of(config: dict[str, Any]) -> str:
     """Returns the model's task, which is one of the values of TASKS."""
     architecture = str((config.get("architectures") or ["none"])[0])
-    for ending, task in TASKS.items():
-        if architecture.endswith(ending):
+    for suffix, task in TASKS.items():
+        if architecture.endswith(suffix):
             return task
     raise UnusableModelError(f"has the architecture {architecture}; take a model whose architecture ends in one of {', '.join(TASKS)}")
 
 
-def networks(task: str, present: Collection[str]) -> list[str]:
+def network_files(task: str, available: Collection[str]) -> list[str]:
     """Selects the ONNX files that the task needs from a model's files."""
-    found = []
-    for names in ENCODER_DECODER if task in ("speech to text", "reading text") else SINGLE:
-        paths = [place + name for name in names for place in ("", "onnx/") if place + name in present]
+    selected = []
+    for names in ENCODER_DECODER if task in ("speech to text", "reading text") else SINGLE_NETWORK:
+        paths = [prefix + name for name in names for prefix in ("", "onnx/") if prefix + name in available]
         if not paths:
             raise UnusableModelError(
                 f"has no {names[0]}; run 'microservices/model/export MODEL FOLDER' on a larger machine, and set 'folder' to a copy"
             )
-        found.append(paths[0])
-    return found
+        selected.append(paths[0])
+    return selected
 
 
-def with_weights(onnx_files: list[str], present: Collection[str]) -> list[str]:
+def with_weights(onnx_files: list[str], available: Collection[str]) -> list[str]:
     """Returns the ONNX files and their external data files, which hold the weights of networks larger than 2 GB."""
-    return [path for path in present if path.startswith(tuple(onnx_files))]
+    return [path for path in available if path.startswith(tuple(onnx_files))]
 
 
-def listed(folder: Path) -> list[str]:
+def list_files(folder: Path) -> list[str]:
     """Lists a local model's files as relative paths, like Hugging Face does."""
     return [str(file.relative_to(folder)) for file in (*folder.glob("*"), *folder.glob("onnx/*"))]
 
 
-def downloaded(name: str, models: Path) -> Path:
+def ensure_downloaded(name: str, models: Path) -> Path:
     """Returns the model's folder under `models`, and downloads it only if it is missing. An existing folder is always complete."""
     folder = models / name
     if folder.is_dir():
@@ -108,22 +108,24 @@ def _download(name: str, folder: Path) -> None:
 
     hub = huggingface_hub.HfApi()
     info = hub.model_info(name, timeout=30)
-    present = [file.rfilename for file in info.siblings or ()]
+    available = [file.rfilename for file in info.siblings or ()]
 
     def fetch(path: str) -> None:
         hub.hf_hub_download(name, path, revision=info.sha, local_dir=folder)
         sync(folder / path)
 
-    if "config.json" in present:
+    if "config.json" in available:
         fetch("config.json")
     task = task_of(config_of(folder))
     try:
-        large = with_weights(networks(task, present), present)
+        model_files = with_weights(network_files(task, available), available)
     except UnusableModelError:
         if export := _export_of(name, task, hub):
             raise UnusableModelError(f"has no ONNX files, but {export} is an export of it; set 'name' to that") from None
         raise
-    for path in [path for path in present if path == POOLING or "/" not in path and path.endswith((".json", ".txt", ".model"))] + large:
+    for path in [
+        path for path in available if path == POOLING_CONFIG or "/" not in path and path.endswith((".json", ".txt", ".model"))
+    ] + model_files:
         fetch(path)
 
 
@@ -132,6 +134,6 @@ def _export_of(name: str, task: str, hub: Any) -> str | None:
     for export in (f"{owner}/{name.partition('/')[2]}" for owner in EXPORTERS):
         with contextlib.suppress(Exception):  # It is only a hint.
             info = hub.model_info(export, timeout=30)
-            if f"base_model:{name}" in info.tags and networks(task, [file.rfilename for file in info.siblings]):
+            if f"base_model:{name}" in info.tags and network_files(task, [file.rfilename for file in info.siblings]):
                 return export
     return None

@@ -13,15 +13,15 @@ import aion
 from aion import payloads
 from aion.store import Seldom
 from PIL import Image, ImageDraw
-from readymade.model_input import SNAPSHOT
-from readymade.payload_window import GONE, SentPayloads, readers
+from readymade.model_input import SNAPSHOT_PAYLOAD
+from readymade.payload_window import FREED_BY_ALL, SentPayloads, reader_count
 from zones import Point
 
-SNAPSHOT_SIDE = 1280  # pixels
+MAX_SNAPSHOT_SIDE = 1280  # pixels
 MAX_STREAMED = 64  # payloads kept for a next service that lags behind the others
 
 
-class Frames:
+class OutgoingPayloads:
     """Stores the outgoing payloads. Redis keeps them only in memory even for persistent kanban: only alarm frames belong on disk."""
 
     def __init__(self, here: aion.Environment, zone: Sequence[Point]) -> None:
@@ -29,33 +29,34 @@ class Frames:
         self._sent = SentPayloads(replace(here, in_memory=(("default", True),)))
         self._streamed: list[aion.PayloadReference] = []
 
-    def passed_on(self, work: aion.Work, seen: Image.Image | None, result: dict[str, Any]) -> dict[str, payloads.Given]:
-        """Returns the payloads for one output. `seen` is the picture that gave this result."""
-        count = readers()
-        passed: dict[str, payloads.Given] = {}
-        for name, one in work.payloads.items():
-            if one.readers == 1:
+    def for_output(self, work: aion.Work, image: Image.Image | None, result: dict[str, Any]) -> dict[str, payloads.Given]:
+        """Returns the payloads for one output. `image` is the picture that gave this result."""
+        count = reader_count()
+        outgoing: dict[str, payloads.Given] = {}
+        for name, reference in work.payloads.items():
+            if reference.readers == 1:
                 # This service is the only reader, so it can hand the payload over to the next services.
-                passed[name] = replace(one, readers=count)
+                outgoing[name] = replace(reference, readers=count)
             elif "camera" in work.kanban.metadata:
                 # Other services read this frame too, so its reader count can't be changed to suit the next services. Forward a copy.
                 data = work.payload(name)
-                passed[name] = self._write(work, data) if work.here.in_memory or is_streamed(work) else aion.Payload(data, readers=count)
+                outgoing[name] = self._write(work, data) if work.here.in_memory or is_streamed(work) else aion.Payload(data, readers=count)
         # AION sets this variable if the results lead to an alarm rule.
-        if seen and "AION_SEND_SNAPSHOT" in os.environ and not work.kanban.file_list:
+        if image and "AION_SEND_SNAPSHOT" in os.environ and not work.kanban.file_list:
             try:
-                passed[SNAPSHOT] = self._write(work, snapshot(seen, result.get("boxes", ()), self._zone))
+                outgoing[SNAPSHOT_PAYLOAD] = self._write(work, snapshot(image, result.get("boxes", ()), self._zone))
             except OSError as error:
                 self._write_log.warning("alarms get no snapshot, because neither the cache nor the disk takes it: %s", error)
-        return passed
+        return outgoing
 
     def _write(self, work: aion.Work, data: bytes) -> aion.PayloadReference:
         """Stores a payload. Beyond MAX_STREAMED stream frames, deletes the oldest if some of its readers, but not all, have freed it."""
         written = self._sent.add(data)
         if is_streamed(work):
             self._streamed.append(written)
-            # This keeps frames from piling up for one slow service. `freed_by` counts readers, or returns GONE for a deleted payload.
-            if len(self._streamed) > MAX_STREAMED and 0 < self._sent.freed_by(oldest := self._streamed.pop(0)) < GONE:
+            # This keeps frames from piling up for one slow service. `freed_count` counts readers, or returns FREED_BY_ALL for a deleted
+            # payload.
+            if len(self._streamed) > MAX_STREAMED and 0 < self._sent.freed_count(oldest := self._streamed.pop(0)) < FREED_BY_ALL:
                 self._sent.discard(oldest)
         return written
 
@@ -66,22 +67,22 @@ def is_streamed(work: aion.Work) -> bool:
     return "camera" in work.kanban.metadata and work.flow == work.id
 
 
-def snapshot(seen: Image.Image, boxes: Sequence[dict[str, Any]], zone: Sequence[Point]) -> bytes:
+def snapshot(image: Image.Image, boxes: Sequence[dict[str, Any]], zone: Sequence[Point]) -> bytes:
     """Returns a JPEG with the zone in yellow and the boxes in red."""
     # The double negation rounds the factor up.
-    shown = seen.reduce(-(-max(seen.size) // SNAPSHOT_SIDE))
-    draw = ImageDraw.Draw(shown)
-    draw.line([(x * (shown.width - 1), y * (shown.height - 1)) for x, y in (*zone, *zone[:1])], "yellow", 3)
-    for one in boxes:
-        corners = [share * side for share, side in zip(one["box"], shown.size * 2, strict=True)]
+    reduced = image.reduce(-(-max(image.size) // MAX_SNAPSHOT_SIDE))
+    draw = ImageDraw.Draw(reduced)
+    draw.line([(x * (reduced.width - 1), y * (reduced.height - 1)) for x, y in (*zone, *zone[:1])], "yellow", 3)
+    for box in boxes:
+        corners = [share * side for share, side in zip(box["box"], reduced.size * 2, strict=True)]
         draw.rectangle(corners, outline="red", width=3)
-        place = corners[0] + 3, max(corners[1] - 18, 3)
-        draw.text(place, f"{one['label']} {one['score']:.0%}", "white", font_size=14, stroke_width=2, stroke_fill="black")
-    shown.save(jpeg := io.BytesIO(), "JPEG", quality=80)
+        label_position = corners[0] + 3, max(corners[1] - 18, 3)
+        draw.text(label_position, f"{box['label']} {box['score']:.0%}", "white", font_size=14, stroke_width=2, stroke_fill="black")
+    reduced.save(jpeg := io.BytesIO(), "JPEG", quality=80)
     return jpeg.getvalue()
 
 
-def is_blank(seen: Image.Image) -> bool:
+def is_blank(image: Image.Image) -> bool:
     """Returns whether the picture is one uniform shade of grey, as with a covered or overexposed lens."""
-    shades = seen.reduce(max(min(seen.size) // 48, 1)).tobytes()
+    shades = image.reduce(max(min(image.size) // 48, 1)).tobytes()
     return max(shades) - min(shades) <= 8

@@ -18,21 +18,21 @@ from aion.store import Seldom
 from estimator import Estimator
 from file_detector import FileDetector
 from files import UnusableModelError
-from frames import Frames, is_blank, is_streamed
+from frames import OutgoingPayloads, is_blank, is_streamed
 from network import Network
 from PIL import Image
 from providers import Runtime
-from readings import Readings
+from readings import ReadingsTask
 from readymade import template
 from readymade.model_input import inputs, picture
-from readymade.payload_window import PAYLOAD_KEEP
+from readymade.payload_window import PAYLOAD_KEEP_SECONDS
 from readymade.retry import TryLater, one_line
 from readymade.service import Service
 from readymade.settings import load
 from settings import ModelSettings
 
 LIBRARY_MIB = 200  # MiB that the libraries use without a model
-BLANK = "its picture is blank, so the model gives no result; check the camera's lens and the light"
+BLANK_FAULT = "its picture is blank, so the model gives no result; check the camera's lens and the light"
 MAX_CORNERS = 100  # per zone, as in settings.json
 
 log = logging.getLogger("model")
@@ -44,10 +44,10 @@ class Inference:
     def __init__(self, service: Service, settings: ModelSettings, path: Path) -> None:
         self._service = service
         self._settings = settings
-        self._skipping, self._skip_log = False, Seldom()
+        self._has_logged_skipping, self._skip_log = False, Seldom()
         self._zone = zones.points(settings.get("zone", ""), "zone", 0, MAX_CORNERS)
-        self._frames = Frames(service.here, self._zone)
-        self._blind: set[str] = set()  # the senders whose latest picture was blank
+        self._payloads = OutgoingPayloads(service.here, self._zone)
+        self._blank_sources: set[str] = set()  # the senders whose latest picture was blank
         self.runtime = Runtime(settings["provider"], settings["threads"], service.here.data_path / "engines")
         self.task = "readings" if "fields" in settings else "detecting" if "file" in settings else files.task_of(files.config_of(path))
         if self._zone and self.task != "detecting":
@@ -56,28 +56,28 @@ class Inference:
             raise UnusableModelError(f"is missing; copy it to {path}")
         self._run: Any = self._from_file(path) if "file" in settings else self._from_folder(path)
 
-    def _from_file(self, file: Path) -> FileDetector | Readings:
+    def _from_file(self, file: Path) -> FileDetector | ReadingsTask:
         if not (fields := self._settings.get("fields")):
             return FileDetector(file, self.runtime, self._settings, self._zone)
         try:
             session = self.runtime.open(file)
         except Exception as error:  # noqa: BLE001  The library has no common class of errors.
             raise UnusableModelError(f"can't be opened: {one_line(error)}; export it with skl2onnx") from None
-        return Readings(Estimator(session, fields), fields)
+        return ReadingsTask(Estimator(session, fields), fields)
 
     def _from_folder(self, folder: Path) -> Any:
-        onnx_files = files.networks(self.task, present := files.listed(folder))
+        onnx_files = files.network_files(self.task, present := files.list_files(folder))
         needed = LIBRARY_MIB + sum((folder / path).stat().st_size for path in files.with_weights(onnx_files, present)) // 2**20
-        if needed > (free := memory.available()):
+        if needed > (free := memory.available_mib()):
             raise UnusableModelError(f"needs more than {needed} MiB of memory, and {free} MiB are available; take a smaller model")
         log.info("loads %s, which needs more than %d MiB of memory; %d MiB are available", folder, needed, free)
         import tasks  # Imported late, because it takes seconds and reads environment variables on import.
 
         try:
             networks = [Network(self.runtime.open(folder / path)) for path in onnx_files]
-            run = tasks.BY_NAME[self.task](tasks.Model(folder, files.config_of(folder), networks, self._settings))
+            run = tasks.TASKS_BY_NAME[self.task](tasks.Model(folder, files.config_of(folder), networks, self._settings))
             # Fail at startup if the model can't run, or every kanban would be dead-lettered.
-            run(run.trial())
+            run(run.sample_input())
         except UnusableModelError:
             raise
         except Exception as error:  # noqa: BLE001  The libraries have no common class of errors.
@@ -88,7 +88,7 @@ class Inference:
         """Returns the problem that an operator needs to know about, or an empty string."""
         if self.task == "readings" and (trouble := str(self._run.trouble())):
             return trouble
-        return f"{', '.join(blind)}: {BLANK}" if (blind := sorted(self._blind)) else self.runtime.trouble()
+        return f"{', '.join(sources)}: {BLANK_FAULT}" if (sources := sorted(self._blank_sources)) else self.runtime.trouble()
 
     def handle(self, work: aion.Work) -> None:
         """Sends one output kanban for each input in this kanban."""
@@ -97,41 +97,41 @@ class Inference:
             self._infer(work)
         except aion.PayloadGone:
             # A camera deletes a shared frame if one of its readers lags behind. Any other missing payload is an error.
-            if not is_streamed(work) or all(one.readers == 1 for one in work.payloads.values()):
+            if not is_streamed(work) or all(reference.readers == 1 for reference in work.payloads.values()):
                 raise
             self._skip_log.warning("skips frames that the camera has deleted while this microservice was not reading")
 
     def _infer(self, work: aion.Work) -> None:
-        if self._too_old(work):
+        if self._is_too_old(work):
             if self.task == "readings":
                 self._run(work)  # Record its values anyway, because later readings may contain only the changes.
             return
         metadata = dict(work.kanban.metadata)
-        if last := "AION_LAST_SERVICE" in os.environ:
+        if is_last_service := "AION_LAST_SERVICE" in os.environ:
             # No service follows, so drop the payload references. The client then deletes the payloads, and `browser` captures more frames
             # only after that.
             metadata.pop(MEMBER, None)
-        for result, file_list, seen in self._results(work):
-            if seen and self._is_blind(work, seen, result):
+        for result, file_list, image in self._results(work):
+            if image and self._check_blank(work, image, result):
                 continue
             if self._zone:  # An object's position is the bottom centre of its box, kept just inside the picture's lower edge.
-                feet = (((one["box"][0] + one["box"][2]) / 2, min(one["box"][3], 0.9999)) for one in result["boxes"])
-                result["boxes"] = [one for one, foot in zip(result["boxes"], feet, strict=True) if zones.inside(foot, self._zone)]
-            passed = {} if last else self._frames.passed_on(work, seen, result)
-            work.finish({**metadata, **result}, success=True, files=file_list, data_path=work.kanban.data_path, payloads=passed)
+                feet = (((box["box"][0] + box["box"][2]) / 2, min(box["box"][3], 0.9999)) for box in result["boxes"])
+                result["boxes"] = [box for box, foot in zip(result["boxes"], feet, strict=True) if zones.inside(foot, self._zone)]
+            outgoing = {} if is_last_service else self._payloads.for_output(work, image, result)
+            work.finish({**metadata, **result}, success=True, files=file_list, data_path=work.kanban.data_path, payloads=outgoing)
         # Don't dead-letter a camera's blank frames, which would flood the dead-letter queue.
-        if self._blind and not work.outputs and "camera" not in metadata:
-            raise aion.GiveUp(BLANK)
+        if self._blank_sources and not work.outputs and "camera" not in metadata:
+            raise aion.GiveUp(BLANK_FAULT)
 
-    def _is_blind(self, work: aion.Work, seen: Image.Image, result: dict[str, Any]) -> bool:
+    def _check_blank(self, work: aion.Work, image: Image.Image, result: dict[str, Any]) -> bool:
         """Returns whether to withhold the result because the picture is blank. Such a result could wrongly clear an alarm.
 
-        Also updates `_blind`. Classifiers of files are exempt, because they may be meant to recognize blank pictures.
+        Also updates `_blank_sources`. Classifiers of files are exempt, because they may be meant to recognize blank pictures.
         """
-        doubtful = result.get("boxes") == [] or ("label" in result and "camera" in work.kanban.metadata)
-        blind = doubtful and is_blank(seen)
-        self._blind = self._blind | {work.sender} if blind else self._blind - {work.sender}
-        return blind
+        could_clear_alarm = result.get("boxes") == [] or ("label" in result and "camera" in work.kanban.metadata)
+        should_withhold = could_clear_alarm and is_blank(image)
+        self._blank_sources = self._blank_sources | {work.sender} if should_withhold else self._blank_sources - {work.sender}
+        return should_withhold
 
     def _results(self, work: aion.Work) -> Iterator[tuple[dict[str, Any], tuple[str, ...], Image.Image | None]]:
         """Yields, for each input in the kanban, the model's result, the files to forward, and the picture if the input is one."""
@@ -143,28 +143,28 @@ class Inference:
             yield self._run(template.fill(self._settings["text"], work)), tuple(work.kanban.file_list), None
             return
         for data, file_list in inputs(work, self._settings.get("payload")):
-            seen = None if self.task == "speech to text" else picture(data)
-            yield self._run(seen or self._pieces(data, work)), file_list, seen
+            image = None if self.task == "speech to text" else picture(data)
+            yield self._run(image or self._pieces(data, work)), file_list, image
 
-    def _too_old(self, work: aion.Work) -> bool:
+    def _is_too_old(self, work: aion.Work) -> bool:
         """Returns whether the kanban is older than `maxAge`. A dry run (`trial`) replays old kanban, so it skips none."""
         limit = self._settings.get("maxAge")
-        old = limit is not None and not work.here.trial and (datetime.now(UTC) - template.flow_start(work)).total_seconds() > limit
-        if old and not self._skipping:
+        is_old = limit is not None and not work.here.trial and (datetime.now(UTC) - template.flow_start(work)).total_seconds() > limit
+        if is_old and not self._has_logged_skipping:
             log.info("skips kanban that are older than %d s, as 'maxAge' says", limit)
-            self._skipping = True
-        return old
+            self._has_logged_skipping = True
+        return is_old
 
     def _pieces(self, data: bytes, work: aion.Work) -> Iterator[Any]:
         """Yields a recording in pieces. A long one takes minutes, so this reports progress and requeues the kanban on shutdown."""
         seconds = 0.0
-        for piece in media.sound(data):
+        for piece in media.audio_pieces(data):
             if self._service.stopping.is_set():
                 raise TryLater("it stops in the middle of a recording")
             if seconds:
                 work.progress(0, f"has heard {seconds:.0f} s")
             yield piece
-            seconds += len(piece) / media.RATE
+            seconds += len(piece) / media.SAMPLE_RATE
 
 
 def ask_for_next_frame(work: aion.Work) -> None:
@@ -180,7 +180,7 @@ def ask_for_next_frame(work: aion.Work) -> None:
 
 
 def main() -> None:
-    os.environ.setdefault("AION_PAYLOAD_KEEP", PAYLOAD_KEEP)
+    os.environ.setdefault("AION_PAYLOAD_KEEP", PAYLOAD_KEEP_SECONDS)
     settings, service = load(__file__, ModelSettings), Service()
     models = Path(os.environ.setdefault("HF_HOME", str(service.here.home / "ready-made" / "models")))
     os.environ |= {"HF_HUB_DISABLE_TELEMETRY": "1", "HF_HUB_DISABLE_PROGRESS_BARS": "1", "TRANSFORMERS_VERBOSITY": "error"}
@@ -188,13 +188,13 @@ def main() -> None:
     logging.getLogger("httpx2").setLevel(logging.WARNING)
     name = settings.get("name") or settings.get("file") or settings["folder"]
     try:
-        path = files.downloaded(name, models) if "name" in settings else Path(os.environ.get("AION_SERVICES_DIR", ""), name)
+        path = files.ensure_downloaded(name, models) if "name" in settings else Path(os.environ.get("AION_SERVICES_DIR", ""), name)
         inference = Inference(service, settings, path)
-    except UnusableModelError as fault:
+    except UnusableModelError as error:
         # AION restarts the process with backoff, and shows this message as the reason.
-        raise SystemExit(f"the model {name} {fault}") from None
-    log.info("%s is ready for %s, and needs %d MiB of memory", name, inference.task, memory.peak())
-    log.info("it runs on %s", inference.runtime.running())
+        raise SystemExit(f"the model {name} {error}") from None
+    log.info("%s is ready for %s, and needs %d MiB of memory", name, inference.task, memory.peak_mib())
+    log.info("it runs on %s", inference.runtime.active_provider())
     if trouble := inference.runtime.trouble():
         log.warning("%s", trouble)
     service.outage = inference.trouble

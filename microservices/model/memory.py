@@ -5,12 +5,12 @@ import re
 from pathlib import Path
 
 
-def peak() -> int:
+def peak_mib() -> int:
     """Returns the peak resident set size."""
     return _kibibytes("/proc/self/status", "VmHWM") // 1024
 
 
-def available() -> int:
+def available_mib() -> int:
     """Returns the machine's available memory, or the container's limit if that is lower."""
     free = _kibibytes("/proc/meminfo", "MemAvailable") // 1024
     with contextlib.suppress(OSError, ValueError):  # no container, or 'max'

@@ -13,8 +13,8 @@ class Network:
 
     def __init__(self, session: Any) -> None:
         self._session = session
-        self.inputs = {one.name: one.shape for one in self._session.get_inputs()}
-        self._outputs = [one.name for one in self._session.get_outputs()]
+        self.inputs = {node.name: node.shape for node in self._session.get_inputs()}
+        self._outputs = [node.name for node in self._session.get_outputs()]
 
     def run(self, offered: Mapping[str, Any]) -> dict[str, np.ndarray]:
         """Runs the network and returns its outputs by name. Offered inputs that it does not need are ignored."""
@@ -22,7 +22,7 @@ class Network:
         return dict(zip(self._outputs, outputs, strict=True))
 
 
-class Decoding:
+class TextGenerator:
     """Generates one text with a decoder, token by token."""
 
     def __init__(self, decoder: Network, encoded: np.ndarray) -> None:
@@ -31,27 +31,27 @@ class Decoding:
         self._tokens: list[int] = []
         self._cache = {name: np.zeros((1, shape[1], 0, shape[3]), np.float32) for name, shape in decoder.inputs.items() if name.startswith(PAST)}
 
-    def after(self, token: int) -> np.ndarray:
+    def next_logits(self, token: int) -> np.ndarray:
         """Appends the token, and returns the logits of the next one."""
-        cached = bool(self._cache and self._tokens)
+        use_cache = bool(self._cache and self._tokens)
         self._tokens.append(token)
-        inputs = {"input_ids": np.array([[token] if cached else self._tokens], np.int64), "use_cache_branch": np.array([cached])}
+        inputs = {"input_ids": np.array([[token] if use_cache else self._tokens], np.int64), "use_cache_branch": np.array([use_cache])}
         outputs = self._decoder.run(inputs | {"encoder_hidden_states": self._encoded} | self._cache)
         for name in self._cache:
             # The encoder's part of the cache is computed only in the first step.
-            if not (cached and ".encoder." in name):
+            if not (use_cache and ".encoder." in name):
                 self._cache[name] = outputs[name.replace(PAST, PRESENT)]
         return outputs["logits"][0, -1]
 
-    def complete(self, prompt: Sequence[int], end: int, max_length: int, banned: Sequence[int] = ()) -> list[int]:
-        """Decodes greedily after the prompt, until the `end` token or a total length of `max_length` tokens."""
-        logits = [self.after(token) for token in prompt][-1]
+    def complete(self, prompt: Sequence[int], end_token: int, max_length: int, banned: Sequence[int] = ()) -> list[int]:
+        """Decodes greedily after the prompt, until the `end_token` token or a total length of `max_length` tokens."""
+        logits = [self.next_logits(token) for token in prompt][-1]
         start = len(self._tokens)
         while len(self._tokens) < max_length:
             logits[list(banned)] = -np.inf
-            if (token := int(logits.argmax())) == end:
+            if (token := int(logits.argmax())) == end_token:
                 break
-            logits = self.after(token)
+            logits = self.next_logits(token)
         return self._tokens[start:]
 
 

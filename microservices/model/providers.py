@@ -7,10 +7,10 @@ from typing import Any
 
 from readymade.retry import one_line
 
-PROCESSOR = "CPUExecutionProvider"
+CPU_PROVIDER = "CPUExecutionProvider"
 # The package and the ONNX Runtime provider names for each value of `provider`. CUDA runs the layers that TensorRT does not support.
 PROVIDERS = {
-    "cpu": ("onnxruntime", [PROCESSOR]),
+    "cpu": ("onnxruntime", [CPU_PROVIDER]),
     "cuda": ("onnxruntime-gpu[cuda,cudnn]", ["CUDAExecutionProvider"]),
     "tensorrt": ("onnxruntime-gpu[cuda,cudnn]", ["TensorrtExecutionProvider", "CUDAExecutionProvider"]),
     "openvino": ("onnxruntime-openvino", ["OpenVINOExecutionProvider"]),
@@ -24,51 +24,51 @@ class Runtime:
     def __init__(self, provider: str, threads: int, cache: Path) -> None:
         """TensorRT keeps its engines in `cache`, because it needs minutes to build one."""
         self._provider, self._threads, self._cache = provider, threads, cache
-        self._package, self._wanted = PROVIDERS[provider]
+        self._package, self._provider_names = PROVIDERS[provider]
         self._sessions: list[Any] = []
         # The reason that `trouble` reports for a fallback, unless `open` finds a more specific one.
-        self._cause = "its driver or libraries are missing, or it has failed; the log has ONNX Runtime's own words"
+        self._fallback_reason = "its driver or libraries are missing, or it has failed; the log has ONNX Runtime's own words"
 
     def open(self, file: Path) -> Any:
         """Returns an ONNX Runtime session for the file."""
-        onnxruntime = self._library()
+        onnxruntime = self._import_onnxruntime()
         options = onnxruntime.SessionOptions()
         options.intra_op_num_threads = self._threads
         options.log_severity_level = 4  # Errors are also raised as exceptions, so don't log them.
         # Otherwise idle threads keep their cores busy, and memory stays at its peak.
         options.add_session_config_entry("session.intra_op.allow_spinning", "0")
         options.enable_cpu_mem_arena = False
-        providers: list[Any] = [(name, self._options(name)) for name in self._wanted]
-        if self._wanted[0] not in onnxruntime.get_available_providers():
-            providers, self._cause = [PROCESSOR], f"its package is missing; run: microservices/run --accelerator '{self._package}'"
-        elif "CUDAExecutionProvider" in self._wanted and hasattr(onnxruntime, "preload_dlls"):  # releases before 1.21 lack it
+        providers: list[Any] = [(name, self._options(name)) for name in self._provider_names]
+        if self._provider_names[0] not in onnxruntime.get_available_providers():
+            providers, self._fallback_reason = [CPU_PROVIDER], f"its package is missing; run: microservices/run --accelerator '{self._package}'"
+        elif "CUDAExecutionProvider" in self._provider_names and hasattr(onnxruntime, "preload_dlls"):  # releases before 1.21 lack it
             onnxruntime.preload_dlls()  # The dynamic linker does not search Python's packages.
         try:
             session = onnxruntime.InferenceSession(file, options, providers=providers)
         except Exception as error:  # noqa: BLE001  Its errors have no common class. A fault of the file comes again below.
-            session, self._cause = onnxruntime.InferenceSession(file, options, providers=[PROCESSOR]), one_line(error)
+            session, self._fallback_reason = onnxruntime.InferenceSession(file, options, providers=[CPU_PROVIDER]), one_line(error)
         self._sessions.append(session)
         return session
 
-    def running(self) -> str:
+    def active_provider(self) -> str:
         """Returns the provider in use. It can change, because ONNX Runtime may also fall back during a run."""
-        names = [session.get_providers()[0] for session in self._sessions] or [PROCESSOR]
-        return next((name for name in names if name != self._wanted[0]), names[0])
+        names = [session.get_providers()[0] for session in self._sessions] or [CPU_PROVIDER]
+        return next((name for name in names if name != self._provider_names[0]), names[0])
 
     def trouble(self) -> str:
         """Returns why the configured provider is not in use, or an empty string if it is."""
-        if (running := self.running()) == self._wanted[0]:
+        if (active := self.active_provider()) == self._provider_names[0]:
             return ""
-        return f"the model runs on {'the processor' if running == PROCESSOR else running} instead of {self._provider}: {self._cause}"
+        return f"the model runs on {'the processor' if active == CPU_PROVIDER else active} instead of {self._provider}: {self._fallback_reason}"
 
-    def _library(self) -> Any:
+    def _import_onnxruntime(self) -> Any:
         """Imports onnxruntime. An accelerator's package replaces it, so `run --accelerator` installs that in a separate folder."""
-        own = [] if self._provider == "cpu" else [f"{sys.prefix}-accelerator"]
-        sys.path[:0] = own
+        extra_paths = [] if self._provider == "cpu" else [f"{sys.prefix}-accelerator"]
+        sys.path[:0] = extra_paths
         try:
             return importlib.import_module("onnxruntime")
         finally:
-            del sys.path[: len(own)]
+            del sys.path[: len(extra_paths)]
 
     def _options(self, name: str) -> dict[str, str]:
         if name == "TensorrtExecutionProvider":

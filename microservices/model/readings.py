@@ -11,10 +11,10 @@ from readymade import template
 from readymade.identity import machine_of
 
 MAX_MACHINES = 10_000  # the same limit as for a rule
-REPORT_FOR = 3600  # how long after its last reading a machine's missing values are reported; the machine may have been removed
+REPORT_SECONDS = 3600  # how long after its last reading a machine's missing values are reported; the machine may have been removed
 
 
-class Readings:
+class ReadingsTask:
     """Runs the model on each reading of a machine.
 
     A reading marked `partial` omits the values that have hardly changed, so the same machine's previous values fill the gaps. A value is
@@ -35,31 +35,31 @@ class Readings:
         metadata = work.kanban.metadata
         row = {field: template.value(f"{{{field}?}}", work) for field in self._fields}
         if not (identity := machine_of(work)):
-            if missing := _missing(row):
+            if missing := _missing_fields(row):
                 raise aion.GiveUp(f"it has no value for {missing} of 'fields'")
             return self._estimator(row)
-        machine, facts = identity.text(), metadata["machine"]
-        before = self._rows.pop((work.sender, machine), {})
+        machine, details = identity.text(), metadata["machine"]
+        previous = self._rows.pop((work.sender, machine), {})
         # Reuse a previous value if the kanban has neither the field nor its top-level name (`motor` for `motor.load`).
-        if facts.get("partial") is True:
-            row |= {field: value for field, value in before.items() if not {field, field.split(".")[0].split("[")[0]} & metadata.keys()}
+        if details.get("partial") is True:
+            row |= {field: value for field, value in previous.items() if not {field, field.split(".")[0].split("[")[0]} & metadata.keys()}
         self._rows[work.sender, machine] = row
         if len(self._rows) > MAX_MACHINES:
             del self._rows[oldest := next(iter(self._rows))]
             self._incomplete.pop(oldest[1], None)
-        if missing := _missing(row):
+        if missing := _missing_fields(row):
             self._incomplete[machine] = f"{machine} has no value for {missing}", time.monotonic()
             self._skip_log.warning("the model gives no result: %s", self._incomplete[machine][0])
             return None
         self._incomplete.pop(machine, None)
         # Record the source, or the next service would mistake this model for the machine.
-        return self._estimator(row) | ({} if "name" in facts else {"machine": {"source": work.sender, **facts}})
+        return self._estimator(row) | ({} if "name" in details else {"machine": {"source": work.sender, **details}})
 
     def trouble(self) -> str:
         """Returns a message that names the machines without a result, or an empty string."""
-        reasons = [reason for reason, at in self._incomplete.copy().values() if time.monotonic() - at < REPORT_FOR]
+        reasons = [reason for reason, read_at in self._incomplete.copy().values() if time.monotonic() - read_at < REPORT_SECONDS]
         return f"the model gives no result for {len(reasons)} of {len(self._rows)} machines: {'; '.join(reasons[:3])}" if reasons else ""
 
 
-def _missing(row: dict[str, Any]) -> str:
+def _missing_fields(row: dict[str, Any]) -> str:
     return ", ".join(field for field, value in row.items() if value is None)

@@ -9,13 +9,13 @@ from typing import Any
 import media
 import numpy as np
 import transformers
-from files import POOLING, UnusableModelError
-from network import Decoding, Network, sigmoid, softmax
+from files import POOLING_CONFIG, UnusableModelError
+from network import Network, TextGenerator, sigmoid, softmax
 from PIL import Image
 from settings import ModelSettings
 
-BEST_LABELS = 5
-NO_SPEECH = 0.8  # no-speech probability above which a piece is skipped, because Whisper hallucinates words for silence
+MAX_LABELS = 5
+NO_SPEECH_THRESHOLD = 0.8  # no-speech probability above which a piece is skipped, because Whisper hallucinates words for silence
 MAX_LINE_TOKENS = 128
 Result = dict[str, Any]
 
@@ -29,11 +29,11 @@ class Model:
     networks: list[Network]
     settings: ModelSettings
 
-    def load(self, kind: str) -> Any:
+    def load(self, class_name: str) -> Any:
         """Loads the model's tokenizer or preprocessor. Never runs code that is shipped with a model."""
-        return getattr(transformers, kind).from_pretrained(self.folder, local_files_only=True, trust_remote_code=False)
+        return getattr(transformers, class_name).from_pretrained(self.folder, local_files_only=True, trust_remote_code=False)
 
-    def generation(self) -> dict[str, Any]:
+    def generation_config(self) -> dict[str, Any]:
         """Returns the generation settings, including the decoder's special tokens."""
         file = self.folder / "generation_config.json"
         sources = (self.config.get("decoder", {}), self.config, json.loads(file.read_bytes()) if file.exists() else {})
@@ -44,7 +44,7 @@ class Model:
 
     def labels(self, logits: np.ndarray) -> Result:
         scores = sigmoid(logits) if self.config.get("problem_type") == "multi_label_classification" or len(logits) == 1 else softmax(logits)
-        best = [{"label": self.label(index), "score": round(float(scores[index]), 3)} for index in np.argsort(-scores)[:BEST_LABELS]]
+        best = [{"label": self.label(index), "score": round(float(scores[index]), 3)} for index in np.argsort(-scores)[:MAX_LABELS]]
         return {**best[0], "labels": best}
 
 
@@ -55,7 +55,7 @@ class PictureTask:
         self._model = model
         self._preprocessor = model.load("AutoImageProcessor")
 
-    def trial(self) -> Any:
+    def sample_input(self) -> Any:
         """Returns a test input of typical size."""
         return Image.new("RGB", (1280, 720), "white")
 
@@ -65,7 +65,7 @@ class PictureTask:
         # Some detectors expect a padding mask. A single picture has no padding, so pass all ones, in the size that the export may have
         # fixed.
         sides = network.inputs.get("pixel_mask", ())[1:]
-        mask = np.ones((1, *(side if isinstance(side, int) else own for side, own in zip(sides, pixels.shape[2:], strict=False))), np.int64)
+        mask = np.ones((1, *(side if isinstance(side, int) else actual for side, actual in zip(sides, pixels.shape[2:], strict=False))), np.int64)
         return network.run({"pixel_values": pixels, "pixel_mask": mask})
 
 
@@ -99,11 +99,11 @@ class TextReader(PictureTask):
     def __init__(self, model: Model) -> None:
         super().__init__(model)
         self._tokenizer = model.load("AutoTokenizer")
-        self._special = model.generation()
+        self._generation = model.generation_config()
 
     def __call__(self, picture: Image.Image) -> Result:
-        decoding = Decoding(self._model.networks[1], self._outputs(picture)["last_hidden_state"])
-        tokens = decoding.complete([self._special["decoder_start_token_id"]], self._special["eos_token_id"], MAX_LINE_TOKENS)
+        generator = TextGenerator(self._model.networks[1], self._outputs(picture)["last_hidden_state"])
+        tokens = generator.complete([self._generation["decoder_start_token_id"]], self._generation["eos_token_id"], MAX_LINE_TOKENS)
         return {"text": self._tokenizer.decode(tokens, skip_special_tokens=True).strip()}
 
 
@@ -116,7 +116,7 @@ class TextTask:
         # RoBERTa reserves two positions.
         self._max_length = min(self._tokenizer.model_max_length, model.config.get("max_position_embeddings", 514) - 2)
 
-    def trial(self) -> Any:
+    def sample_input(self) -> Any:
         return "a " * self._max_length
 
     def _outputs(self, text: str) -> dict[str, np.ndarray]:
@@ -134,16 +134,16 @@ class TextEmbedder(TextTask):
 
     def __init__(self, model: Model) -> None:
         super().__init__(model)
-        file = model.folder / POOLING
+        file = model.folder / POOLING_CONFIG
         pooling = json.loads(file.read_bytes()) if file.exists() else {"pooling_mode_mean_tokens": True}
         modes = [key for key, value in pooling.items() if key.startswith("pooling_mode") and value]
         if modes not in (["pooling_mode_mean_tokens"], ["pooling_mode_cls_token"]):
-            raise UnusableModelError(f"has {' and '.join(modes)} in {POOLING}; take a model that pools by the mean or by the first token")
-        self._tokens = slice(1) if modes == ["pooling_mode_cls_token"] else slice(None)
+            raise UnusableModelError(f"has {' and '.join(modes)} in {POOLING_CONFIG}; take a model that pools by the mean or by the first token")
+        self._pooled_tokens = slice(1) if modes == ["pooling_mode_cls_token"] else slice(None)
 
     def __call__(self, text: str) -> Result:
         outputs = self._outputs(text)
-        pooled = outputs["token_embeddings" if "token_embeddings" in outputs else "last_hidden_state"][0, self._tokens].mean(axis=0)
+        pooled = outputs["token_embeddings" if "token_embeddings" in outputs else "last_hidden_state"][0, self._pooled_tokens].mean(axis=0)
         return {"embedding": [round(float(x), 6) for x in pooled / np.linalg.norm(pooled)]}
 
 
@@ -154,36 +154,36 @@ class Transcriber:
         self._model = model
         self._preprocessor = model.load("AutoFeatureExtractor")
         self._tokenizer = model.load("AutoTokenizer")
-        self._special = model.generation()
+        self._generation = model.generation_config()
         # An English-only model has no language tokens.
-        self._languages = {token.strip("<|>"): id for token, id in self._special.get("lang_to_id", {}).items()}
-        known = self._languages or ["en"]
-        if model.settings.get("language", "en") not in known:
-            raise UnusableModelError(f"has no language '{model.settings['language']}'; set 'language' to one of {', '.join(sorted(known))}")
+        self._languages = {token.strip("<|>"): id for token, id in self._generation.get("lang_to_id", {}).items()}
+        supported = self._languages or ["en"]
+        if model.settings.get("language", "en") not in supported:
+            raise UnusableModelError(f"has no language '{model.settings['language']}'; set 'language' to one of {', '.join(sorted(supported))}")
 
-    def trial(self) -> Any:
-        return [np.zeros(media.RATE, np.float32)]
+    def sample_input(self) -> Any:
+        return [np.zeros(media.SAMPLE_RATE, np.float32)]
 
     def __call__(self, pieces: Iterable[np.ndarray]) -> Result:
-        (encoder, decoder), special = self._model.networks, self._special
+        (encoder, decoder), generation = self._model.networks, self._generation
         language, tokens = self._model.settings.get("language"), []
-        no_timestamps, end = special["no_timestamps_token_id"], special["eos_token_id"]
+        no_timestamps, end = generation["no_timestamps_token_id"], generation["eos_token_id"]
         for piece in pieces:
-            features = self._preprocessor(piece, sampling_rate=media.RATE, return_tensors="np")
-            decoding = Decoding(decoder, encoder.run(features)["last_hidden_state"])
+            features = self._preprocessor(piece, sampling_rate=media.SAMPLE_RATE, return_tensors="np")
+            generator = TextGenerator(decoder, encoder.run(features)["last_hidden_state"])
             # The logits of the first token tell whether the piece contains speech, and in which language.
-            first = decoding.after(special["decoder_start_token_id"])
-            if softmax(first)[no_timestamps - 1] > NO_SPEECH:  # the token for 'no speech' directly precedes `no_timestamps`
+            first_logits = generator.next_logits(generation["decoder_start_token_id"])
+            if softmax(first_logits)[no_timestamps - 1] > NO_SPEECH_THRESHOLD:  # the token for 'no speech' directly precedes `no_timestamps`
                 continue
-            language = language or max(self._languages, key=lambda code: first[self._languages[code]], default="en")
-            prompt = [self._languages[language], special["task_to_id"]["transcribe"]] if self._languages else []
+            language = language or max(self._languages, key=lambda code: first_logits[self._languages[code]], default="en")
+            prompt = [self._languages[language], generation["task_to_id"]["transcribe"]] if self._languages else []
             # All token ids above the end token are special tokens.
-            banned = [*special.get("suppress_tokens", ()), *range(end + 1, len(first))]
-            tokens += decoding.complete([*prompt, no_timestamps], end, self._model.config["max_target_positions"], banned)
+            banned = [*generation.get("suppress_tokens", ()), *range(end + 1, len(first_logits))]
+            tokens += generator.complete([*prompt, no_timestamps], end, self._model.config["max_target_positions"], banned)
         return {"text": self._tokenizer.decode(tokens).strip(), "language": language}
 
 
-BY_NAME: dict[str, Any] = {
+TASKS_BY_NAME: dict[str, Any] = {
     "speech to text": Transcriber,
     "reading text": TextReader,
     "classifying pictures": PictureClassifier,

@@ -13,7 +13,7 @@ import onnx
 import onnxruntime
 import pytest
 from aion import ids
-from conftest import PATIENCE, until
+from conftest import WAIT_SECONDS, until
 from detectors import OnnxDetector
 from PIL import Image
 
@@ -65,7 +65,7 @@ def test_each_next_service_gets_frame_and_snapshot_but_no_result_for_a_blank_fra
     monkeypatch.setenv("AION_SEND_SNAPSHOT", "true")
     device.start("model", {"file": yolo, "zone": "0,0.7 1,0.7 1,1 0,1"})
     put_frame(device, "black", 1)
-    device.reports_outage("its picture is blank")
+    device.await_outage_report("its picture is blank")
     for readers, owner in (1, "gate_1"), (2, "a_1"):
         file = put_frame(device, "white", readers)
         frame, snapshot = device.take()["metadata"]["aion-payloads"].values()
@@ -73,7 +73,7 @@ def test_each_next_service_gets_frame_and_snapshot_but_no_result_for_a_blank_fra
         with Image.open(device.data / "payload" / snapshot["key"]) as shown:
             assert [tuple(shade > 127 for shade in shown.getpixel(at)) for at in ((101, 100), (40, 83), (9, 9))] == [(1, 0, 0), (1, 1, 0), (1, 1, 1)]
     until(file.with_name(f"{file.name}.a_1").exists)
-    device.reports_outage("")
+    device.await_outage_report("")
 
 
 def test_payloads_of_a_stream_do_not_pile_up_for_an_absent_next_service(device, yolo, monkeypatch):
@@ -91,8 +91,8 @@ def test_it_skips_only_the_shared_frames_that_the_camera_has_deleted(device, yol
     for readers in 2, 1:
         (file := put_frame(device, "white", readers)).unlink()
     device.start("model", {"file": yolo})
-    assert file.name in device.dead()[1]
-    device.logs("skips frames that the camera has deleted")
+    assert file.name in device.take_dead()[1]
+    device.await_log("skips frames that the camera has deleted")
 
 
 @pytest.mark.parametrize(
@@ -119,7 +119,7 @@ def test_other_detectors_with_the_shapes_of_yolo_are_refused(shape, row, head, r
 
 def test_a_fall_back_to_the_processor_is_a_trouble(device, yolo):
     device.start("model", {"file": yolo, "provider": "tensorrt"})
-    device.reports_outage("runs on the processor instead of tensorrt: its package is missing; run: microservices/run --accelerator")
+    device.await_outage_report("runs on the processor instead of tensorrt: its package is missing; run: microservices/run --accelerator")
     assert boxes_in(device, "red") == FOUND
 
 
@@ -134,7 +134,7 @@ def test_openvino_runs_on_the_processor_and_says_that_it_has_no_gpu(device, yolo
     device.stop()
     if not os.path.exists("/dev/dri"):
         device.start("model", {"file": yolo, "provider": "openvino-gpu"})
-        device.reports_outage("runs on the processor instead of openvino-gpu")
+        device.await_outage_report("runs on the processor instead of openvino-gpu")
         assert boxes_in(device, "red") == FOUND
 
 
@@ -143,4 +143,4 @@ def test_a_file_that_is_no_detector_is_one_sentence(device, tmp_path, name, said
     for text in "a.onnx", "a.tflite":
         (tmp_path / text).write_text("no model")
     device.start("model", {"file": str(tmp_path / name)})
-    assert device.process.wait(PATIENCE) == 1 and device.log.splitlines()[-1].startswith(f"the model {tmp_path / name} {said}")
+    assert device.process.wait(WAIT_SECONDS) == 1 and device.log.splitlines()[-1].startswith(f"the model {tmp_path / name} {said}")

@@ -13,7 +13,7 @@ from pathlib import Path
 import numpy as np
 import onnx
 import pytest
-from conftest import free_port, installed, until
+from conftest import free_port, require_program, until
 from PIL import Image
 
 PATIENCE = 300  # seconds; the first start compiles large libraries, on a machine that may be busy
@@ -25,7 +25,7 @@ COLOURS = "colours = ReduceMean <axes = [2, 3], keepdims = 0> (pixel_values)"
 
 @pytest.fixture(autouse=True)
 def patience(monkeypatch):
-    monkeypatch.setattr("conftest.PATIENCE", PATIENCE)
+    monkeypatch.setattr("conftest.WAIT_SECONDS", PATIENCE)
 
 
 def export(folder, architecture, labels, graph):
@@ -66,7 +66,7 @@ def download(name, monkeypatch):
     """Skips the test if Hugging Face can't be reached."""
     # Kept between runs of the tests: each has about 100 MB.
     monkeypatch.setenv("HF_HOME", str(Path(os.environ["AION_READY_MADE_HOME"], "models")))
-    program = f"import files, os, pathlib; files.downloaded('{name}', pathlib.Path(os.environ['HF_HOME']))"
+    program = f"import files, os, pathlib; files.ensure_downloaded('{name}', pathlib.Path(os.environ['HF_HOME']))"
     try:
         subprocess.run([sys.executable, "-c", program], cwd=Path(__file__).parent, capture_output=True, check=True, timeout=PATIENCE, text=True)
     except subprocess.TimeoutExpired:
@@ -90,7 +90,7 @@ def test_it_classifies_each_file_and_gives_up_what_is_no_picture(device, tmp_pat
         ({}, "it has nothing for the model"),
     ):
         id = device.put({}, **fields)
-        dead = device.dead()
+        dead = device.take_dead()
         assert dead[0] == id and reason in dead[1]
     files = [saved(tmp_path / "1.jpg", picture("blue", format="JPEG")), saved(tmp_path / "2.png", picture((0, 255, 0, 255), "RGBA"))]
     device.put({"part": 7}, fileList=files)
@@ -120,7 +120,7 @@ def test_it_detects_in_the_frames_of_a_camera_and_skips_old_ones(device, tmp_pat
         assert device.take()["metadata"] == frame | {"boxes": boxes}
         assert (device.data.with_name("gate_1") / "taken").read_text() == id
     two = device.put({"aion-payloads": {"left": payload(device, b"1"), "right": payload(device, b"2")}})
-    assert device.dead() == (two, "it has the payloads left, right; set 'payload' to the name of the one for the model")
+    assert device.take_dead() == (two, "it has the payloads left, right; set 'payload' to the name of the one for the model")
 
 
 def test_a_model_that_cannot_be_had_is_one_sentence(device, tmp_path, monkeypatch):
@@ -137,7 +137,7 @@ def test_a_model_that_cannot_be_had_is_one_sentence(device, tmp_path, monkeypatc
 
 
 def test_it_downloads_whisper_once_and_writes_down_speech_without_internet(device, tmp_path, monkeypatch):
-    speaker = installed("espeak-ng", "espeak-ng")
+    speaker = require_program("espeak-ng", "espeak-ng")
     download(WHISPER, monkeypatch)
     monkeypatch.setenv("HF_ENDPOINT", f"http://127.0.0.1:{free_port()}")
     device.start("model", {"name": WHISPER})
@@ -153,7 +153,7 @@ def test_it_downloads_whisper_once_and_writes_down_speech_without_internet(devic
         recording.writeframes(spoken("The machine has stopped.") + bytes(2 * 22_050 * 29) + spoken("Please call the manager."))
     bad = device.put({}, fileList=[saved(tmp_path / "a.wav", b"no sound")])
     device.put({}, fileList=[str(tmp_path / "long.wav")])
-    dead = device.dead()
+    dead = device.take_dead()
     assert dead[0] == bad and "is not a whole recording" in dead[1]
     heard = device.take()["metadata"]
     assert "machine" in heard["text"].lower() and "manager" in heard["text"].lower() and heard["language"] == "en"

@@ -3,7 +3,7 @@
 import aion
 import numpy as np
 import pytest
-from conftest import PATIENCE
+from conftest import WAIT_SECONDS
 from estimator import Estimator
 from providers import Runtime
 from skl2onnx import to_onnx
@@ -75,19 +75,19 @@ def test_each_machine_keeps_its_own_values_and_none_is_invented(device, export):
     read("right", True)
     outputs = [device.take()["metadata"] for _ in range(4)]
     assert [round(one["value"]) for one in outputs] == [110, 220, 130, 220] and outputs[0]["machine"]["source"] == "sensor"
-    device.reports_outage("1 of 2 machines: sensor/left has no value for bar.mean")
+    device.await_outage_report("1 of 2 machines: sensor/left has no value for bar.mean")
     read("left", True, bar={"mean": 50})
     assert round(device.take()["metadata"]["value"]) == 90
-    device.reports_outage("")
+    device.await_outage_report("")
     for amps, reason in (None, "no value for amps"), ("7", "takes float32"), (1e300, "takes float32"):
         device.put({"bar": {"mean": 1}, "amps": amps})
-        assert reason in device.dead()[1]
+        assert reason in device.take_dead()[1]
 
 
 @pytest.mark.parametrize(("fields", "said"), [(["amps"], "takes 2 values, but 'fields' has 1"), (["amps", "value"], "overwrite the field 'value'")])
 def test_wrong_fields_fail_at_the_start(device, export, fields, said):
     device.start("model", {"file": str(export(LinearRegression().fit(X, SUM))), "fields": fields})
-    assert device.process.wait(PATIENCE) == 1 and said in device.log
+    assert device.process.wait(WAIT_SECONDS) == 1 and said in device.log
 
 
 def test_an_unknown_category_goes_to_dead_at_once_with_its_field(device, export):
@@ -96,8 +96,8 @@ def test_an_unknown_category_goes_to_dead_at_once_with_its_field(device, export)
     for recipe in "CBCB":
         device.put({"recipe": recipe, "shift": "night"})
     assert [device.take()["metadata"]["label"] for _ in range(2)] == ["worn", "worn"]
-    assert "accept 'C' in 'recipe' or 'night' in 'shift';" in device.dead()[1]
-    assert "accept 'C' in 'recipe';" in device.dead()[1] and "attempt" not in device.log
+    assert "accept 'C' in 'recipe' or 'night' in 'shift';" in device.take_dead()[1]
+    assert "accept 'C' in 'recipe';" in device.take_dead()[1] and "attempt" not in device.log
 
 
 def test_boolean_columns(export):

@@ -10,7 +10,7 @@ import pytest
 from detection import Candidates
 from file_detector import FileDetector
 from PIL import Image
-from tiles import joined, tiles
+from tiles import merge_boxes, tiles
 
 EXAMPLE = Path(__file__).parents[2] / "examples/camera-watch"
 
@@ -37,4 +37,4 @@ def test_the_number_of_tiles_is_bounded():
 def test_a_person_whom_a_tile_cuts_off_does_not_stand_at_its_border():
     nothing = Candidates(np.zeros((0, 4)), np.zeros(0), np.zeros(0, int))
     two = Candidates(np.array([[0.2, 0.5, 0.4, 1], [0.8, 0, 1, 0.5]]), np.ones(2), np.zeros(2, int))
-    assert joined(nothing, {(500, 0, 1000, 500): two}, (1000, 1000)).corners.tolist() == [[0.9, 0, 1, 0.25]]
+    assert merge_boxes(nothing, {(500, 0, 1000, 500): two}, (1000, 1000)).corners.tolist() == [[0.9, 0, 1, 0.25]]

@@ -8,40 +8,43 @@ from detection import Candidates
 from zones import Point
 
 TILE_SCALE = 2  # the size of a tile as a multiple of the model's input size
-MIN_TILE = 600  # a tiny model is chosen for speed, so it must not get many small tiles
+MIN_TILE_PIXELS = 600  # a tiny model is chosen for speed, so it must not get many small tiles
 OVERLAP = 0.25  # fraction of a tile; any smaller object lies entirely within at least one tile
 MARGIN, HEADROOM = 0.05, 0.2  # fractions of the picture added around and above a zone, which need only contain a person's feet
-EDGE = 0.02  # fraction of a tile; a box this close to the border counts as cut off
+EDGE_MARGIN = 0.02  # fraction of a tile; a box this close to the border counts as cut off
 
 Tile = tuple[int, int, int, int]
 """Left, top, right and bottom in pixels."""
 
 
-def tiles(size: tuple[int, int], model: tuple[int, int], zone: Sequence[Point]) -> list[Tile]:
+def tiles(size: tuple[int, int], model_size: tuple[int, int], zone: Sequence[Point]) -> list[Tile]:
     """Returns the tiles that cover the zone or, without a zone, the whole picture. Returns none for a small picture."""
     # Four overlapping tiles span 3.25 tile widths, so 3.2 allows at most four per row.
-    scale = max(MIN_TILE / max(model), TILE_SCALE, *(own / side / 3.2 for own, side in zip(size, model, strict=True)))
-    wide, high = (min(ceil(side * scale), own) for own, side in zip(size, model, strict=True))
-    if max(size[0] / wide, size[1] / high) < 1.5:
+    scale = max(MIN_TILE_PIXELS / max(model_size), TILE_SCALE, *(length / side / 3.2 for length, side in zip(size, model_size, strict=True)))
+    tile_width, tile_height = (min(ceil(side * scale), length) for length, side in zip(size, model_size, strict=True))
+    if max(size[0] / tile_width, size[1] / tile_height) < 1.5:
         return []
     xs, ys = zip(*(zone or [(0, 0), (1, 1)]), strict=True)
-    lefts, tops = _starts(min(xs) - MARGIN, max(xs) + MARGIN, size[0], wide), _starts(min(ys) - HEADROOM, max(ys) + MARGIN, size[1], high)
-    return [(left, top, left + wide, top + high) for top in tops for left in lefts]
+    lefts, tops = (
+        _starts(min(xs) - MARGIN, max(xs) + MARGIN, size[0], tile_width),
+        _starts(min(ys) - HEADROOM, max(ys) + MARGIN, size[1], tile_height),
+    )
+    return [(left, top, left + tile_width, top + tile_height) for top in tops for left in lefts]
 
 
-def _starts(begin: float, end: float, whole: int, side: int) -> list[int]:
-    """Returns the pixel offsets of tiles of length `side` that cover the fractions `begin` to `end` of a length `whole`."""
-    first, last = max(begin, 0) * whole, min(end, 1) * whole - side
+def _starts(begin: float, end: float, length: int, side: int) -> list[int]:
+    """Returns the pixel offsets of tiles of length `side` that cover the fractions `begin` to `end` of a length `length`."""
+    first, last = max(begin, 0) * length, min(end, 1) * length - side
     if last <= first:
-        return [int(np.clip((first + last) / 2, 0, whole - side))]
+        return [int(np.clip((first + last) / 2, 0, length - side))]
     return [round(start) for start in np.linspace(first, last, ceil((last - first) / (side * (1 - OVERLAP))) + 1)]
 
 
-def joined(whole: Candidates, by_tile: dict[Tile, Candidates], size: tuple[int, int]) -> Candidates:
+def merge_boxes(whole: Candidates, by_tile: dict[Tile, Candidates], size: tuple[int, int]) -> Candidates:
     """Merges all boxes into picture coordinates. Drops boxes cut off by a tile, whose bottom centre would be misplaced."""
     parts = [(whole.corners, whole.scores, whole.classes)]
     for (left, top, right, bottom), found in by_tile.items():
-        touches = np.hstack([found.corners[:, :2] < EDGE, found.corners[:, 2:] > 1 - EDGE])
+        touches = np.hstack([found.corners[:, :2] < EDGE_MARGIN, found.corners[:, 2:] > 1 - EDGE_MARGIN])
         kept = ~(touches & (left > 0, top > 0, right < size[0], bottom < size[1])).any(axis=1)
         corners = (found.corners * ((right - left, bottom - top) * 2) + (left, top) * 2) / (size * 2)
         parts.append((corners[kept], found.scores[kept], found.classes[kept]))

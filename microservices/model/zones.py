@@ -5,9 +5,9 @@ from collections.abc import Sequence
 Point = tuple[float, float]
 
 
-def points(text: str, name: str, least: int, most: int) -> list[Point]:
+def points(text: str, name: str, min_count: int, max_count: int) -> list[Point]:
     """Parses ``0.1,0.9 0.5,0.2 ...``. Raises ValueError with a message about the setting called ``name``."""
-    found: list[Point] = []
+    parsed: list[Point] = []
     for part in text.split():
         try:
             x, y = (float(number) for number in part.split(","))
@@ -15,13 +15,13 @@ def points(text: str, name: str, least: int, most: int) -> list[Point]:
             x = y = -1.0
         if not (0 <= x <= 1 and 0 <= y <= 1):
             raise ValueError(f"{name} has the point '{part}'; write x,y from 0 to 1, as in 0.5,0.25 for the middle of the upper half")
-        found.append((x, y))
-    if not least <= len(found) <= most:
+        parsed.append((x, y))
+    if not min_count <= len(parsed) <= max_count:
         raise ValueError(
-            f"{name} has {len(found)} points; it takes {least if least == most else f'{least} to {most}'}, such as "
-            f"'{' '.join(['0.1,0.9', '0.5,0.2', '0.9,0.9'][:least])}'"
+            f"{name} has {len(parsed)} points; it takes {min_count if min_count == max_count else f'{min_count} to {max_count}'}, such as "
+            f"'{' '.join(['0.1,0.9', '0.5,0.2', '0.9,0.9'][:min_count])}'"
         )
-    return found
+    return parsed
 
 
 def inside(point: Point, area: Sequence[Point]) -> bool:

@@ -10,16 +10,25 @@ from paho.mqtt.reasoncodes import ReasonCode
 from readymade import template, tls
 from readymade.batches import Batch
 from readymade.mqtt_bridge import MqttBridge
-from readymade.mqtt_connection import IN_FLIGHT, MAX_WINDOW, BrokerRefusalError, Connection, Message, MqttUnreachableError, Will, explained
-from readymade.repeats import Repeats
+from readymade.mqtt_connection import (
+    MAX_INBOUND_IN_FLIGHT,
+    MAX_WINDOW,
+    BrokerRefusalError,
+    Connection,
+    Message,
+    MqttUnreachableError,
+    Will,
+    describe_reason,
+)
+from readymade.repeats import Deduplicator
 from readymade.retry import TryLater, one_line
 from readymade.service import Service
 from readymade.settings import load
 from subscriptions import Subscriptions
 
-MAX_TOPIC = 65_535  # MQTT's limit
+MAX_TOPIC_BYTES = 65_535  # MQTT's limit
 PACKET_OVERHEAD = 24  # maximum bytes of a PUBLISH packet in addition to its topic, payload and id
-BATCH = 2 * MAX_WINDOW  # kanban; larger than the send window, which drains at the end of each batch
+BATCH_SIZE = 2 * MAX_WINDOW  # kanban; larger than the send window, which drains at the end of each batch
 NOT_AUTHORIZED = 135
 PERMANENT_ERRORS = (144, 149, 153)  # topic name invalid, packet too large, payload format invalid
 
@@ -28,12 +37,12 @@ def message_id(message: MQTTMessage) -> tuple[str, bool]:
     """Returns the message's deduplication key (empty if it has none), and whether the message may be a duplicate."""
     if id := dict(getattr(message.properties, "UserProperty", ())).get("aion-id"):
         return f"{message.topic}#{id}", True
-    # Fall back to the packet id, but only above IN_FLIGHT. Such an id shows that the broker counts up, and so reuses an id only after
-    # 65,535 messages. Other brokers reuse the lowest free id at once, which would make a new message look like a duplicate.
-    return f"{message.topic}+{message.mid}" if message.mid > IN_FLIGHT else "", message.dup
+    # Fall back to the packet id, but only above MAX_INBOUND_IN_FLIGHT. Such an id shows that the broker counts up, and so reuses an id only
+    # after 65,535 messages. Other brokers reuse the lowest free id at once, which would make a new message look like a duplicate.
+    return f"{message.topic}+{message.mid}" if message.mid > MAX_INBOUND_IN_FLIGHT else "", message.dup
 
 
-class Mqtt(MqttBridge):
+class MqttConnector(MqttBridge):
     """A bridge to any MQTT broker, with user-defined topics."""
 
     def __init__(self, service: Service, settings: Options) -> None:
@@ -45,18 +54,18 @@ class Mqtt(MqttBridge):
         if self._tls and "alpn" in settings:
             self._tls.set_alpn_protocols([settings["alpn"]])
         self._subscriptions = Subscriptions(here.data_path / ".subscriptions", settings, self._client_id)
-        self._repeats = Repeats()
+        self._deduplicator = Deduplicator()
 
     def publish(self, batch: Batch) -> None:
         """Publishes a batch. After a disconnect, publishing resumes at the first message that the broker has not acknowledged."""
-        connection = self.connected()
-        messages = dict(batch.prepared(lambda work: self._message(work, connection)))
+        connection = self.ensure_connected()
+        messages = dict(batch.prepared(lambda work: self._to_message(work, connection)))
 
         def on_ack(work: aion.Work, reason: ReasonCode) -> None:
             if not reason.is_failure:
                 return batch.delivered(work)
             topic = messages[work].topic
-            refusal = f"{connection.broker} refuses a message to '{one_line(topic)}': {explained(reason)}"
+            refusal = f"{connection.broker} refuses a message to '{one_line(topic)}': {describe_reason(reason)}"
             # A forbidden fixed topic is a configuration error, so retry instead of dead-lettering the kanban.
             if reason.value in PERMANENT_ERRORS or (reason.value == NOT_AUTHORIZED and topic != self._settings["publish"]):
                 return batch.give_up(work, refusal)
@@ -64,21 +73,21 @@ class Mqtt(MqttBridge):
 
         try:
             connection.publish_all(messages.items(), on_ack)
-        except BrokerRefusalError as ended:
-            if ended.reason.value not in PERMANENT_ERRORS:
+        except BrokerRefusalError as error:
+            if error.reason.value not in PERMANENT_ERRORS:
                 raise
             # The broker does not say which message caused the disconnect. GiveUp bisects the batch until that message is isolated.
-            raise aion.GiveUp(f"{connection.broker} refuses its message: {explained(ended.reason)}") from None
+            raise aion.GiveUp(f"{connection.broker} refuses its message: {describe_reason(error.reason)}") from None
 
-    def _message(self, work: aion.Work, connection: Connection) -> Message:
+    def _to_message(self, work: aion.Work, connection: Connection) -> Message:
         settings, id = self._settings, template.header_id(work)
-        topic = template.fill(settings["publish"], work, topics.level)
+        topic = template.fill(settings["publish"], work, topics.escape_level)
         payload = template.fill(settings["text"], work).encode() if "text" in settings else template.json_body(settings.get("json"), work)
-        if not 0 < len(topic.encode()) <= MAX_TOPIC:
-            raise aion.GiveUp(f"its topic has {len(topic.encode())} bytes, but MQTT allows 1 to {MAX_TOPIC}")
+        if not 0 < len(topic.encode()) <= MAX_TOPIC_BYTES:
+            raise aion.GiveUp(f"its topic has {len(topic.encode())} bytes, but MQTT allows 1 to {MAX_TOPIC_BYTES}")
         # A broker disconnects when a packet is too large, which would look like a permanent outage.
         size = len(topic.encode()) + len(payload) + len(id) + PACKET_OVERHEAD
-        limit = min(filter(None, (connection.max_packet, settings.get("maxBytes"))), default=size)
+        limit = min(filter(None, (connection.max_packet_bytes, settings.get("maxBytes"))), default=size)
         if size > limit:
             raise aion.GiveUp(f"its message has {size} bytes, but {connection.broker} takes at most {limit}")
         return Message(topic, payload, settings["qos"], settings["retain"], id)
@@ -92,15 +101,15 @@ class Mqtt(MqttBridge):
         except TryLater as failure:
             # An unanswered CONNECT may have created an empty session that later looks resumed. Subscribe again in that case.
             if not isinstance(failure, MqttUnreachableError | BrokerRefusalError):
-                self._subscriptions.doubt()
+                self._subscriptions.mark_unconfirmed()
             raise
         if not connection.session_present:
-            self._subscriptions.session_is_new(connection.broker)
-            self._repeats = Repeats()  # packet ids restart in a new session
+            self._subscriptions.reset(connection.broker)
+            self._deduplicator = Deduplicator()  # packet ids restart in a new session
         self._announce(connection, "online")
         return connection
 
-    def leave(self, connection: Connection) -> None:
+    def disconnect(self, connection: Connection) -> None:
         self._announce(connection, "offline")
         connection.close()
 
@@ -109,22 +118,24 @@ class Mqtt(MqttBridge):
             connection.publish(will["topic"], will[state].encode(), 1, will["retain"])
 
     def subscribe(self, connection: Connection) -> None:
-        self._subscriptions.complete(connection)
+        self._subscriptions.synchronize(connection)
 
-    def received(self, connection: Connection, message: MQTTMessage) -> None:
+    def handle_message(self, connection: Connection, message: MQTTMessage) -> None:
         body = bytes(message.payload)
-        facts: dict[str, Any] = {"topic": message.topic, "retained": bool(message.retain)}
+        details: dict[str, Any] = {"topic": message.topic, "retained": bool(message.retain)}
         if levels := topics.named_levels(self._settings.get("subscribe", []), message.topic):
-            facts["levels"] = levels
+            details["levels"] = levels
         id, may_repeat = message_id(message)
-        self.acknowledge_after(connection, message, self._repeats.once(id, body, lambda: self.begin(body, {"mqtt": facts}), may_repeat))
+        self.acknowledge_after(
+            connection, message, self._deduplicator.begin_once(id, body, lambda: self.begin_flow(body, {"mqtt": details}), may_repeat)
+        )
 
 
 def main() -> None:
     settings, service = load(__file__, Options), Service()
-    mqtt = Mqtt(service, settings)
+    mqtt = MqttConnector(service, settings)
     if "publish" in settings:
-        service.run_batches(mqtt.publish, mqtt.stay_connected, BATCH)
+        service.run_batches(mqtt.publish, mqtt.stay_connected, BATCH_SIZE)
     else:
         service.run(source=mqtt.stay_connected)
 

@@ -3,7 +3,7 @@
 from typing import NotRequired, TypedDict
 
 
-class State(TypedDict):
+class WillOptions(TypedDict):
     """The MQTT last will: a topic, and the texts that say there whether this microservice is connected."""
 
     topic: str
@@ -31,4 +31,4 @@ class Options(TypedDict):
     keepAlive: int
     maxPerSecond: NotRequired[int]
     maxBytes: NotRequired[int]
-    will: NotRequired[State]
+    will: NotRequired[WillOptions]

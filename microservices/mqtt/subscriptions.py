@@ -7,7 +7,7 @@ from pathlib import Path
 
 import topics
 from options import Options
-from readymade.mqtt_connection import Connection, explained
+from readymade.mqtt_connection import Connection, describe_reason
 from readymade.retry import TryLater
 
 UNCONFIRMED = ""
@@ -23,47 +23,49 @@ class Subscriptions:
 
     def __init__(self, file: Path, settings: Options, client_id: str) -> None:
         self._file = file
-        self._wanted = [topics.filter_of(entry) for entry in settings.get("subscribe", [])]
+        self._configured_filters = [topics.filter_of(entry) for entry in settings.get("subscribe", [])]
         self._qos = settings["qos"]
-        self._session = f"{settings['url']} {client_id} {self._qos}"
+        self._session_key = f"{settings['url']} {client_id} {self._qos}"
         try:
             stored = json.loads(file.read_bytes())
         except (OSError, ValueError):
             stored = {}
         # Maps each filter that the session may have to the session for which the broker confirmed it. Earlier versions stored a list.
         # With MQTT 5, resubscribe at every start, because that does not resend retained messages.
-        self._known: dict[str, str] = stored if isinstance(stored, dict) and settings["version"] != "5" else dict.fromkeys(stored, UNCONFIRMED)
+        self._session_filters: dict[str, str] = (
+            stored if isinstance(stored, dict) and settings["version"] != "5" else dict.fromkeys(stored, UNCONFIRMED)
+        )
 
-    def session_is_new(self, broker: str) -> None:
+    def reset(self, broker: str) -> None:
         """Forgets all filters, because the broker has not kept the previous session."""
-        if self._wanted and self._known:
+        if self._configured_filters and self._session_filters:
             log.warning("%s has not kept the session, so messages that were sent while this microservice was away are lost", broker)
         self._store({})
 
-    def doubt(self) -> None:
+    def mark_unconfirmed(self) -> None:
         """Marks all filters as unconfirmed after an unanswered CONNECT, which may have created an empty session that looks resumed."""
-        self._store(dict.fromkeys(self._known, UNCONFIRMED))
+        self._store(dict.fromkeys(self._session_filters, UNCONFIRMED))
 
-    def complete(self, connection: Connection) -> None:
+    def synchronize(self, connection: Connection) -> None:
         """Unsubscribes obsolete filters and subscribes missing ones. Raises TryLater if the broker refuses one."""
-        for obsolete in self._known.keys() - self._wanted:
+        for obsolete in self._session_filters.keys() - self._configured_filters:
             connection.unsubscribe(obsolete)
-        self._store({wanted: self._known.get(wanted, UNCONFIRMED) for wanted in self._wanted})
+        self._store({topic_filter: self._session_filters.get(topic_filter, UNCONFIRMED) for topic_filter in self._configured_filters})
         refused = []
-        for wanted in self._wanted:
-            if self._known.get(wanted) != self._session:
-                reason = connection.subscribe(wanted, self._qos)
+        for topic_filter in self._configured_filters:
+            if self._session_filters.get(topic_filter) != self._session_key:
+                reason = connection.subscribe(topic_filter, self._qos)
                 if reason.is_failure:
-                    refused.append(f"'{wanted}': {explained(reason)}")
+                    refused.append(f"'{topic_filter}': {describe_reason(reason)}")
                 else:
-                    self._store(self._known | {wanted: self._session})
+                    self._store(self._session_filters | {topic_filter: self._session_key})
         if refused:
             raise TryLater(f"{connection.broker} refuses the subscription to {', '.join(refused)}")
 
-    def _store(self, known: dict[str, str]) -> None:
-        if known != self._known:
-            self._known = known
+    def _store(self, filters: dict[str, str]) -> None:
+        if filters != self._session_filters:
+            self._session_filters = filters
             # If the disk is full, the file is left empty and the next start subscribes again.
             with contextlib.suppress(OSError):
                 self._file.parent.mkdir(parents=True, exist_ok=True)
-                self._file.write_text(json.dumps(known))
+                self._file.write_text(json.dumps(filters))

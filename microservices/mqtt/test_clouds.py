@@ -17,7 +17,7 @@ from urllib.parse import urlsplit
 
 import pytest
 import yaml
-from conftest import PATIENCE, free_port, installed, listens, server
+from conftest import WAIT_SECONDS, free_port, is_listening, require_program, server
 from paho.mqtt import client as paho
 
 PAGE = Path(__file__).parents[2] / "docs" / "guides" / "clouds.md"
@@ -44,7 +44,7 @@ def pem(tmp_path_factory):
     folder = tmp_path_factory.mktemp("cloud")
     request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=press-7 -addext subjectAltName=DNS:localhost"
     usage = "-addext keyUsage=digitalSignature,keyCertSign -out cert.pem -keyout key.pem"
-    subprocess.run([installed("openssl", "openssl"), *request.split(), *usage.split()], cwd=folder, check=True, capture_output=True)
+    subprocess.run([require_program("openssl", "openssl"), *request.split(), *usage.split()], cwd=folder, check=True, capture_output=True)
     return folder / "cert.pem", folder / "key.pem"
 
 
@@ -90,15 +90,15 @@ def counterpart(cloud, pem, folder):
                     return
                 (broker if source is client else client).sendall(data)
 
-    with server([installed("mosquitto", "mosquitto"), "-c", folder / "conf"], lambda: listens(port)), front(cloud, pem, forward) as secure:
+    with server([require_program("mosquitto", "mosquitto"), "-c", folder / "conf"], lambda: is_listening(port)), front(cloud, pem, forward) as secure:
         client = paho.Client(paho.CallbackAPIVersion.VERSION2)
         client.on_message = client.on_subscribe = lambda _client, _data, message, *_: got.put(message)
         client.connect("127.0.0.1", port)
         client.publish("plant/press-7/orders", '{"order": 1}', 1, retain=True)
         client.subscribe("plant/press-7/readings", 1)
         client.loop_start()
-        got.get(timeout=PATIENCE)
-        yield SimpleNamespace(port=secure, next=lambda: json.loads(got.get(timeout=PATIENCE).payload))
+        got.get(timeout=WAIT_SECONDS)
+        yield SimpleNamespace(port=secure, next=lambda: json.loads(got.get(timeout=WAIT_SECONDS).payload))
         client.disconnect()
         client.loop_stop()
 
@@ -123,7 +123,7 @@ def test_the_recipe_carries_both_ways_and_gives_up_what_is_too_large(device, pem
         device.put(fitting)
         assert cloud.next() == fitting
         assert device.take()["metadata"]["order"] == 1
-        id, reason = device.dead()
+        id, reason = device.take_dead()
         assert id == large and f"at most {limit}" in reason
 
 
@@ -132,7 +132,7 @@ def test_aws_takes_nobody_on_port_443_without_alpn(device, pem, tmp_path):
         settings = recipe("AWS IoT Core", pem, cloud.port)
         del settings["alpn"]
         device.start("mqtt", settings)
-        device.logs("was lost")
+        device.await_log("was lost")
         assert device.count("out") == 0
 
 
@@ -156,6 +156,6 @@ def test_a_message_over_whose_topic_aws_disconnects_goes_to_dead_alone(device, p
         del settings["subscribe"]
         sent = {line: device.put({"line": line}) for line in "abcdexfghi"}
         device.start("mqtt", settings)
-        device.handled(sent["i"])
-        id, reason = device.dead()
+        device.await_handled(sent["i"])
+        id, reason = device.take_dead()
         assert id == sent["x"] and "Topic name invalid" in reason and "".join(taken) == "abcdefghi" and device.count("dead") == 0

@@ -12,7 +12,7 @@ from types import SimpleNamespace
 from urllib.parse import urlsplit
 
 import pytest
-from conftest import PATIENCE, Proxy, free_port, installed, listens, server, until
+from conftest import WAIT_SECONDS, Proxy, free_port, is_listening, require_program, server, until
 from paho.mqtt import client as paho
 from paho.mqtt.packettypes import PacketTypes
 from paho.mqtt.properties import Properties
@@ -25,7 +25,7 @@ def broker(tmp_path, certificate):
     """A broker, and a client of the test that has subscribed to out/#."""
     plain, secure, web = free_port(), free_port(), free_port()
     (tmp_path / "acl").write_text("topic readwrite out/#\ntopic readwrite in/#\ntopic deny out/secret\nuser press\ntopic readwrite out/#\n")
-    subprocess.run([installed("mosquitto_passwd", "mosquitto"), "-c", "-b", tmp_path / "users", "press", 'se"same'], check=True)
+    subprocess.run([require_program("mosquitto_passwd", "mosquitto"), "-c", "-b", tmp_path / "users", "press", 'se"same'], check=True)
     (tmp_path / "conf").write_text(f"""user {getpass.getuser()}
 allow_anonymous true
 password_file {tmp_path}/users
@@ -42,22 +42,22 @@ listener {web} 127.0.0.1
 socket_domain ipv4
 protocol websockets
 """)
-    with server([installed("mosquitto", "mosquitto"), "-c", tmp_path / "conf"], lambda: listens(secure)), Proxy(plain) as proxy:
+    with server([require_program("mosquitto", "mosquitto"), "-c", tmp_path / "conf"], lambda: is_listening(secure)), Proxy(plain) as proxy:
         got = queue.Queue()
         client = paho.Client(paho.CallbackAPIVersion.VERSION2, protocol=paho.MQTTv5)
         client.on_message = client.on_subscribe = lambda _client, _data, message, *_: got.put(message)
         client.connect("127.0.0.1", plain)
         client.subscribe("out/#", 1)
         client.loop_start()
-        got.get(timeout=PATIENCE)
+        got.get(timeout=WAIT_SECONDS)
         yield SimpleNamespace(
             url=f"mqtt://127.0.0.1:{proxy.port}",
             secure=f"mqtts://127.0.0.1:{secure}",
             web=f"ws://127.0.0.1:{web}",
             proxy=proxy,
-            next=lambda: got.get(timeout=PATIENCE),
+            next=lambda: got.get(timeout=WAIT_SECONDS),
             waiting=lambda: got.queue.copy(),
-            publish=lambda topic, payload, **options: client.publish(topic, payload, 1, **options).wait_for_publish(PATIENCE),
+            publish=lambda topic, payload, **options: client.publish(topic, payload, 1, **options).wait_for_publish(WAIT_SECONDS),
         )
         client.disconnect()
         client.loop_stop()
@@ -105,8 +105,8 @@ def test_it_keeps_the_brokers_window_and_takes_answers_in_any_order(device):
                 windows.append(len(ids))
                 # The message with the id 30 is invalid.
                 client.sendall(b"".join(b"\x40\x03" + id + (b"\x99" if int.from_bytes(id) == 30 else b"\x00") for id in reversed(ids)))
-            device.handled(sent[-1])
-    assert max(windows) == 8 and device.dead()[0] == sent[29] and device.count("dead") == 0
+            device.await_handled(sent[-1])
+    assert max(windows) == 8 and device.take_dead()[0] == sent[29] and device.count("dead") == 0
 
 
 def test_a_message_that_comes_again_after_a_cut_begins_no_second_flow(device, broker):
@@ -128,7 +128,7 @@ def test_a_message_that_comes_again_after_a_cut_begins_no_second_flow(device, br
     to_lose = list(range(6, 301, 6))  # Mosquitto counts its packet ids from 1
     # The first ones have ids of their own. Later ones have only the broker's packet id, and equal neighbours.
     sent = [*range(100), *(100 + n // 2 for n in range(200))]
-    broker.proxy.lose = first_puback_of_each_sixth
+    broker.proxy.drop_when = first_puback_of_each_sixth
     got = []
     for at, n in enumerate(sent):
         publish(n, f"id-{n}" if at < 100 else None)
@@ -161,7 +161,7 @@ def test_a_message_is_not_acknowledged_before_rabbitmq_has_it(device, broker):
     with Proxy(rabbit.port, rabbit.hostname) as proxy:
         url = device.url.replace(f"{rabbit.hostname}:{rabbit.port}", f"127.0.0.1:{proxy.port}")
         subscribed(device, broker, url=url)
-        proxy.away = True
+        proxy.is_unreachable = True
         proxy.cut()
         broker.publish("in/large", b"x" * 1_500_000)
         until(lambda: list(device.data.glob("received/*/body")))
@@ -233,7 +233,7 @@ def test_a_field_stays_one_level_and_what_is_refused_goes_to_dead(device, broker
     device.put({"to": "a/+#\0é", "say": "on"})
     message = broker.next()
     assert (message.topic, message.payload) == ("out/a%2F%2B%23%00é", b"on")
-    dead = dict(device.dead() for _ in range(3))
+    dead = dict(device.take_dead() for _ in range(3))
     assert "Not authorized" in dead[forbidden] and "at most 1000" in dead[large] and "no field 'say'" in dead[lacking]
 
 
@@ -241,11 +241,11 @@ def test_wrong_settings_keep_the_kanban_until_they_are_corrected(device, broker)
     settings = {"url": broker.url, "publish": "in/forbidden", "username": "press", "password": "wrong"}
     device.put({"n": 1})
     device.start("mqtt", settings)
-    device.reports_outage("check 'username'")
+    device.await_outage_report("check 'username'")
     device.stop()
     assert device.log.count("check 'username'") == 1
     device.start("mqtt", settings | {"password": 'se"same'})
-    device.logs("refuses a message to 'in/forbidden'")
+    device.await_log("refuses a message to 'in/forbidden'")
     device.stop()
     device.start("mqtt", settings | {"password": 'se"same', "publish": "out/a"})
     assert broker.next().payload == b'{"n":1}' and device.count("dead") == 0
@@ -264,10 +264,10 @@ def test_a_forbidden_subscription_disturbs_nothing_else(device, tmp_path):
     file.write_text(json.dumps(rights))
     lines = [f"user {getpass.getuser()}", "allow_anonymous true", f"listener {port} 127.0.0.1", f"plugin {plugin}", f"plugin_opt_config_file {file}"]
     (tmp_path / "conf").write_text("\n".join(lines) + "\n")
-    with server([installed("mosquitto", "mosquitto"), "-c", tmp_path / "conf"], lambda: listens(port)):
+    with server([require_program("mosquitto", "mosquitto"), "-c", tmp_path / "conf"], lambda: is_listening(port)):
         # In 3.1.1 it receives what it publishes.
         device.start("mqtt", {"url": f"mqtt://127.0.0.1:{port}", "version": "3.1.1", "subscribe": ["secret/#", "in/#"], "publish": "in/a"})
-        device.logs("refuses the subscription to 'secret/#'")
+        device.await_log("refuses the subscription to 'secret/#'")
         device.put({"n": 1})
         assert device.take()["metadata"]["n"] == 1
         device.stop()
@@ -278,7 +278,7 @@ def test_tls_checks_the_broker_and_shows_a_certificate(device, broker, certifica
     settings = {"url": broker.secure, "publish": "out/a", "certificate": certificate[0].read_text(), "privateKey": certificate[1].read_text()}
     device.put({"n": 1})
     device.start("mqtt", settings)
-    device.logs("certificate verify failed")
+    device.await_log("certificate verify failed")
     device.stop()
     device.start("mqtt", settings | {"ca": certificate[0].read_text()})
     assert broker.next().payload == b'{"n":1}'
@@ -294,7 +294,7 @@ def test_the_will_tells_a_stop_and_a_kill_over_websocket(device, broker):
 
 def test_a_backlog_keeps_to_the_brokers_rate(device, broker):
     device.start("mqtt", {"url": broker.url, "publish": "out/n", "maxPerSecond": 10})
-    device.handled(device.put({}))
+    device.await_handled(device.put({}))
     began = time.monotonic()
-    device.handled([device.put({"n": n}) for n in range(21)][-1])
+    device.await_handled([device.put({"n": n}) for n in range(21)][-1])
     assert time.monotonic() - began >= 2

@@ -7,7 +7,7 @@ import uuid
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from session import Answer
+from session import Response
 
 
 class Change(NamedTuple):
@@ -32,9 +32,9 @@ def encode(changes: Sequence[Change]) -> tuple[str, bytes]:
     return f"multipart/mixed; boundary={outer}", "\r\n".join(lines).encode()
 
 
-def decode(answer: Answer) -> list[Answer]:
+def decode(response: Response) -> list[Response]:
     """Returns the responses in the order of the changes, or a single response if the change set failed. Raises ValueError."""
-    message = email.message_from_bytes(f"Content-Type: {answer.headers.get('Content-Type')}\r\n\r\n".encode() + answer.body)
+    message = email.message_from_bytes(f"Content-Type: {response.headers.get('Content-Type')}\r\n\r\n".encode() + response.body)
     numbered = []
     for part in message.walk():
         if part.get_content_type() == "application/http":
@@ -42,7 +42,7 @@ def decode(answer: Answer) -> list[Answer]:
             _, status, *_ = stream.readline().split()
             headers = http.client.parse_headers(stream)
             # V4 may answer in any order.
-            numbered.append((int(part.get("Content-ID") or headers.get("Content-ID") or 0), Answer(int(status), headers, stream.read().strip())))
+            numbered.append((int(part.get("Content-ID") or headers.get("Content-ID") or 0), Response(int(status), headers, stream.read().strip())))
     if not numbered:
         raise ValueError("no parts")
-    return [one for _, one in sorted(numbered, key=lambda pair: pair[0])]
+    return [part_response for _, part_response in sorted(numbered, key=lambda pair: pair[0])]

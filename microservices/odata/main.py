@@ -36,24 +36,24 @@ def deliver(session: Session, settings: ODataSettings, work: aion.Work) -> None:
         raise aion.GiveUp(f"the entities do not fit into a kanban ({refusal}); {hint}") from None
 
 
-def faults(settings: ODataSettings) -> list[str]:
+def settings_errors(settings: ODataSettings) -> list[str]:
     """Returns the errors in the settings that their schema can't detect."""
-    found = []
+    errors = []
     if "key" in settings and ("filter" in settings or "every" in settings):
-        found.append("'key' reads one entity for a kanban; remove it, or remove 'filter' and 'every'")
+        errors.append("'key' reads one entity for a kanban; remove it, or remove 'filter' and 'every'")
     if "every" in settings and template.PLACEHOLDER.search(settings.get("filter", "")):
-        found.append("with 'every' there is no kanban for the placeholders of 'filter'; remove one of the two")
+        errors.append("with 'every' there is no kanban for the placeholders of 'filter'; remove one of the two")
     if "timeZone" in settings and settings["timeZone"] not in zoneinfo.available_timezones():
-        found.append(f"this device knows no time zone '{settings['timeZone']}'; write a name such as Asia/Tokyo, and install the package tzdata")
+        errors.append(f"this device knows no time zone '{settings['timeZone']}'; write a name such as Asia/Tokyo, and install the package tzdata")
     for entry in settings.get("write", ()):
         if "unique" in entry and (entry["operation"] != "create" or not entry["fields"].keys() >= set(entry["unique"])):
-            found.append(f"'unique' of {entry['entitySet']} takes names of its 'fields', and only with the operation create")
-    return found
+            errors.append(f"'unique' of {entry['entitySet']} takes names of its 'fields', and only with the operation create")
+    return errors
 
 
 def main() -> None:
     settings, service = load(__file__, ODataSettings), Service()
-    if errors := faults(settings):
+    if errors := settings_errors(settings):
         raise SystemExit("\n".join(errors))
     session = Session(settings)
     if "every" in settings:

@@ -16,7 +16,7 @@ from readymade.service import Service
 from session import Session, with_options
 from settings import ODataSettings
 
-DAY = 86_400
+DAY_SECONDS = 86_400
 # How long a missing entity is remembered. A read can miss an entity because pages shift under concurrent changes, and that entity must not
 # count as new in the next read.
 REMEMBERED_DAYS = 30
@@ -26,33 +26,35 @@ def read(session: Session, settings: ODataSettings, work: aion.Work | None = Non
     """Yields the entities that the settings select. `work` is needed to fill in placeholders."""
     schema, name = session.schema, settings["read"]
     select = settings.get("select", [])
-    structure = schema.entity_set(name, [one for one in select if one.isidentifier()])
+    structure = schema.entity_set(name, [entry for entry in select if entry.isidentifier()])
     expand = settings.get("expand", [])
-    selected = structure.key + select + ([] if schema.v4 else _kept_by_select(expand, select))
+    selected = structure.key + select + ([] if schema.is_v4 else _paths_for_expand(expand, select))
     options = {"$select": ",".join(dict.fromkeys(selected)) if select else "", "$expand": ",".join(expand)}
-    found: Any
+    entities: Any
     if work and "key" in settings:
         if settings["key"].keys() != set(structure.key):
             raise TryLater(f"'key' must have these properties of {name}: {', '.join(structure.key)}")
         path = values.key_path(schema, name, {field: template.value(text, work) for field, text in settings["key"].items()})
-        found = [session.content(session.accepted(session.get(with_options(path, options))))]
+        entities = [session.parse_json(session.require_success(session.get(with_options(path, options))))]
     else:
-        written = settings.get("filter", "")
-        found = session.entities(name, {"$filter": values.filled_filter(schema, structure, written, work) if work else written} | options)
-    return (values.from_json(schema, structure, entity) for entity in found)
+        filter_template = settings.get("filter", "")
+        entities = session.entities(
+            name, {"$filter": values.fill_filter(schema, structure, filter_template, work) if work else filter_template} | options
+        )
+    return (values.from_json(schema, structure, entity) for entity in entities)
 
 
-def _kept_by_select(expand: list[str], select: list[str]) -> list[str]:
+def _paths_for_expand(expand: list[str], select: list[str]) -> list[str]:
     """Returns the paths to add to $select, because OData V2 expands only selected paths.
 
     For example, expanding Items/Product adds Items. If `select` has Items/Price, it adds only Items/Product, because Items would select
     all properties.
     """
-    kept = []
+    paths = []
     for path in expand:
         parts = itertools.accumulate(path.split("/"), lambda above, name: f"{above}/{name}")
-        kept += [part for part in parts if not any(one.startswith(f"{part}/") for one in select)][:1]
-    return kept
+        paths += [part for part in parts if not any(selected.startswith(f"{part}/") for selected in select)][:1]
+    return paths
 
 
 class Poller:
@@ -63,20 +65,20 @@ class Poller:
         self._session = session
         self._settings = settings
         service.here.data_path.mkdir(parents=True, exist_ok=True)
-        self._seen = sqlite3.connect(service.here.data_path / ".seen.db", isolation_level=None, check_same_thread=False)
+        self._database = sqlite3.connect(service.here.data_path / ".seen.db", isolation_level=None, check_same_thread=False)
         # Store only digests, because keys and fields may be personal data.
-        self._seen.execute("CREATE TABLE IF NOT EXISTS seen (key BLOB PRIMARY KEY, content BLOB, day INTEGER)")
+        self._database.execute("CREATE TABLE IF NOT EXISTS seen (key BLOB PRIMARY KEY, content BLOB, day INTEGER)")
 
     def poll(self) -> None:
         """Polls the entity set until the process stops."""
         stopping = self._service.stopping
         backoff = Backoff(f"reading {self._settings['read']}", stopping)
         while not stopping.is_set():
-            backoff.until_done(self._read_once)
+            backoff.retry(self._read_once)
             stopping.wait(self._settings["every"])
 
     def _read_once(self) -> None:
-        today = int(time.time() // DAY)
+        today = int(time.time() // DAY_SECONDS)
         try:
             for entity in read(self._session, self._settings):
                 if self._service.stopping.is_set():
@@ -85,18 +87,18 @@ class Poller:
         except (aion.GiveUp, TryLater) as failure:
             self._session.forget_schema()
             raise failure if isinstance(failure, TryLater) else TryLater(f"{failure}; check 'filter', 'select' and 'expand'") from None
-        self._seen.execute("DELETE FROM seen WHERE day < ?", (today - REMEMBERED_DAYS,))
+        self._database.execute("DELETE FROM seen WHERE day < ?", (today - REMEMBERED_DAYS,))
 
     def _send_if_new(self, entity: dict[str, Any], today: int) -> None:
         """Sends a new or changed entity and then records it, so that a crash can duplicate an entity but never lose one."""
         name = self._settings["read"]
         key, content = _digest([name, *(entity.get(field) for field in self._session.schema.entity_set(name).key)]), _digest(entity)
-        before = self._seen.execute("SELECT content, day FROM seen WHERE key = ?", (key,)).fetchone()
-        if before is None or (self._settings["changes"] and before[0] != content):
-            origin = {"odata": {"entitySet": name, "new": before is None}}
+        stored = self._database.execute("SELECT content, day FROM seen WHERE key = ?", (key,)).fetchone()
+        if stored is None or (self._settings["changes"] and stored[0] != content):
+            origin = {"odata": {"entitySet": name, "new": stored is None}}
             self._service.begin(incoming.from_message(self._service.here, json.dumps(entity).encode(), origin)).result()
-        if before != (content, today):
-            self._seen.execute("REPLACE INTO seen VALUES (?, ?, ?)", (key, content, today))
+        if stored != (content, today):
+            self._database.execute("REPLACE INTO seen VALUES (?, ?, ?)", (key, content, today))
 
 
 def _digest(value: Any) -> bytes:

@@ -5,7 +5,7 @@ from typing import Literal, NotRequired, TypedDict
 from readymade.oauth import OAuth
 
 
-class Write(TypedDict):
+class WriteSettings(TypedDict):
     entitySet: str
     operation: Literal["create", "update", "delete"]
     fields: dict[str, str]
@@ -21,7 +21,7 @@ class ODataSettings(TypedDict):
     expand: NotRequired[list[str]]
     every: NotRequired[int]
     changes: bool
-    write: NotRequired[list[Write]]
+    write: NotRequired[list[WriteSettings]]
     timeZone: NotRequired[str]
     username: NotRequired[str]
     password: NotRequired[str]

@@ -106,7 +106,7 @@ def test_a_text_stays_one_value_in_a_filter(device, sap):
     device.put(wanted)
     assert device.take()["metadata"] == wanted | {"entities": [{"Name": HOSTILE, "Quantity": 5}]}
     bad = device.put(wanted | {"least": "0 or Name ne ''"})
-    assert device.dead() == (bad, "'0 or Name ne ''' does not fit Quantity, which has the type Decimal")
+    assert device.take_dead() == (bad, "'0 or Name ne ''' does not fit Quantity, which has the type Decimal")
     device.put(wanted | {"name": 7})
     assert device.take()["metadata"]["entities"] == [{"Name": "7", "Quantity": 5}]
     device.put(wanted | {"least": "5"})
@@ -118,7 +118,7 @@ def test_a_text_stays_one_value_in_a_key(device, sap):
     device.start("odata", settings(sap, read="Items", key={"Order": "{order}", "Position": "10", "Id": GUID.upper()}))
     missing = device.put({"order": "../Orders"})
     device.put({"order": HOSTILE})
-    assert device.dead() == (missing, f"127.0.0.1:{sap.server_port} answers 404 Resource not found for this key")
+    assert device.take_dead() == (missing, f"127.0.0.1:{sap.server_port} answers 404 Resource not found for this key")
     assert device.take()["metadata"]["entities"][0]["Weight"] == 1.5
 
 
@@ -147,7 +147,7 @@ def test_several_changes_are_made_together_or_not_at_all(device, sap):
     ]
     device.start("odata", settings(sap, write=write))
     bad = device.put({"name": HOSTILE, "position": 100})
-    assert device.dead() == (bad, f"127.0.0.1:{sap.server_port} answers 400 Position ist größer als 99")
+    assert device.take_dead() == (bad, f"127.0.0.1:{sap.server_port} answers 400 Position ist größer als 99")
     assert (len(sap.orders), sap.orders[0]["Quantity"], sap.items) == (2, 1, [])
     for position in (10, 20):
         device.put({"name": HOSTILE, "position": position})
@@ -159,7 +159,7 @@ def test_several_changes_are_made_together_or_not_at_all(device, sap):
 def test_a_kanban_waits_for_a_property_that_the_service_lacks(device, sap):
     device.start("odata", settings(sap, write=[{"entitySet": "Orders", "fields": {"Name": "a", "Urgend": "no"}}]))
     device.put({})
-    device.logs("Orders has no property 'Urgend' (did you mean Urgent?)")
+    device.await_log("Orders has no property 'Urgend' (did you mean Urgent?)")
     with sap.lock:
         sap.sets["Orders"].types["Urgend"] = "Boolean"
     device.take()
@@ -170,7 +170,7 @@ def test_a_kanban_waits_for_a_property_that_the_service_lacks(device, sap):
 def test_a_wrong_password_is_tried_once_and_loses_nothing(device, sap):
     device.start("odata", settings(sap, read="Orders", password="mistyped"))
     device.put({"n": 1})
-    device.logs("answers 401 Unauthorized; check the credentials")
+    device.await_log("answers 401 Unauthorized; check the credentials")
     device.stop()
     assert len(sap.requests) == 1 and "mistyped" not in device.log
     device.start("odata", settings(sap, read="Orders"))

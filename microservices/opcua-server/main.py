@@ -7,7 +7,7 @@ import os
 import threading
 import time
 
-from alarms import Alarms
+from alarms import AlarmVariables
 from latest import LatestValueNodes
 from read_only import Options, start
 from readymade.retry import log, one_line
@@ -26,7 +26,7 @@ def main() -> None:
     settings, service = load(__file__, Options), Service()
     logging.getLogger("asyncua").setLevel(logging.CRITICAL)
     latest = LatestValueNodes(
-        settings.get("folder", ""), service.here.data_path / ".nodes", Alarms(json.loads(os.environ.get("AION_ALARMS_BY", "{}")))
+        settings.get("folder", ""), service.here.data_path / ".nodes", AlarmVariables(json.loads(os.environ.get("AION_ALARMS_BY", "{}")))
     )
     # Use a separate event loop, so that a long browse request can't stall the connection to RabbitMQ.
     loop = asyncio.new_event_loop()
@@ -36,7 +36,7 @@ def main() -> None:
         raise SystemExit(f"the OPC UA server can't start on {settings['address']}, port {settings['listen']}: {one_line(error)}") from None
     threading.Thread(target=loop.run_until_complete, args=(expire_values(latest),), daemon=True).start()
     log.info("listens on %s, port %d", settings["address"], settings["listen"])
-    service.run(deliver=lambda work: asyncio.run_coroutine_threadsafe(latest.take(work), loop).result())
+    service.run(deliver=lambda work: asyncio.run_coroutine_threadsafe(latest.update(work), loop).result())
 
 
 if __name__ == "__main__":

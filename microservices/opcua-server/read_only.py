@@ -52,10 +52,10 @@ class _ReadOnlyServer(InternalServer):
 
     def get_user(self, _server: object, username: str | None, password: str | None, certificate: bytes | None) -> permission_rules.User | None:
         # asyncua always accepts an unsecured channel for discovery, even if no endpoint offers one, and would allow a session on it.
-        secure = certificate or self._settings["unencrypted"]
+        is_channel_allowed = certificate or self._settings["unencrypted"]
         user_ok = (username or "") == self._settings.get("username", "")
         password_ok = hmac.compare_digest((password or "").encode(), self._settings.get("password", "").encode())
-        return permission_rules.User(permission_rules.UserRole.User) if secure and user_ok and password_ok else None
+        return permission_rules.User(permission_rules.UserRole.User) if is_channel_allowed and user_ok and password_ok else None
 
     def check_validity(self, _user: object, request: ua.NodeId, _body: object) -> bool:
         return request in READ_REQUESTS
@@ -68,29 +68,29 @@ class _ReadOnlyServer(InternalServer):
         raise ServiceError(ua.StatusCodes.BadServiceUnsupported)  # asyncua would allow this call without a session
 
 
-async def start(settings: Options, here: aion.Environment, fill: Callable[[Server], Awaitable[None]]) -> None:
-    """Starts listening after `fill` has added the nodes. Raises OSError, or exits if the certificate is invalid."""
+async def start(settings: Options, here: aion.Environment, add_nodes: Callable[[Server], Awaitable[None]]) -> None:
+    """Starts listening after `add_nodes` has added the nodes. Raises OSError, or exits if the certificate is invalid."""
     # Disable asyncua's deadband, which hides slow drifts and changes to a bad status. Clients receive every change.
     MonitoredItemService._is_deadband_exceeded = lambda *_: True
-    guarded = _ReadOnlyServer(settings)
-    support_reconnects(guarded.subscription_service)
+    internal = _ReadOnlyServer(settings)
+    support_reconnects(internal.subscription_service)
     throttle_logins()
-    pem = f"{settings['certificate']}\n{settings['privateKey']}".encode() if "certificate" in settings else _own_pem(here)
-    guarded.certificate, guarded.private_key, uri = _identity(pem)
-    server = Server(guarded)
+    pem = f"{settings['certificate']}\n{settings['privateKey']}".encode() if "certificate" in settings else _self_signed_pem(here)
+    internal.certificate, internal.private_key, uri = _parse_identity(pem)
+    server = Server(internal)
     server.name, server.application_type = f"AION {here.device} {here.service}", ua.ApplicationType.Server
     await server.init()
     await server.set_application_uri(uri)
     server.set_endpoint(f"opc.tcp://{socket.gethostname()}:{settings['listen']}")  # each client gets back the host that it connected to
     server.socket_address = (settings["address"], settings["listen"])
     weaker = [*(f"{policy}_Sign" for policy in POLICIES), "NoSecurity"] if settings["unencrypted"] else []
-    server.set_security_policy([ua.SecurityPolicyType[name] for name in [*(f"{policy}_SignAndEncrypt" for policy in POLICIES), *weaker]], guarded)
+    server.set_security_policy([ua.SecurityPolicyType[name] for name in [*(f"{policy}_SignAndEncrypt" for policy in POLICIES), *weaker]], internal)
     server.set_identity_tokens([ua.UserNameIdentityToken if "username" in settings else ua.AnonymousIdentityToken])
-    await fill(server)
+    await add_nodes(server)
     await server.start()
 
 
-def _identity(pem: bytes) -> tuple[x509.Certificate, rsa.RSAPrivateKey, str]:
+def _parse_identity(pem: bytes) -> tuple[x509.Certificate, rsa.RSAPrivateKey, str]:
     try:
         certificate, key = x509.load_pem_x509_certificate(pem), serialization.load_pem_private_key(pem, None)
         names = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
@@ -101,7 +101,7 @@ def _identity(pem: bytes) -> tuple[x509.Certificate, rsa.RSAPrivateKey, str]:
     raise SystemExit("'certificate' and 'privateKey' are not a certificate with a URI in its subjectAltName, and its unencrypted RSA key, in PEM")
 
 
-def _own_pem(here: aion.Environment) -> bytes:
+def _self_signed_pem(here: aion.Environment) -> bytes:
     """Returns the self-signed certificate and key. They are generated only once, because clients trust that exact certificate."""
     file = here.data_path / ".certificate"
     if not file.exists():
@@ -111,9 +111,9 @@ def _own_pem(here: aion.Environment) -> bytes:
             key, here.instance[:64], {"organizationName": "AION"}, names, [x509.OID_SERVER_AUTH], VALID_DAYS
         )
         file.parent.mkdir(parents=True, exist_ok=True)
-        with open(os.open(fresh := Path(f"{file}.new"), os.O_WRONLY | os.O_CREAT | os.O_TRUNC | os.O_SYNC, 0o600), "wb") as opened:
+        with open(os.open(new_file := Path(f"{file}.new"), os.O_WRONLY | os.O_CREAT | os.O_TRUNC | os.O_SYNC, 0o600), "wb") as opened:
             opened.write(certificate.public_bytes(serialization.Encoding.PEM) + uacrypto.pem_from_key(key))
-        fresh.replace(file)
+        new_file.replace(file)
     return file.read_bytes()
 
 
@@ -123,4 +123,4 @@ def _host_names() -> list[x509.GeneralName]:
     with suppress(OSError):  # Python has no call that lists the addresses of all interfaces
         addresses.update(re.findall(r"(\S+)\s+/32 host LOCAL", Path("/proc/self/net/fib_trie").read_text()))
         addresses.update(":".join(re.findall("....", line[:32])) for line in Path("/proc/self/net/if_inet6").read_text().splitlines())
-    return [x509.DNSName(socket.gethostname()), x509.DNSName("localhost"), *(x509.IPAddress(ip_address(one)) for one in sorted(addresses))]
+    return [x509.DNSName(socket.gethostname()), x509.DNSName("localhost"), *(x509.IPAddress(ip_address(address)) for address in sorted(addresses))]

@@ -10,8 +10,8 @@ from asyncua.common.utils import ServiceError
 from asyncua.server.subscription_service import SubscriptionService
 from asyncua.server.uaprocessor import UaProcessor
 
-LOGIN = ua.NodeId(ua.ObjectIds.ActivateSessionRequest_Encoding_DefaultBinary)
-LOGIN_PAUSE = 1.0  # only a delay, because a lock-out would also hit a SCADA system that shares its address with the failing client
+LOGIN_REQUEST = ua.NodeId(ua.ObjectIds.ActivateSessionRequest_Encoding_DefaultBinary)
+LOGIN_PAUSE_SECONDS = 1.0  # only a delay, because a lock-out would also hit a SCADA system that shares its address with the failing client
 
 
 def support_reconnects(service: SubscriptionService) -> None:
@@ -30,18 +30,18 @@ def support_reconnects(service: SubscriptionService) -> None:
 
 def throttle_logins() -> None:
     """Delays the next login from an address after a failed one, across all connections."""
-    process, paused, log = UaProcessor._process_message, set[str](), Seldom()
+    process, paused_addresses, log = UaProcessor._process_message, set[str](), Seldom()
 
     async def throttled(connection: UaProcessor, request: ua.NodeId, *rest: Any) -> Any:
         address = connection.name[0]
-        while request == LOGIN and address in paused:  # another waiting login may fail first
-            await asyncio.sleep(LOGIN_PAUSE / 10)
+        while request == LOGIN_REQUEST and address in paused_addresses:  # another waiting login may fail first
+            await asyncio.sleep(LOGIN_PAUSE_SECONDS / 10)
         try:
             return await process(connection, request, *rest)
         except ServiceError as error:
-            if request == LOGIN and error.code != ua.StatusCodes.BadSessionIdInvalid:
-                paused.add(address)
-                asyncio.get_running_loop().call_later(LOGIN_PAUSE, paused.discard, address)
+            if request == LOGIN_REQUEST and error.code != ua.StatusCodes.BadSessionIdInvalid:
+                paused_addresses.add(address)
+                asyncio.get_running_loop().call_later(LOGIN_PAUSE_SECONDS, paused_addresses.discard, address)
                 log.warning("a login from %s has failed with %s; check its user, password and security mode", address, ua.StatusCode(error.code).name)
             raise
 

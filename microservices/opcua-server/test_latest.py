@@ -7,7 +7,7 @@ import aion
 import pytest
 from aion.log import about
 from aion.sender import Trail
-from alarms import Alarms
+from alarms import AlarmVariables
 from asyncua import Server, ua
 from latest import LatestValueNodes
 
@@ -16,12 +16,12 @@ STALE = "UncertainLastUsableValue"
 
 class Plant:
     def __init__(self, run, server, file):
-        self._run, self._server, self._latest = run, server, LatestValueNodes("", file, Alarms({"warm": "fridge"}))
+        self._run, self._server, self._latest = run, server, LatestValueNodes("", file, AlarmVariables({"warm": "fridge"}))
         run(self._latest.restore(server))
 
     def send(self, sender, values, **facts):
         kanban, here = aion.Kanban(metadata=values | {"machine": facts}), aion.Environment("", "scada")
-        self._run(self._latest.take(aion.Work(kanban, Trail(service=sender), 1, False, False, here, about("", ""), print, str)))
+        self._run(self._latest.update(aion.Work(kanban, Trail(service=sender), 1, False, False, here, about("", ""), print, str)))
 
     def reading(self, sender, values, **facts):
         self.send(sender, values, **{"time": "2026-03-02T08:15:00Z", "source": sender, "interval": 1000} | facts)

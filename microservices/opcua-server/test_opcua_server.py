@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 from asyncua import Client, ua
-from conftest import PATIENCE, Proxy, free_port, installed, listens, npm_package, until
+from conftest import WAIT_SECONDS, Proxy, free_port, is_listening, npm_package, require_program, until
 from cryptography import x509
 
 SIGN_IN = {"username": "admin", "password": "sesame"}
@@ -19,7 +19,7 @@ FIRST, SECOND, THIRD = (f"2026-03-02T08:15:0{n}.250Z" for n in range(3))
 @pytest.fixture(scope="module")
 def scada(tmp_path_factory):
     """A function that gives the client a command, and returns its answer."""
-    command = [installed("node", "nodejs"), Path(__file__).with_name("test_scada.cjs"), tmp_path_factory.mktemp("pki")]
+    command = [require_program("node", "nodejs"), Path(__file__).with_name("test_scada.cjs"), tmp_path_factory.mktemp("pki")]
     variables = os.environ | {"NODE_PATH": str(npm_package("node-opcua@2.182.2"))}
     with subprocess.Popen(command, env=variables, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
 
@@ -33,7 +33,7 @@ def scada(tmp_path_factory):
 
 def started(device, port, **settings):
     device.start("opcua-server", {"listen": port, **settings})
-    until(lambda: device.process.poll() is not None or listens(port))
+    until(lambda: device.process.poll() is not None or is_listening(port))
     return f"opc.tcp://127.0.0.1:{port}"
 
 
@@ -47,7 +47,7 @@ def test_a_plant_with_times_and_quality_through_an_outage_and_a_kill(device, sca
     device.put(values | machine("press/1", FIRST, faults={"level": "UncertainEngineeringUnitsExceeded", "broken": "it is NaN"}))
     last = device.put(tags | machine("oven", FIRST))
     url = started(device, port, **SIGN_IN)
-    device.handled(last)
+    device.await_handled(last)
     certificate = scada("connect", url, "SignAndEncrypt", "admin", "sesame")
 
     def read(*names):
@@ -67,9 +67,9 @@ def test_a_plant_with_times_and_quality_through_an_outage_and_a_kill(device, sca
     scada("watch", "press%2F1/heat")
     until(lambda: scada("changes"))
     device.put({"heat": 20.5, "broken": 1, "order": 8} | machine("press/1", SECOND))
-    device.handled(device.put({"heat": 3} | machine("press/1", FIRST, history=True)))
+    device.await_handled(device.put({"heat": 3} | machine("press/1", FIRST, history=True)))
     assert read("on", "broken", "order") == [[True, "Boolean", "Good", FIRST], *([n, "Double", "Good", SECOND] for n in (1, 8))]
-    device.handled(device.put(dict.fromkeys(values) | machine("press/1", THIRD, offline="no answer"), connectionKey="offline"))
+    device.await_handled(device.put(dict.fromkeys(values) | machine("press/1", THIRD, offline="no answer"), connectionKey="offline"))
     away = [None, "Null", "BadNoCommunication", THIRD]
     assert read("zones.0", "machine.time") == [away, [SECOND, "DateTime", "Good", SECOND]] and scada("read", "oven/t7")[0][2] == "Good"
     until(lambda: len(scada("changes")) == 3)
@@ -81,9 +81,9 @@ def test_a_plant_with_times_and_quality_through_an_outage_and_a_kill(device, sca
     started(device, port, **SIGN_IN)
     assert scada("connect", url, "SignAndEncrypt", "admin", "sesame") == certificate
     bad, last = device.put({"t2": 9, "t3": "\ud83d"} | machine("oven", THIRD)), device.put({"t1": 9} | machine("oven", THIRD))
-    device.handled(last)
+    device.await_handled(last)
     assert scada("read", "oven/t1", "oven/t2") == [[9, "Double", "Good", THIRD], [None, "Null", "BadWaitingForInitialData", None]]
-    assert device.dead()[0] == bad
+    assert device.take_dead()[0] == bad
 
     assert "BadUserAccessDenied" in scada("write", "oven/t1", "Double", 1) and scada("read", "oven/t1")[0][0] == 9
     assert "BadUserAccessDenied" in scada("write", f"i={ua.ObjectIds.Server_ServerDiagnostics_EnabledFlag}", "Boolean", True)
@@ -97,7 +97,7 @@ def test_a_plant_with_times_and_quality_through_an_outage_and_a_kill(device, sca
 
 async def sign_in_on_the_channel_for_discovery(url):
     """As a client does that takes no notice of the endpoints."""
-    client = Client(url, PATIENCE)
+    client = Client(url, WAIT_SECONDS)
     await client.connect_sessionless()
     try:
         await client.uaclient.create_session(ua.CreateSessionParameters())
@@ -114,7 +114,7 @@ def test_a_subscription_outlasts_a_restart_and_a_cut_and_failed_logins_are_slow(
 
     monkeypatch.setenv("AION_NODE_IP", "192.0.2.7")
     url = started(device, port := free_port(), **SIGN_IN)
-    device.handled(device.put({"heat": 0} | machine("press", FIRST)))
+    device.await_handled(device.put({"heat": 0} | machine("press", FIRST)))
     with Proxy(port) as proxy:
         scada("connect", f"opc.tcp://127.0.0.1:{proxy.port}", "SignAndEncrypt", "admin", "sesame", -1)
         scada("watch", "press/heat")
@@ -140,11 +140,11 @@ def test_a_subscription_outlasts_a_restart_and_a_cut_and_failed_logins_are_slow(
 def test_an_old_client_reads_things_that_are_no_machines(device, scada, certificate):
     port = free_port()
     started(device, port, certificate=certificate[0].read_text(), privateKey=certificate[1].read_text())
-    assert device.process.wait(PATIENCE) == 1 and "with a URI in its subjectAltName" in device.log
+    assert device.process.wait(WAIT_SECONDS) == 1 and "with a URI in its subjectAltName" in device.log
     url = started(device, port, unencrypted=True, folder="{fridge}")
-    device.handled(device.put({"fridge": "f07", "door": {"open": False}}))
+    device.await_handled(device.put({"fridge": "f07", "door": {"open": False}}))
     scada("connect", url, "None")
     assert scada("read", "f07/door.open")[0][:3] == [False, "Boolean", "Good"]
     assert "BadUserAccessDenied" in scada("write", "f07/door.open", "Boolean", True)
-    device.handled(device.put({"fridge": "f07"}, connectionKey="offline"))
+    device.await_handled(device.put({"fridge": "f07"}, connectionKey="offline"))
     assert scada("read", "f07/door.open")[0][2] == "BadNoCommunication"

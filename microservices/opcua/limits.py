@@ -7,21 +7,21 @@ from asyncua import Client, Node, ua
 from session import call
 
 NODES_PER_REQUEST = 100  # small servers refuse more
-READ = ua.ObjectIds.Server_ServerCapabilities_OperationLimits_MaxNodesPerRead
-MONITOR = ua.ObjectIds.Server_ServerCapabilities_OperationLimits_MaxMonitoredItemsPerCall
-TOO_LARGE = (ua.StatusCodes.BadTooManyOperations, ua.StatusCodes.BadRequestTooLarge, ua.StatusCodes.BadResponseTooLarge)
+READ_LIMIT_NODE = ua.ObjectIds.Server_ServerCapabilities_OperationLimits_MaxNodesPerRead
+MONITOR_LIMIT_NODE = ua.ObjectIds.Server_ServerCapabilities_OperationLimits_MaxMonitoredItemsPerCall
+TOO_LARGE_STATUSES = (ua.StatusCodes.BadTooManyOperations, ua.StatusCodes.BadRequestTooLarge, ua.StatusCodes.BadResponseTooLarge)
 
 Result = TypeVar("Result")
 
 
 class OperationLimit:
-    """The number of nodes per request. Starts at the limit in the READ or MONITOR node, and halves when a request is too large."""
+    """The number of nodes per request. Starts at the limit that the server announces, and halves when a request is too large."""
 
     def __init__(self, client: Client, limit_node: int) -> None:
         announced = call(client.read_attributes([client.get_node(limit_node)]))[0].Value.Value
         self._chunk_size = min(announced, NODES_PER_REQUEST) if isinstance(announced, int) and announced > 0 else NODES_PER_REQUEST
 
-    def ask(self, request: Callable[[Sequence[Node]], Coroutine[Any, Any, list[Result]]], nodes: Sequence[Node]) -> list[Result]:
+    def send_in_chunks(self, request: Callable[[Sequence[Node]], Coroutine[Any, Any, list[Result]]], nodes: Sequence[Node]) -> list[Result]:
         """Sends the request in chunks, and returns one result per node."""
         results: list[Result] = []
         chunk = nodes[: self._chunk_size]
@@ -29,7 +29,7 @@ class OperationLimit:
             try:
                 answers = call(request(chunk))
             except ua.UaStatusCodeError as error:
-                if error.code not in TOO_LARGE or len(chunk) == 1:
+                if error.code not in TOO_LARGE_STATUSES or len(chunk) == 1:
                     raise
                 self._chunk_size = len(chunk) // 2
             else:

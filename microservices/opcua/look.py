@@ -14,22 +14,22 @@ from typing import cast
 
 from asyncua import Client, ua
 from decoder import Decoder
-from limits import READ, OperationLimit
+from limits import READ_LIMIT_NODE, OperationLimit
 from namespaces import namespace_uris, node_id
-from readymade.looking import command_line, print_read, sentences
+from readymade.looking import argument_parser, exit_on_failure, print_read_setting
 from readymade.schema import accepts, schema_of
 from readymade.values import Unreadable, ValueRefusedError, field_name
-from session import Certificates, OpcUaSettings, call, close_session, open_session, subject
+from session import Certificates, OpcUaSettings, call, close_session, open_session, server_name
 
 MAX_VARIABLES = 500  # the same limit as for `read`
 MAX_NODES = 5_000  # the most nodes to browse; each takes a request
-FILES = ("certificate", "privateKey", "serverCertificate")
+FILE_SETTINGS = ("certificate", "privateKey", "serverCertificate")
 
 Variable = tuple[tuple[str, ...], ua.NodeId]
 """The browse names that lead to a node, and its id."""
 
 
-def variables(client: Client, start: ua.NodeId, skip: int) -> tuple[list[Variable], list[Variable]]:
+def browse_variables(client: Client, start: ua.NodeId, skip: int) -> tuple[list[Variable], list[Variable]]:
     """Browses breadth-first from `start`. Returns the variables found, and the folders that have unvisited nodes.
 
     Omits the first `skip` variables, properties, and the server's own diagnostics.
@@ -50,16 +50,16 @@ def variables(client: Client, start: ua.NodeId, skip: int) -> tuple[list[Variabl
             if id not in seen and child.ReferenceTypeId != ua.NodeId(ua.ObjectIds.HasProperty):
                 seen.add(id)
                 waiting.append((((*path, child.BrowseName.Name or ""), id), child.NodeClass, (path, parent)))
-    return found[skip:], list(dict.fromkeys(folder if kind == ua.NodeClass.Variable else one for one, kind, folder in waiting))
+    return found[skip:], list(dict.fromkeys(folder if kind == ua.NodeClass.Variable else entry for entry, kind, folder in waiting))
 
 
 def names_of(paths: Sequence[tuple[str, ...]]) -> list[str]:
     """Returns a unique name for each path: its browse name, with the parent's name and then a number added if necessary."""
-    short = Counter(path[-1] for path in paths)
+    name_counts = Counter(path[-1] for path in paths)
     names, used = [], Counter[str]()
     for path in paths:
         # Shorten the name, so that it stays within the limit of 63 characters when a number is added.
-        name = field_name("_".join(path[-2:] if short[path[-1]] > 1 else path[-1:])[-58:])
+        name = field_name("_".join(path[-2:] if name_counts[path[-1]] > 1 else path[-1:])[-58:])
         used[name] += 1
         names.append(name if used[name] == 1 else f"{name}#{used[name]}")
     return names
@@ -72,31 +72,31 @@ def address_of(node: ua.NodeId, uris: Sequence[str]) -> str:
     return f"nsu={uris[node.NamespaceIndex].replace(';', '%3B')};{node.to_string().partition(';')[2]}"
 
 
-def look(client: Client, address: str, skip: int) -> None:
+def print_variables(client: Client, address: str, skip: int) -> None:
     """Prints the variables at and below this address."""
     uris = namespace_uris(client)
     if isinstance(start := node_id(address, uris), Unreadable):
         raise ValueRefusedError(start.reason)
     try:
-        found, unvisited = variables(client, start, skip)
+        found, unvisited = browse_variables(client, start, skip)
     except ua.UaStatusCodeError as error:
         raise ValueRefusedError(ua.StatusCode(error.code).name) from None
     if not found and not unvisited:
         raise ValueRefusedError("it shows this user no variable")
     names = names_of([path for path, _ in found])
     decoder = Decoder(client, lambda name: client.get_node(found[names.index(name)][1]))
-    answers = OperationLimit(client, READ).ask(client.read_attributes, [client.get_node(id) for _, id in found])
+    answers = OperationLimit(client, READ_LIMIT_NODE).send_in_chunks(client.read_attributes, [client.get_node(id) for _, id in found])
     addresses = {name: address_of(id, uris) for name, (_, id) in zip(names, found, strict=True)}
-    print_read(addresses, {name: decoder.sample(name, data).value for name, data in zip(names, answers, strict=True)})
+    print_read_setting(addresses, {name: decoder.sample(name, data).value for name, data in zip(names, answers, strict=True)})
     if unvisited:
         sys.stdout.flush()
         print(f"There is more. Continue with --skip {skip + len(found)}, or end the command with one of these folders:", file=sys.stderr)
     for path, id in unvisited:
         line = f"  {shlex.quote(address_of(id, uris))}  # {'/'.join(path)}"
-        print("".join(one if one.isprintable() else "?" for one in line), file=sys.stderr)
+        print("".join(char if char.isprintable() else "?" for char in line), file=sys.stderr)
 
 
-def _content(file: str) -> str:
+def _read_file(file: str) -> str:
     try:
         return Path(file).read_text(errors="replace")
     except OSError as error:
@@ -105,24 +105,24 @@ def _content(file: str) -> str:
 
 def main() -> None:
     description = "Browses an OPC UA server, and prints a line for 'read' for each variable. With --username, it asks for the password."
-    parser = command_line(__file__, description, ("url", "username", "policy", "mode"))
-    for name in FILES:
-        parser.add_argument(f"--{name}", type=_content, metavar="FILE", help=f"a file in PEM for the setting '{name}'")
+    parser = argument_parser(__file__, description, ("url", "username", "policy", "mode"))
+    for name in FILE_SETTINGS:
+        parser.add_argument(f"--{name}", type=_read_file, metavar="FILE", help=f"a file in PEM for the setting '{name}'")
     parser.add_argument("node", nargs="?", default="i=85", help="where it begins (default i=85, the folder Objects)")
     parser.add_argument("--skip", type=int, default=0, metavar="N", help="leaves out the first N variables")
     args = vars(parser.parse_args())
     address, skip, settings = args.pop("node"), max(args.pop("skip"), 0), cast(OpcUaSettings, args)
-    if "url" not in args or len({name in args for name in FILES}) > 1:
-        parser.error(f"it needs --url, and all or none of --{', --'.join(FILES)}")
+    if "url" not in args or len({name in args for name in FILE_SETTINGS}) > 1:
+        parser.error(f"it needs --url, and all or none of --{', --'.join(FILE_SETTINGS)}")
     if not accepts(schema_of(__file__)["read"]["additionalProperties"], address):
         parser.error(f"'{address}' is not a node id, such as 'ns=2;s=Press'")
     if "username" in settings:
         settings["password"] = getpass.getpass()
     certificates = Certificates(settings) if "certificate" in settings else None
-    with sentences(subject(settings)):
+    with exit_on_failure(server_name(settings)):
         client = call(open_session(settings, certificates))
         try:
-            look(client, address, skip)
+            print_variables(client, address, skip)
         finally:
             call(close_session(client))
 

@@ -16,30 +16,30 @@ from operator import attrgetter
 from asyncua import Node, ua
 from asyncua.common.subscription import Subscription
 from asyncua.common.ua_utils import data_type_to_variant_type
-from changes import Changes
+from changes import ChangeBuffer
 from decoder import Decoder
-from limits import MONITOR, READ, OperationLimit
+from limits import MONITOR_LIMIT_NODE, READ_LIMIT_NODE, OperationLimit
 from namespaces import Namespaces, namespace_uris
 from readymade import tcp
 from readymade.machine import Link, link_to, run_machines
 from readymade.machine_connection import RetryTimer, Unit
 from readymade.machine_list import machines_of
-from readymade.retry import TIMEOUT, log
+from readymade.retry import TIMEOUT_SECONDS, log
 from readymade.schema import schema_of
 from readymade.service import Service
 from readymade.settings import load
 from readymade.tags import addresses_to_read
-from readymade.values import Reading, Unreadable, ValueRefusedError, fitted, writables
+from readymade.values import Reading, Unreadable, ValueRefusedError, fit_to_type, parse_writables
 from samples import LatestSamples, Sample, grouped
-from session import Certificates, OpcUaSettings, call, close_session, open_session, subject
+from session import Certificates, OpcUaSettings, call, close_session, open_session, server_name
 
-HISTORY_PAGE = 200  # maximum values per node in one response, and maximum history readings that one `read` returns
-SERVER_QUEUE = 100  # changes of one node that the server keeps between two notifications
-MAX_PUBLISH_MS = 1_000
+HISTORY_PAGE_SIZE = 200  # maximum values per node in one response, and maximum history readings that one `read` returns
+SERVER_QUEUE_SIZE = 100  # changes of one node that the server keeps between two notifications
+MAX_PUBLISH_INTERVAL_MS = 1_000
 # Format characters of `struct` for the types that can be written.
-CODES = {"Boolean": "?", "SByte": "b", "Byte": "B", "Int16": "h", "UInt16": "H", "Int32": "i", "UInt32": "I", "Int64": "q", "UInt64": "Q"}
-CODES |= {"Float": "f", "Double": "d", "String": "s"}
-NO_SUBSCRIPTION = ("BadTooManySubscriptions", "BadServiceUnsupported", "BadNotImplemented")
+STRUCT_CODES = {"Boolean": "?", "SByte": "b", "Byte": "B", "Int16": "h", "UInt16": "H", "Int32": "i", "UInt32": "I", "Int64": "q", "UInt64": "Q"}
+STRUCT_CODES |= {"Float": "f", "Double": "d", "String": "s"}
+NO_SUBSCRIPTION_STATUSES = ("BadTooManySubscriptions", "BadServiceUnsupported", "BadNotImplemented")
 BY_TIME = attrgetter("time")
 
 
@@ -52,43 +52,43 @@ class OpcUaConnection:
         self._latest = latest
         self._namespaces = namespaces
         # Changes within half a polling interval form one reading. `every` is in milliseconds, and this is in seconds.
-        self._group_window = settings["every"] / 2000
+        self._group_seconds = settings["every"] / 2000
         self._client = call(open_session(settings, certificates))
         self._decoder = Decoder(self._client, lambda name: self._nodes[name])
         self._nodes: dict[str, Node] = {}
         self._unresolved: dict[str, Unreadable] = {}
-        self._changes = Changes(self._addresses)
+        self._changes = ChangeBuffer(self._addresses)
         self._subscription: Subscription | None = None
-        # The names that could not be subscribed to. `_refused` are retried later, and `_polled` exceed the server's limit.
-        self._refused: list[str] = []
-        self._polled: list[str] = []
-        self._retry = RetryTimer()
+        # The names that could not be subscribed to. `_refused_names` are retried later, and `_polled_names` exceed the server's limit.
+        self._refused_names: list[str] = []
+        self._polled_names: list[str] = []
+        self._retry_timer = RetryTimer()
         # After connecting, `read` returns these in order: the history that was missed (None until the first `read`), each name's first
         # current sample, and any further changes that arrived with the first samples.
-        self._missed: Iterator[list[Sample]] | None = None
-        self._first: dict[str, Sample] = {}
-        self._later: list[Sample] = []
+        self._missed_history: Iterator[list[Sample]] | None = None
+        self._first_samples: dict[str, Sample] = {}
+        self._later_samples: list[Sample] = []
 
-    def read(self, _unit: Unit, _spare: float) -> list[Reading]:
+    def read(self, _unit: Unit, _wait_budget: float) -> list[Reading]:
         """Returns the history since the previous connection first, and current readings after that."""
         latest = self._latest
-        latest.save(at_once=False)
-        if self._missed is None:
-            self._missed = self._begin()
-        if groups := list(itertools.islice(self._missed, HISTORY_PAGE)):
-            return [latest.reading(group, group[-1].time, history=True) for group in groups]
-        first, self._first = list(self._first.values()), {}
-        if not first and (self._refused or self._unresolved) and self._retry.due():
-            self._resolve()
-            self._subscribe(self._refused)
+        latest.save(force=False)
+        if self._missed_history is None:
+            self._missed_history = self._start_reading()
+        if groups := list(itertools.islice(self._missed_history, HISTORY_PAGE_SIZE)):
+            return [latest.apply(group, group[-1].time, is_history=True) for group in groups]
+        first, self._first_samples = list(self._first_samples.values()), {}
+        if not first and (self._refused_names or self._unresolved) and self._retry_timer.take_due():
+            self._resolve_nodes()
+            self._subscribe(self._refused_names)
         if not self._subscription:
             # Without a subscription, poll. A server does not read several nodes atomically.
-            return [latest.reading(first or self._read(self._addresses), datetime.now(UTC))._replace(piecemeal=len(self._addresses) > 1)]
+            return [latest.apply(first or self._read(self._addresses), datetime.now(UTC))._replace(is_non_atomic=len(self._addresses) > 1)]
         if first:
-            return [latest.reading(first, max(map(BY_TIME, first)))]
-        changes, self._later = self._later or self._take_changes(), []
-        changes += [one for one in self._read(self._polled) if one.value != latest.samples[one.name].value]
-        return [latest.reading(group, group[-1].time) for group in grouped(_in_order(changes), self._group_window)]
+            return [latest.apply(first, max(map(BY_TIME, first)))]
+        changes, self._later_samples = self._later_samples or self._take_changes(), []
+        changes += [sample for sample in self._read(self._polled_names) if sample.value != latest.samples[sample.name].value]
+        return [latest.apply(group, group[-1].time) for group in grouped(_in_order(changes), self._group_seconds)]
 
     def prepare(self, unit: Unit, name: str, value: object) -> Callable[[], None]:
         """Validates a value and returns the function that writes it. Queries the node's type, because servers require an exact match."""
@@ -96,16 +96,18 @@ class OpcUaConnection:
         if isinstance(node_id, Unreadable):
             raise ValueRefusedError(node_id.reason)
         node = self._client.get_node(node_id)
-        data_type, rank = (call(self._client.read_attributes([node], one))[0] for one in (ua.AttributeIds.DataType, ua.AttributeIds.ValueRank))
-        _check(data_type.StatusCode)
-        kind = call(data_type_to_variant_type(self._client.get_node(data_type.Value.Value)))
-        if kind.name not in CODES:
-            raise ValueRefusedError(f"AION can't write the type {kind.name}")
+        data_type, rank = (
+            call(self._client.read_attributes([node], attribute))[0] for attribute in (ua.AttributeIds.DataType, ua.AttributeIds.ValueRank)
+        )
+        _check_status(data_type.StatusCode)
+        variant_type = call(data_type_to_variant_type(self._client.get_node(data_type.Value.Value)))
+        if variant_type.name not in STRUCT_CODES:
+            raise ValueRefusedError(f"AION can't write the type {variant_type.name}")
         if isinstance(rank.Value.Value, int) and rank.Value.Value >= 0:
             raise ValueRefusedError("it is an array, which one value would replace")
         # Omit the status and timestamp, which open62541 and many PLCs reject.
-        data = ua.DataValue(ua.Variant(fitted(value, CODES[kind.name]), kind), StatusCode=None)
-        return lambda: _check(call(self._client.write_values([node], [data], raise_on_partial_error=False))[0])
+        data = ua.DataValue(ua.Variant(fit_to_type(value, STRUCT_CODES[variant_type.name]), variant_type), StatusCode=None)
+        return lambda: _check_status(call(self._client.write_values([node], [data], raise_on_partial_error=False))[0])
 
     def expiring(self, deadline: float) -> contextlib.AbstractContextManager[None]:
         return tcp.expiring(self._client.uaclient.protocol.transport.get_extra_info("socket"), deadline)
@@ -116,49 +118,55 @@ class OpcUaConnection:
     def _node_ids(self) -> dict[tuple[str, str], ua.NodeId | Unreadable]:
         return self._namespaces.resolve(namespace_uris(self._client))
 
-    def _resolve(self) -> None:
+    def _resolve_nodes(self) -> None:
         """Resolves the addresses to nodes. This is retried, because a server that has just started may add namespaces later."""
         ids = self._node_ids()
-        found = {name: ids[name, address] for name, address in self._addresses.items()}
-        self._unresolved = {name: one for name, one in found.items() if isinstance(one, Unreadable)}
-        self._nodes = {name: self._client.get_node(one) for name, one in found.items() if name not in self._unresolved}
+        ids_by_name = {name: ids[name, address] for name, address in self._addresses.items()}
+        self._unresolved = {name: node_id for name, node_id in ids_by_name.items() if isinstance(node_id, Unreadable)}
+        self._nodes = {name: self._client.get_node(node_id) for name, node_id in ids_by_name.items() if name not in self._unresolved}
 
     @functools.cached_property
     def _read_limit(self) -> OperationLimit:
-        return OperationLimit(self._client, READ)
+        return OperationLimit(self._client, READ_LIMIT_NODE)
 
-    def _begin(self) -> Iterator[list[Sample]]:
+    def _start_reading(self) -> Iterator[list[Sample]]:
         """Reads the first sample of each name, and returns the missed history that precedes them."""
-        self._resolve()
-        readable = 1 << ua.AccessLevel.HistoryRead
+        self._resolve_nodes()
+        history_bit = 1 << ua.AccessLevel.HistoryRead
         levels = self._read(self._addresses, ua.AttributeIds.AccessLevel)
-        self._latest.with_history = {one.name for one in levels if isinstance(one.value, int) and one.value & readable}
-        for one in self._first_notifications() if self._settings["onlyChanges"] else self._read(self._addresses):
-            if self._first.setdefault(one.name, one) is not one:
-                self._later.append(one)
-        known = self._latest.samples
-        streams = [self._history(known[name], now) for name, now in self._first.items() if name in known and name in self._latest.with_history]
-        return grouped(heapq.merge(*streams, key=BY_TIME), self._group_window)
+        self._latest.historized_names = {level.name for level in levels if isinstance(level.value, int) and level.value & history_bit}
+        for sample in self._start_subscription() if self._settings["onlyChanges"] else self._read(self._addresses):
+            if self._first_samples.setdefault(sample.name, sample) is not sample:
+                self._later_samples.append(sample)
+        previous = self._latest.samples
+        streams = [
+            self._history(previous[name], current)
+            for name, current in self._first_samples.items()
+            if name in previous and name in self._latest.historized_names
+        ]
+        return grouped(heapq.merge(*streams, key=BY_TIME), self._group_seconds)
 
     def _read(self, names: Collection[str], attribute: ua.AttributeIds = ua.AttributeIds.Value) -> list[Sample]:
         return [self._decoder.sample(name, data) for name, data in self._read_raw(names, attribute).items()]
 
     def _read_raw(self, names: Collection[str], attribute: ua.AttributeIds = ua.AttributeIds.Value) -> dict[str, ua.DataValue | Unreadable]:
-        asked = [name for name in names if name in self._nodes]
-        answers = self._read_limit.ask(lambda nodes: self._client.read_attributes(nodes, attribute), [self._nodes[name] for name in asked])
-        return dict(zip(asked, answers, strict=True)) | {name: self._unresolved[name] for name in names if name in self._unresolved}
+        resolved = [name for name in names if name in self._nodes]
+        answers = self._read_limit.send_in_chunks(
+            lambda nodes: self._client.read_attributes(nodes, attribute), [self._nodes[name] for name in resolved]
+        )
+        return dict(zip(resolved, answers, strict=True)) | {name: self._unresolved[name] for name in names if name in self._unresolved}
 
-    def _first_notifications(self) -> list[Sample]:
+    def _start_subscription(self) -> list[Sample]:
         """Subscribes to all nodes and returns their first samples. Reads the nodes instead if the server offers no subscription."""
         try:
-            self._subscription = call(self._client.create_subscription(min(self._settings["every"], MAX_PUBLISH_MS), self._changes))
+            self._subscription = call(self._client.create_subscription(min(self._settings["every"], MAX_PUBLISH_INTERVAL_MS), self._changes))
         except ua.UaStatusCodeError as error:
-            if (status := ua.StatusCode(error.code).name) not in NO_SUBSCRIPTION:
+            if (status := ua.StatusCode(error.code).name) not in NO_SUBSCRIPTION_STATUSES:
                 raise
-            log.warning("%s gives no subscription (%s), so AION reads in each cycle and compares", subject(self._settings), status)
+            log.warning("%s gives no subscription (%s), so AION reads in each cycle and compares", server_name(self._settings), status)
             return self._read(self._addresses)
         self._subscribe(self._addresses)
-        self._changes.complete.wait(TIMEOUT)
+        self._changes.all_reported.wait(TIMEOUT_SECONDS)
         return self._take_changes()
 
     def _take_changes(self) -> list[Sample]:
@@ -169,34 +177,36 @@ class OpcUaConnection:
         if not self._subscription:
             return
         refused = {name: self._unresolved[name] for name in names if name in self._unresolved}
-        asked, beyond_limit = [name for name in names if name in self._nodes], []
-        for name in asked:
-            self._changes.expect(name, self._nodes[name])
-        request = functools.partial(self._subscription.subscribe_data_change, queuesize=SERVER_QUEUE, sampling_interval=self._settings["every"])
-        for name, result in zip(asked, OperationLimit(self._client, MONITOR).ask(request, [self._nodes[name] for name in asked]), strict=True):
+        resolved, beyond_limit = [name for name in names if name in self._nodes], []
+        for name in resolved:
+            self._changes.register(name, self._nodes[name])
+        request = functools.partial(self._subscription.subscribe_data_change, queuesize=SERVER_QUEUE_SIZE, sampling_interval=self._settings["every"])
+        for name, result in zip(
+            resolved, OperationLimit(self._client, MONITOR_LIMIT_NODE).send_in_chunks(request, [self._nodes[name] for name in resolved]), strict=True
+        ):
             if result == ua.StatusCode(ua.StatusCodes.BadTooManyMonitoredItems):
                 beyond_limit.append(name)
             elif isinstance(result, ua.StatusCode):
                 refused[name] = Unreadable(result.name)
         if beyond_limit:
-            log.warning("%s watches no more nodes, so AION reads %d of them in each cycle instead", subject(self._settings), len(beyond_limit))
-        self._refused, self._polled = list(refused), self._polled + beyond_limit
+            log.warning("%s watches no more nodes, so AION reads %d of them in each cycle instead", server_name(self._settings), len(beyond_limit))
+        self._refused_names, self._polled_names = list(refused), self._polled_names + beyond_limit
         for name, data in (refused | self._read_raw(beyond_limit)).items():
             self._changes.add(name, data)
 
-    def _history(self, known: Sample, now: Sample) -> Iterator[Sample]:
-        """Yields the samples after `known`, up to and including `now`."""
-        since = known.time
-        while since < now.time and (page := [one for one in self._history_page(now.name, since) if since < one.time < now.time]):
+    def _history(self, previous: Sample, current: Sample) -> Iterator[Sample]:
+        """Yields the samples after `previous`, up to and including `current`."""
+        since = previous.time
+        while since < current.time and (page := [sample for sample in self._history_page(current.name, since) if since < sample.time < current.time]):
             yield from page
             since = page[-1].time
-        if known.time < now.time:
-            yield now
+        if previous.time < current.time:
+            yield current
 
     def _history_page(self, name: str, start: datetime) -> list[Sample]:
         # Omit the end time, so that no continuation point is needed. A server has fewer continuation points than there are nodes.
         # The arguments are IsReadModified, StartTime, EndTime (the epoch means none), NumValuesPerNode and ReturnBounds.
-        details = ua.ReadRawModifiedDetails(False, start, ua.get_win_epoch(), HISTORY_PAGE, False)
+        details = ua.ReadRawModifiedDetails(False, start, ua.get_win_epoch(), HISTORY_PAGE_SIZE, False)
         node = ua.HistoryReadValueId(self._nodes[name].nodeid)
         try:
             result = call(self._client.uaclient.history_read(ua.HistoryReadParameters(details, ua.TimestampsToReturn.Source, False, [node])))[0]
@@ -211,12 +221,12 @@ class OpcUaConnection:
 def _in_order(changes: list[Sample]) -> Iterator[Sample]:
     """Merges changes by time, but keeps each name in order of arrival, because the machine's clock may be set back."""
     by_name: dict[str, list[Sample]] = {}
-    for one in changes:
-        by_name.setdefault(one.name, []).append(one)
+    for change in changes:
+        by_name.setdefault(change.name, []).append(change)
     return heapq.merge(*by_name.values(), key=BY_TIME)
 
 
-def _check(status: ua.StatusCode | None) -> None:
+def _check_status(status: ua.StatusCode | None) -> None:
     if status is not None and not status.is_good():
         raise ValueRefusedError(status.name)
 
@@ -225,17 +235,25 @@ def main() -> None:
     settings, service = load(__file__, OpcUaSettings), Service()
     certificates = Certificates(settings) if "certificate" in settings else None
     read = addresses_to_read(settings.get("read", {}), schema_of(__file__), lambda _: lambda row: row.get("address", ""))
-    addresses = [*read.items(), *((name, one.address) for name, one in writables(settings.get("write", {})).items())]
+    addresses = [*read.items(), *((name, writable.address) for name, writable in parse_writables(settings.get("write", {})).items())]
 
-    def link(name: str, own: OpcUaSettings) -> Link:
+    def create_link(name: str, machine_settings: OpcUaSettings) -> Link:
         # Hash the name, because it may contain characters that are invalid in a file name.
         suffix = f"-{hashlib.sha256(name.encode()).hexdigest()[:16]}" if name else ""
         latest = LatestSamples(service.here.data_path / f".latest{suffix}", read)
-        namespaces = Namespaces(service.here.data_path / f".namespaces{suffix}", own["url"], addresses)
-        made = link_to(name, subject(own), read, own, lambda unit: OpcUaConnection(own, unit, certificates, latest, namespaces))
-        return made._replace(finally_read=latest.save)
+        namespaces = Namespaces(service.here.data_path / f".namespaces{suffix}", machine_settings["url"], addresses)
+        link = link_to(
+            name,
+            server_name(machine_settings),
+            read,
+            machine_settings,
+            lambda unit: OpcUaConnection(machine_settings, unit, certificates, latest, namespaces),
+        )
+        return link._replace(after_reading=latest.save)
 
-    run_machines(service, settings, [link(name, own) for name, own in machines_of(settings, schema_of(__file__)).items()])
+    run_machines(
+        service, settings, [create_link(name, machine_settings) for name, machine_settings in machines_of(settings, schema_of(__file__)).items()]
+    )
 
 
 if __name__ == "__main__":

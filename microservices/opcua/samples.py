@@ -9,9 +9,9 @@ from typing import NamedTuple
 
 from readymade.incoming import replace_file
 from readymade.retry import log
-from readymade.values import Reading, plain
+from readymade.values import Reading, unwrap
 
-SAVE_EVERY = 10.0  # limits flash wear, at the cost of repeating this much history after a crash
+SAVE_INTERVAL_SECONDS = 10.0  # limits flash wear, at the cost of repeating this much history after a crash
 
 
 class Sample(NamedTuple):
@@ -25,11 +25,11 @@ class Sample(NamedTuple):
 def grouped(samples: Iterable[Sample], seconds: float) -> Iterator[list[Sample]]:
     """Groups time-ordered samples. A group spans at most `seconds` and contains each name only once."""
     group: dict[str, Sample] = {}
-    for one in samples:
-        if group and (one.name in group or (one.time - next(iter(group.values())).time).total_seconds() > seconds):
+    for sample in samples:
+        if group and (sample.name in group or (sample.time - next(iter(group.values())).time).total_seconds() > seconds):
             yield list(group.values())
             group = {}
-        group[one.name] = one
+        group[sample.name] = sample
     if group:
         yield list(group.values())
 
@@ -41,8 +41,8 @@ class LatestSamples:
         self._file = file
         self._addresses = addresses
         self._saved_at = 0.0
-        self._saved = ""
-        self.with_history: set[str] = set()
+        self._saved_json = ""
+        self.historized_names: set[str] = set()
         self.samples: dict[str, Sample] = {}
         try:
             for name, (address, at, value) in json.loads(file.read_bytes()).items():
@@ -51,26 +51,26 @@ class LatestSamples:
         except (OSError, ValueError):
             pass  # on the first start, there is no history to catch up on
 
-    def reading(self, changes: Iterable[Sample], at: datetime, history: bool = False) -> Reading:
+    def apply(self, changes: Iterable[Sample], at: datetime, is_history: bool = False) -> Reading:
         """Applies the changes and returns the resulting reading. In a history reading, nodes without a history are null."""
-        self.samples.update((one.name, one) for one in changes)
-        known = self.samples.keys() & self.with_history if history else self.samples.keys()
-        return Reading({name: self.samples[name].value if name in known else None for name in self._addresses}, at, history)
+        self.samples.update((sample.name, sample) for sample in changes)
+        names_with_value = self.samples.keys() & self.historized_names if is_history else self.samples.keys()
+        return Reading({name: self.samples[name].value if name in names_with_value else None for name in self._addresses}, at, is_history)
 
-    def save(self, at_once: bool = True) -> None:
-        """Persists the samples, at most once per SAVE_EVERY unless `at_once` is set.
+    def save(self, force: bool = True) -> None:
+        """Persists the samples, at most once per SAVE_INTERVAL_SECONDS unless `force` is set.
 
         Call this only after RabbitMQ has confirmed all readings so far.
         """
-        if not self.with_history or not (at_once or time.monotonic() - self._saved_at >= SAVE_EVERY):
+        if not self.historized_names or not (force or time.monotonic() - self._saved_at >= SAVE_INTERVAL_SECONDS):
             return
-        kept = (one for one in self.samples.values() if one.name in self.with_history)
-        text = json.dumps({one.name: (self._addresses[one.name], one.time.isoformat(), plain(one.value)) for one in kept})
-        if text in (self._saved, "{}"):
+        historized = (sample for sample in self.samples.values() if sample.name in self.historized_names)
+        text = json.dumps({sample.name: (self._addresses[sample.name], sample.time.isoformat(), unwrap(sample.value)) for sample in historized})
+        if text in (self._saved_json, "{}"):
             return
         self._saved_at = time.monotonic()
         try:
             replace_file(self._file, text.encode())
-            self._saved = text
+            self._saved_json = text
         except OSError as error:
             log.warning("%s can't be written, so a restart may repeat history: %s", self._file, error)

@@ -13,18 +13,18 @@ from cryptography import x509
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import rsa
 from readymade.machine import MachineSettings
-from readymade.machine_connection import ANSWER_LIMIT
-from readymade.retry import TIMEOUT, TryLater
+from readymade.machine_connection import RESPONSE_TIMEOUT_SECONDS
+from readymade.retry import TIMEOUT_SECONDS, TryLater
 
-SESSION_MILLISECONDS = 30_000  # short, because a PLC has few sessions and keeps a disconnected one for this long
-WATCHDOG = 10.0  # both the interval and the timeout of connection probes
-CLOSE_LIMIT = 1.0  # short, because AION kills a process that is slow to exit
+SESSION_TIMEOUT_MS = 30_000  # short, because a PLC has few sessions and keeps a disconnected one for this long
+WATCHDOG_SECONDS = 10.0  # both the interval and the timeout of connection probes
+CLOSE_TIMEOUT_SECONDS = 1.0  # short, because AION kills a process that is slow to exit
 POLICIES = {
     "Basic256Sha256": security_policies.SecurityPolicyBasic256Sha256,
     "Aes128_Sha256_RsaOaep": security_policies.SecurityPolicyAes128Sha256RsaOaep,
     "Aes256_Sha256_RsaPss": security_policies.SecurityPolicyAes256Sha256RsaPss,
 }
-WRONG_USER = ("BadUserAccessDenied", "BadIdentityTokenRejected", "BadIdentityTokenInvalid")
+LOGIN_FAILURE_STATUSES = ("BadUserAccessDenied", "BadIdentityTokenRejected", "BadIdentityTokenInvalid")
 
 T = TypeVar("T")
 
@@ -42,7 +42,7 @@ class OpcUaSettings(MachineSettings):
     mode: str
 
 
-def subject(settings: OpcUaSettings) -> str:
+def server_name(settings: OpcUaSettings) -> str:
     """Returns the server's name for use in messages."""
     return f"the OPC UA server {settings['url']}"
 
@@ -64,24 +64,24 @@ class Certificates:
     """The configured certificates and key in DER format. Exits if one of them is invalid."""
 
     def __init__(self, settings: OpcUaSettings) -> None:
-        own, servers = _certificates(settings, "certificate")[0], _certificates(settings, "serverCertificate")
+        client_certificate, server_certificates = _certificates(settings, "certificate")[0], _certificates(settings, "serverCertificate")
         try:
             key = serialization.load_pem_private_key(settings["privateKey"].encode(), None)
         except (TypeError, ValueError):
             key = None
-        if not isinstance(key, rsa.RSAPrivateKey) or key.public_key() != own.public_key():
+        if not isinstance(key, rsa.RSAPrivateKey) or key.public_key() != client_certificate.public_key():
             raise SystemExit("the setting 'privateKey' is not the unencrypted RSA key of 'certificate' in PEM")
-        names = [one.value for one in own.extensions if isinstance(one.value, x509.SubjectAlternativeName)]
-        uris = names[0].get_values_for_type(x509.UniformResourceIdentifier) if names else []
+        alt_names = [extension.value for extension in client_certificate.extensions if isinstance(extension.value, x509.SubjectAlternativeName)]
+        uris = alt_names[0].get_values_for_type(x509.UniformResourceIdentifier) if alt_names else []
         if not uris:
             raise SystemExit(
                 "the setting 'certificate' has no URI in its subjectAltName, which OPC UA needs; docs/ready-made/machines.md shows how to make one"
             )
         der = serialization.Encoding.DER
         self.uri: str = uris[0]
-        self.own = own.public_bytes(der)
+        self.client = client_certificate.public_bytes(der)
         # With a single server, any further certificates in the setting are its CA chain.
-        self.servers = [one.public_bytes(der) for one in (servers if "machines" in settings else servers[:1])]
+        self.servers = [certificate.public_bytes(der) for certificate in (server_certificates if "machines" in settings else server_certificates[:1])]
         self.key = key.private_bytes(der, serialization.PrivateFormat.PKCS8, serialization.NoEncryption())
 
 
@@ -117,15 +117,15 @@ async def open_session(settings: OpcUaSettings, certificates: Certificates | Non
     """Returns a connected client, or raises TryLater. It never reconnects, since asyncua's reconnect can silently lose subscriptions."""
     policy = POLICIES[settings["policy"]] if certificates else security_policies.SecurityPolicyNone
     mode = ua.MessageSecurityMode[settings["mode"] if certificates else "None_"]
-    endpoints = await Client(settings["url"], ANSWER_LIMIT).connect_and_get_server_endpoints()
-    endpoint = next((one for one in endpoints if (one.SecurityPolicyUri, one.SecurityMode) == (policy.URI, mode)), None)
+    endpoints = await Client(settings["url"], RESPONSE_TIMEOUT_SECONDS).connect_and_get_server_endpoints()
+    endpoint = next((candidate for candidate in endpoints if (candidate.SecurityPolicyUri, candidate.SecurityMode) == (policy.URI, mode)), None)
     if endpoint is None:
-        offers = sorted({f"{one.SecurityPolicyUri.rpartition('#')[2]} with {one.SecurityMode.name.strip('_')}" for one in endpoints})
+        offers = sorted({f"{offer.SecurityPolicyUri.rpartition('#')[2]} with {offer.SecurityMode.name.strip('_')}" for offer in endpoints})
         raise TryLater(f"offers only {', '.join(offers)} (check 'certificate', 'policy' and 'mode')")
     # A small PLC needs several seconds for the RSA operations of a new session.
-    client = _Client(settings["url"], TIMEOUT, watchdog_intervall=WATCHDOG)
+    client = _Client(settings["url"], TIMEOUT_SECONDS, watchdog_intervall=WATCHDOG_SECONDS)
     client.name = client.description = "AION"
-    client.session_timeout = SESSION_MILLISECONDS
+    client.session_timeout = SESSION_TIMEOUT_MS
     if "username" in settings:
         client.set_user(settings["username"])
         client.set_password(settings.get("password", ""))
@@ -135,12 +135,12 @@ async def open_session(settings: OpcUaSettings, certificates: Certificates | Non
         if not server:
             raise TryLater("shows another certificate than 'serverCertificate'")
         client.application_uri = certificates.uri
-        await client.set_security(policy, certificates.own, certificates.key, server_certificate=server, mode=mode)
+        await client.set_security(policy, certificates.client, certificates.key, server_certificate=server, mode=mode)
     try:
         await client.connect()
     except ua.UaStatusCodeError as error:
         status = ua.StatusCode(error.code).name
-        hint = " (check 'username' and 'password')" if status in WRONG_USER else " (it must trust 'certificate')" if certificates else ""
+        hint = " (check 'username' and 'password')" if status in LOGIN_FAILURE_STATUSES else " (it must trust 'certificate')" if certificates else ""
         raise TryLater(f"refuses the session: {status}{hint}") from None
     return client
 
@@ -148,6 +148,6 @@ async def open_session(settings: OpcUaSettings, certificates: Certificates | Non
 async def close_session(client: Client) -> None:
     """Closes the session on the server, if the server still responds."""
     try:
-        await asyncio.wait_for(client.disconnect(), CLOSE_LIMIT)
+        await asyncio.wait_for(client.disconnect(), CLOSE_TIMEOUT_SECONDS)
     finally:
         client.disconnect_socket()

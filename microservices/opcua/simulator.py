@@ -5,9 +5,9 @@ import logging
 from datetime import timedelta
 
 from asyncua import Server, ua
-from readymade.simulation import TICK, press, simulate
+from readymade.simulation import TICK_SECONDS, press_values, simulate
 
-HISTORY = timedelta(hours=1)
+HISTORY_PERIOD = timedelta(hours=1)
 
 
 async def serve(port: int) -> None:
@@ -16,20 +16,20 @@ async def serve(port: int) -> None:
     await server.init()
     server.set_endpoint(f"opc.tcp://127.0.0.1:{port}")
     server.set_security_policy([ua.SecurityPolicyType.NoSecurity])
-    space = await server.register_namespace("urn:aion:press")
-    machine = await server.nodes.objects.add_object(space, "Press")
-    kinds = ua.VariantType
-    first = {"Count": (0, kinds.UInt32), "Temperature": (60.0, kinds.Float), "Speed": (0, kinds.Int16), "Running": (False, kinds.Boolean)}
-    count, temperature, *writable = [await machine.add_variable(ua.NodeId(name, space), name, *value) for name, value in first.items()]
+    namespace = await server.register_namespace("urn:aion:press")
+    machine = await server.nodes.objects.add_object(namespace, "Press")
+    types = ua.VariantType
+    initial_values = {"Count": (0, types.UInt32), "Temperature": (60.0, types.Float), "Speed": (0, types.Int16), "Running": (False, types.Boolean)}
+    count, temperature, *writable = [await machine.add_variable(ua.NodeId(name, namespace), name, *value) for name, value in initial_values.items()]
     for node in writable:
         await node.set_writable()
     async with server:
-        await server.historize_node_data_change([count, temperature], HISTORY)
+        await server.historize_node_data_change([count, temperature], HISTORY_PERIOD)
         while True:
-            strokes, degrees = press()
-            await count.write_value(strokes, kinds.UInt32)
-            await temperature.write_value(degrees, kinds.Float)
-            await asyncio.sleep(TICK)
+            strokes, degrees = press_values()
+            await count.write_value(strokes, types.UInt32)
+            await temperature.write_value(degrees, types.Float)
+            await asyncio.sleep(TICK_SECONDS)
 
 
 if __name__ == "__main__":

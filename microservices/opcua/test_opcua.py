@@ -10,7 +10,7 @@ from asyncua import sync, ua
 from asyncua.common import structures104
 from asyncua.common.utils import ServiceError
 from asyncua.crypto.permission_rules import User, UserRole
-from conftest import PATIENCE, Proxy, free_port, installed, listens, npm_package, simulator, until
+from conftest import WAIT_SECONDS, Proxy, free_port, is_listening, npm_package, require_program, simulator, until
 from conftest import server as started
 from namespaces import Namespaces
 from tests.machine_contract import Machine, MachineContract
@@ -35,7 +35,7 @@ def pems(tmp_path_factory):
             "keyUsage=digitalSignature,nonRepudiation,keyEncipherment,dataEncipherment,keyCertSign",
             "extendedKeyUsage=clientAuth,serverAuth",
         ]
-        command = [installed("openssl", "openssl"), *request.split(), *(word for one in extensions for word in ("-addext", one))]
+        command = [require_program("openssl", "openssl"), *request.split(), *(word for one in extensions for word in ("-addext", one))]
         subprocess.run(command, cwd=folder, check=True, capture_output=True)
     return {file.name: file.read_text() for file in folder.iterdir()}
 
@@ -147,9 +147,9 @@ def test_a_write_has_the_type_of_its_node_and_no_status(device, plc):
         }
         for reason, metadata in refused.items():
             device.put(metadata)
-            assert reason in device.dead()[1]
+            assert reason in device.take_dead()[1]
         assert speed.read_value() == 0
-        device.handled(device.put({"speed": 12.0}))
+        device.await_handled(device.put({"speed": 12.0}))
     assert speed.read_data_value().Value == ua.Variant(12, KINDS.Int16)
     assert any(request.endswith(bytes([1, KINDS.Int16.value, 12, 0])) for request in sent)  # the mask 1 says that only a value follows
 
@@ -203,7 +203,7 @@ def test_look_browses_below_a_node(plc):
     for machine, degrees in (("Press", 40.0), ("Oven", 850.0)):
         line.add_object(ua.NodeId(machine, space), machine).add_variable(ua.NodeId(f"{machine} #1", space), "T.1", degrees)
     command = [Path(__file__).parent.with_name("run"), "--look", "opcua", "--url", plc.url, "nsu=urn:line;s=Line"]
-    assert subprocess.check_output(command, text=True, timeout=PATIENCE).splitlines() == [
+    assert subprocess.check_output(command, text=True, timeout=WAIT_SECONDS).splitlines() == [
         "read:",
         '  Press_T_1: "nsu=urn:line;s=Press #1"  # 40.0',
         '  Oven_T_1: "nsu=urn:line;s=Oven #1"    # 850.0',
@@ -218,7 +218,9 @@ def test_look_names_the_folders_that_it_leaves_out(plc):
         for n in range(count):
             folder.add_variable(space, f"{name}{n}", n)
     command = [Path(__file__).parent.with_name("run"), "--look", "opcua", "--url", plc.url, "nsu=urn:hall;s=Hall"]
-    first, rest = (subprocess.run(command + more, capture_output=True, text=True, timeout=PATIENCE, check=True) for more in ([], ["--skip", "500"]))
+    first, rest = (
+        subprocess.run(command + more, capture_output=True, text=True, timeout=WAIT_SECONDS, check=True) for more in ([], ["--skip", "500"])
+    )
     assert "--skip 500" in first.stderr
     assert first.stderr.splitlines()[-2:] == ["  'nsu=urn:hall;s=Inputs'  # Hall/Inputs", "  'nsu=urn:hall;s=Oven'  # Hall/Oven"]
     assert [line.split()[0] for line in rest.stdout.splitlines()] == ["read:", "Inputs500:", "Oven0:"] and "more" not in rest.stderr
@@ -250,11 +252,11 @@ def test_the_history_fills_a_cut_and_a_restart(device, plc, subscribe):
         settings = {"url": f"opc.tcp://127.0.0.1:{proxy.port}", "read": read, "every": 200, "onlyChanges": subscribe}
         device.start("opcua", settings)
         take_up_to(0)
-        proxy.away = True
+        proxy.is_unreachable = True
         proxy.cut()
-        device.logs("trying again with growing pauses")
+        device.await_log("trying again with growing pauses")
         count(range(1, 211))  # more than one page
-        proxy.away = False
+        proxy.is_unreachable = False
         take_up_to(210)
         device.stop()
         count(range(211, 215))
@@ -288,7 +290,7 @@ def test_security(device, plc, pems, changed, sentence):
         settings = {key: pems.get(value, value) for key, value in (secure | changed).items()}
         device.start("opcua", {"url": f"opc.tcp://127.0.0.1:{proxy.port}", "read": {"state": "i=2259"}, **settings})
         if sentence:
-            device.logs(sentence)
+            device.await_log(sentence)
         else:
             assert device.take()["metadata"]["state"] == 0
             # The name of the user shows whether messages are encrypted.
@@ -304,27 +306,27 @@ def test_each_of_many_servers_may_have_any_of_the_listed_certificates(device, pl
 
 def test_against_node_opcua(device, pems, tmp_path, monkeypatch):
     """A second implementation."""
-    node = installed("node", "nodejs")
+    node = require_program("node", "nodejs")
     monkeypatch.setenv("NODE_PATH", str(npm_package("node-opcua@2.182.2")))
     port = free_port()
     command, url = [node, Path(__file__).with_name("test_node_opcua.cjs"), str(port), tmp_path], f"opc.tcp://127.0.0.1:{port}"
     read = {"index": "ns=4;s=Temperature", "uri": "nsu=urn:press;s=Temperature"} | {name: f"nsu=urn:press;s={name}" for name in ("Level", "Scan")}
-    with started([*command, "press", "oven"], lambda: listens(port)):
+    with started([*command, "press", "oven"], lambda: is_listening(port)):
         device.start("opcua", {"url": url, "read": read, "write": {"set": "ns=4;s=Temperature"}, "every": 100, "onlyChanges": True, "maxAge": 3600})
         first = device.take_where(lambda values: values["Scan"])
         assert first.pop("machine")["faults"] == {"Level": "UncertainEngineeringUnitsExceeded"}
         sighting = {"Antenna": 1, "Strength": -60, "Timestamp": "1970-01-01T00:00:01.000Z", "CurrentPowerLevel": 3}
         scan = {"CodeType": "EPC", "ScanData": {"String": "A7"}, "Timestamp": sighting["Timestamp"], "Location": None, "Sighting": [sighting]}
         assert first == {"index": 40, "uri": 40, "Level": 101.5, "Scan": scan}
-    with started([*command, "oven", "press"], lambda: listens(port)):
-        device.logs("urn:press has moved from ns=4 to ns=5")
+    with started([*command, "oven", "press"], lambda: is_listening(port)):
+        device.await_log("urn:press has moved from ns=4 to ns=5")
         device.put({"set": 41})
         last = device.take_where(lambda values: 40 not in (values["index"], values["uri"]))
         assert (last["index"], last["uri"], last["Scan"]) == (41, 41, scan)
         device.stop()
         own = {"certificate": pems["device.pem"], "privateKey": pems["device.key"]}
         device.start("opcua", {"url": url, "read": read, "serverCertificate": (tmp_path / "pki/own/certs/certificate.pem").read_text(), **own})
-        device.logs("refuses the secure channel: BadSecurityChecksFailed (it must trust 'certificate')")
+        device.await_log("refuses the secure channel: BadSecurityChecksFailed (it must trust 'certificate')")
 
 
 def test_a_structure_that_only_its_data_type_names(device, plc):

@@ -17,9 +17,9 @@ from aion.outputs import FULL_BYTES
 from aion.sender import Message, Trail
 from aion.work import Output, output_of
 
-RETRY = 5.0  # time without batching after RabbitMQ has returned a batch
+BATCH_PAUSE_SECONDS = 5.0  # time without batching after RabbitMQ has returned a batch
 # One kanban in a batch: a line with its headers, and a line with its body.
-LINES = b'{"key":"%b","id":"%b","flow":"%b","sent":%d}\n%b\n'
+MEMBER_FORMAT = b'{"key":"%b","id":"%b","flow":"%b","sent":%d}\n%b\n'
 
 
 class BatchSender:
@@ -28,7 +28,7 @@ class BatchSender:
     def __init__(self, client: aion.Client) -> None:
         self._client = client
         self._exchange = os.environ.get("AION_BATCH_EXCHANGE", "")
-        self._retry_at = 0.0
+        self._resume_batching_at = 0.0
 
     async def send(self, flows: Sequence[tuple[aion.Kanban, str]]) -> dict[str, BaseException]:
         """Sends pairs of kanban and id, and waits for RabbitMQ's answers. Returns the error for each kanban that failed, by its given id.
@@ -42,25 +42,25 @@ class BatchSender:
                 outputs[id] = output_of(kanban, self._client.here)
             except aion.Refused as refusal:
                 failures[id] = refusal
-        batching = self._exchange and time.monotonic() >= self._retry_at
+        should_batch = self._exchange and time.monotonic() >= self._resume_batching_at
         # Send one portion at a time, so that later readings can't overtake a batch that RabbitMQ returns.
-        for portion in _portions(outputs) if batching else [outputs]:
-            named = portion
-            if batching and len(portion) > 1:
-                named = {reading_batch.member_id(id, next(iter(portion)), ordinal): portion[id] for ordinal, id in enumerate(portion)}
-                if await self._send_batch(named):
+        for portion in _portions(outputs) if should_batch else [outputs]:
+            outputs_by_sent_id = portion
+            if should_batch and len(portion) > 1:
+                outputs_by_sent_id = {reading_batch.member_id(id, next(iter(portion)), ordinal): portion[id] for ordinal, id in enumerate(portion)}
+                if await self._send_batch(outputs_by_sent_id):
                     continue
                 # Fall back to single kanban with the batch's ids. Some queues may have accepted the batch, and equal ids reveal the
                 # duplicates.
-                self._retry_at = time.monotonic() + RETRY
-            outcomes = await asyncio.gather(*(self._client._begin(output, id) for id, output in named.items()), return_exceptions=True)
+                self._resume_batching_at = time.monotonic() + BATCH_PAUSE_SECONDS
+            outcomes = await asyncio.gather(*(self._client._begin(output, id) for id, output in outputs_by_sent_id.items()), return_exceptions=True)
             failures |= {id: outcome for id, outcome in zip(portion, outcomes, strict=True) if isinstance(outcome, BaseException)}
         return failures
 
     async def _send_batch(self, outputs: dict[str, Output]) -> bool:
         """Publishes the outputs as one message. Returns False if RabbitMQ refuses or returns it."""
         here, now = self._client.here, micros()
-        lines = b"".join(LINES % (output.key.encode(), id.encode(), id.encode(), now, output.body) for id, output in outputs.items())
+        lines = b"".join(MEMBER_FORMAT % (output.key.encode(), id.encode(), id.encode(), now, output.body) for id, output in outputs.items())
         # The id tells the sender which batch RabbitMQ has returned.
         trail = Trail(id=next(iter(outputs)), service=here.service, number=here.number, content_type=reading_batch.CONTENT_TYPE)
         message = Message(self._exchange, f"{escape(here.service)}.{here.number}", gzip.compress(lines, compresslevel=3), trail, optional=True)

@@ -17,10 +17,10 @@ import aion
 
 from readymade.retry import Backoff, TryLater
 
-BURST_GAP = 0.01  # maximum time between two kanban of the same burst
+BURST_GAP_SECONDS = 0.01  # maximum time between two kanban of the same burst
 
 Prepared = TypeVar("Prepared")
-Settle = Callable[[Exception | None], None]
+OutcomeCallback = Callable[[Exception | None], None]
 """Reports a kanban's outcome to its handler: None if it was delivered, otherwise the error."""
 
 
@@ -31,22 +31,22 @@ class Batch:
     any other error, such as aion.GiveUp, they are bisected and retried until the bad kanban is isolated.
     """
 
-    def __init__(self, outcomes: Mapping[aion.Work, Settle]) -> None:
-        self._outcomes = dict(outcomes)
+    def __init__(self, callbacks: Mapping[aion.Work, OutcomeCallback]) -> None:
+        self._callbacks = dict(callbacks)
 
     def __iter__(self) -> Iterator[aion.Work]:
-        return iter(list(self._outcomes))
+        return iter(list(self._callbacks))
 
     def __len__(self) -> int:
-        return len(self._outcomes)
+        return len(self._callbacks)
 
     def delivered(self, work: aion.Work) -> None:
         """Marks a kanban as accepted by the remote system."""
-        self._outcomes.pop(work)(None)
+        self._callbacks.pop(work)(None)
 
     def give_up(self, work: aion.Work, reason: str) -> None:
         """Sends a kanban to the dead-letter queue."""
-        self._outcomes.pop(work)(aion.GiveUp(reason))
+        self._callbacks.pop(work)(aion.GiveUp(reason))
 
     def prepared(self, prepare: Callable[[aion.Work], Prepared]) -> list[tuple[aion.Work, Prepared]]:
         """Applies `prepare` to each kanban and returns the pairs. Dead-letters those for which it raises aion.GiveUp."""
@@ -59,36 +59,36 @@ class Batch:
         return results
 
     def _halves(self) -> tuple["Batch", "Batch"]:
-        outcomes, middle = list(self._outcomes.items()), len(self) // 2
-        return Batch(dict(outcomes[:middle])), Batch(dict(outcomes[middle:]))
+        callbacks, middle = list(self._callbacks.items()), len(self) // 2
+        return Batch(dict(callbacks[:middle])), Batch(dict(callbacks[middle:]))
 
-    def _fail(self, error: Exception) -> None:
+    def _fail_first(self, error: Exception) -> None:
         """Fails the first kanban. Pass a new exception for each kanban, because a shared one's traceback would grow with every raise."""
-        self._outcomes.pop(next(iter(self._outcomes)))(error)
+        self._callbacks.pop(next(iter(self._callbacks)))(error)
 
 
 class _WakeUps:
-    """Collects outcomes for `gap` seconds and then wakes their handlers together, so that the client can acknowledge them all at once."""
+    """Collects outcomes for `delay` seconds and then wakes their handlers together, so that the client can acknowledge them all at once."""
 
-    def __init__(self, gap: float) -> None:
-        self._gap = gap
-        self._due: list[tuple[Settle, Exception | None]] = []
+    def __init__(self, delay: float) -> None:
+        self._delay = delay
+        self._pending: list[tuple[OutcomeCallback, Exception | None]] = []
         self._lock = threading.Lock()
 
-    def add(self, loop: asyncio.AbstractEventLoop, settled: Settle, error: Exception | None) -> None:
+    def add(self, loop: asyncio.AbstractEventLoop, on_outcome: OutcomeCallback, error: Exception | None) -> None:
         with self._lock, suppress(RuntimeError):  # the event loop has ended
-            self._due.append((settled, error))
-            if len(self._due) == 1:
-                loop.call_soon_threadsafe(loop.call_later, self._gap, self._wake)
+            self._pending.append((on_outcome, error))
+            if len(self._pending) == 1:
+                loop.call_soon_threadsafe(loop.call_later, self._delay, self._wake)
 
     def _wake(self) -> None:
         with self._lock:
-            due, self._due = self._due, []
-        for settled, error in due:
-            settled(error)
+            pending, self._pending = self._pending, []
+        for on_outcome, error in pending:
+            on_outcome(error)
 
 
-class Batches:
+class BatchDispatcher:
     """Delivers one batch at a time on a dedicated thread. Kanban that arrive in the meantime form the next batch.
 
     During a burst, a batch waits for more kanban until it is full or `linger` seconds have passed.
@@ -100,24 +100,24 @@ class Batches:
         self._size = size
         self._stopping = stopping
         self._backoff = Backoff("the delivery", stopping)
-        self._waiting: queue.SimpleQueue[tuple[aion.Work, Settle]] = queue.SimpleQueue()
-        self._full = threading.Event()
-        self._wake_ups = _WakeUps(min(linger, BURST_GAP))
+        self._waiting: queue.SimpleQueue[tuple[aion.Work, OutcomeCallback]] = queue.SimpleQueue()
+        self._batch_full = threading.Event()
+        self._wake_ups = _WakeUps(min(linger, BURST_GAP_SECONDS))
         threading.Thread(target=self._run, name="batches", daemon=True).start()
 
     async def handle(self, work: aion.Work) -> None:
         """The handler for AION's client. Returns when the kanban is delivered."""
-        settled = asyncio.get_running_loop().create_future()
-        self.submit(work, lambda error: None if settled.cancelled() else settled.set_result(error))
-        if error := await settled:
+        outcome = asyncio.get_running_loop().create_future()
+        self.submit(work, lambda error: None if outcome.cancelled() else outcome.set_result(error))
+        if error := await outcome:
             raise error
 
-    def submit(self, work: aion.Work, settled: Settle) -> None:
-        """Queues a kanban like `handle`, but needs no asyncio task. Calls `settled` with the outcome, on the event loop."""
-        self._waiting.put((work, functools.partial(self._wake_ups.add, asyncio.get_running_loop(), settled)))
+    def submit(self, work: aion.Work, on_outcome: OutcomeCallback) -> None:
+        """Queues a kanban like `handle`, but needs no asyncio task. Calls `on_outcome` with the outcome, on the event loop."""
+        self._waiting.put((work, functools.partial(self._wake_ups.add, asyncio.get_running_loop(), on_outcome)))
         # Subtract the batch's first kanban, which `_run` has already taken from the queue.
         if self._waiting.qsize() >= self._size - 1:
-            self._full.set()
+            self._batch_full.set()
 
     def _run(self) -> None:
         while True:
@@ -126,29 +126,29 @@ class Batches:
             if self._linger and not taken[0][0].repeated:
                 self._await_burst()
             taken += [self._waiting.get() for _ in range(min(self._waiting.qsize(), self._size - 1))]
-            self._settle(Batch(dict(taken)))
+            self._deliver_or_bisect(Batch(dict(taken)))
 
     def _await_burst(self) -> None:
         """Sleeps until the batch is full or `linger` has passed. Waking for each kanban would cost more than writing it."""
         if self._waiting.empty():
-            time.sleep(BURST_GAP)
-        self._full.clear()
+            time.sleep(BURST_GAP_SECONDS)
+        self._batch_full.clear()
         if 0 < self._waiting.qsize() < self._size - 1:
-            self._full.wait(self._linger)
+            self._batch_full.wait(self._linger)
 
-    def _settle(self, batch: Batch) -> None:
+    def _deliver_or_bisect(self, batch: Batch) -> None:
         if self._stopping.is_set():
             while batch:
-                batch._fail(TryLater("the process stops"))  # the client requeues them
+                batch._fail_first(TryLater("the process stops"))  # the client requeues them
             return
         try:
-            self._backoff.until_done(lambda: self._attempt(batch))
+            self._backoff.retry(lambda: self._attempt(batch))
         except Exception as error:  # noqa: BLE001  The client judges it, as it does for any handler.
             if len(batch) > 1:
                 for half in batch._halves():
-                    self._settle(half)
+                    self._deliver_or_bisect(half)
             elif batch:
-                batch._fail(error)
+                batch._fail_first(error)
         else:
             for work in batch:
                 batch.delivered(work)
@@ -160,5 +160,5 @@ class Batches:
             self._deliver(batch)
         except TryLater:
             if len(batch) < size:
-                self._backoff.succeeded()  # reset the backoff while kanban still get through an unstable link
+                self._backoff.record_success()  # reset the backoff while kanban still get through an unstable link
             raise

@@ -16,8 +16,8 @@ from readymade import numerals
 from readymade.encoding import UnreadableFileError, encoding_of, lines
 
 DELIMITERS = {",": "comma", ";": "semicolon", "\t": "tab", "|": "bar"}
-SAMPLE = 200  # rows used to detect the delimiter and the header
-MAX_ROW = 80_000  # ensures that a row fits into a kanban with its header
+SAMPLE_ROWS = 200  # rows used to detect the delimiter and the header
+MAX_ROW_CHARS = 80_000  # ensures that a row fits into a kanban with its header
 MAX_COLUMNS = 10_000
 # The most lines of measurement units between the header and the data.
 MAX_UNIT_LINES = 3
@@ -27,9 +27,9 @@ _UNIT = re.compile(
     r"[nµμumckMh]?(?:m|g|s|N|Nm|Pa|bar|V|A|VA|var|W|Wh|Hz|S|[lL])[23²³]?(?:/\S+)?|[°º] ?[CF]?|[℃℉%KΩ個回秒分]|1/\w+|dB\S*"
     r"|(?i:deg(?:rees)?[ .]?[CF]?|celsius|% ?r\.?[HF]\.?|RH ?%|percent|rpm|pp[mb]|psi|inch|sec|min|pcs|counts?|volts?|lux|ohm)"
 )
-_NO_NAME = re.compile(r"(?=.*\d)[\d\W]+|nan|#?n/a", re.IGNORECASE)  # cells that can't be column names, such as dates and times
+_NOT_A_NAME = re.compile(r"(?=.*\d)[\d\W]+|nan|#?n/a", re.IGNORECASE)  # cells that can't be column names, such as dates and times
 # Cells of a unit line other than plain units: empty, dashes, `[bar]`, `(mm)`, or a format such as `hh:mm:ss`.
-_NO_DATA = re.compile(r"-*|\[.*\]|\(.*\)|(?i:[ymdhs]{2,4}(?:[-/.: ][ymdhs]{2,4})+)")
+_UNIT_LINE_FILLER = re.compile(r"-*|\[.*\]|\(.*\)|(?i:[ymdhs]{2,4}(?:[-/.: ][ymdhs]{2,4})+)")
 
 
 class Record(NamedTuple):
@@ -45,7 +45,7 @@ class CsvFile:
     """A CSV file. The constructor's arguments override detection. All methods may raise UnreadableFileError or OSError."""
 
     _lines_before = 0  # added to line numbers, so that a CsvTail reports those of the original file
-    pass_over: Callable[[int, str], None] | None = None
+    on_malformed_row: Callable[[int, str], None] | None = None
     """If set, receives the line number and error of each malformed row, and `rows` skips that row instead of raising."""
 
     def __init__(
@@ -54,21 +54,21 @@ class CsvFile:
         """`columns` supplies the names for a file without a header, or replaces the names in `header_line`."""
         self._file = file
         self.encoding = encoding_of(file, encoding)
-        first = next(self._lines(), "")
-        hint = _EXCEL_HINT.fullmatch(first)
-        if first.startswith(('"TOA5",', "TOA5,")):  # Campbell Scientific's loggers put the header in line 2, and the data from line 5
+        first_line = next(self._lines(), "")
+        excel_hint = _EXCEL_HINT.fullmatch(first_line)
+        if first_line.startswith(('"TOA5",', "TOA5,")):  # Campbell Scientific's loggers put the header in line 2, and the data from line 5
             header_line, data_line = header_line or 2, data_line or 5
         # Skip the lines above the header without parsing them, because a title need not be valid CSV.
-        self._skipped = max(header_line - 1, 1 if hint else 0)
-        self.delimiter = delimiter or (hint[1] if hint else self._find_delimiter())
+        self._lines_to_skip = max(header_line - 1, 1 if excel_hint else 0)
+        self.delimiter = delimiter or (excel_hint[1] if excel_hint else self._find_delimiter())
         sample = self._sample(self.delimiter)
         if header_line and sample and sample[0].line != header_line:
             raise UnreadableFileError(f"line {header_line} is empty; correct 'headerLine'")
         # The header is the sample's first row if `header_line` is given, and is otherwise detected. An empty file has no header, and
         # neither has a file for which only `columns` is given. Line 0 stands for that.
         self._header = Record(0, []) if not sample or (columns and not header_line) else sample[0] if header_line else _find_header(sample)
-        self._last_unit_line = data_line - 1 if data_line else _units_line(self._header, sample, bool(header_line))
-        self.columns = _names(list(columns) or self._header.cells)
+        self._last_unit_line = data_line - 1 if data_line else _last_unit_line(self._header, sample, bool(header_line))
+        self.columns = _column_names(list(columns) or self._header.cells)
         """The column names in order. An unnamed column is named after its position, as in `column3`."""
 
     @property
@@ -88,39 +88,39 @@ class CsvFile:
             else:
                 yield line, dict(itertools.zip_longest(self.columns, cells, fillvalue=""))
 
-    def _report_malformed(self, line: int, fault: str) -> None:
-        if not self.pass_over:
-            raise UnreadableFileError(fault) from None
-        self.pass_over(line, fault)
+    def _report_malformed(self, line: int, message: str) -> None:
+        if not self.on_malformed_row:
+            raise UnreadableFileError(message) from None
+        self.on_malformed_row(line, message)
 
     def _lines(self) -> Iterator[str]:
-        return lines(self._file, self.encoding, MAX_ROW)
+        return lines(self._file, self.encoding, MAX_ROW_CHARS)
 
     def _records(self, delimiter: str) -> Iterator[Record]:
         """Yields the non-empty rows, without the trailing empty cells that spreadsheets add."""
-        skipped = self._skipped
+        skipped = self._lines_to_skip
         # After an unclosed quote, report its line and continue below it.
         while skipped := (yield from self._records_after(skipped, delimiter)):
             line = self._lines_before + skipped
-            self._report_malformed(line, f"a quote in line {line} is not closed within {MAX_ROW} characters; write a quote in a value twice")
+            self._report_malformed(line, f"a quote in line {line} is not closed within {MAX_ROW_CHARS} characters; write a quote in a value twice")
 
     def _records_after(self, skipped: int, delimiter: str) -> Generator[Record, None, int]:
         """Yields the rows after `skipped` lines. Returns the line of an unclosed quote, or 0 at the end of the file."""
         # A flag that `source` sets by appending to it.
-        ended: list[bool] = []
+        reached_end: list[bool] = []
 
         def source() -> Iterator[str]:
             yield from itertools.islice(self._lines(), skipped, None)
-            ended.append(True)
+            reached_end.append(True)
 
         # Strict mode would reject a space after a quote. An unclosed quote is detected by reaching the end of the file instead.
         reader = csv.reader(source(), delimiter=delimiter, skipinitialspace=True)
         line = skipped + 1
         try:
-            for found in reader:
-                if ended or sum(map(len, found)) > MAX_ROW:
+            for raw_cells in reader:
+                if reached_end or sum(map(len, raw_cells)) > MAX_ROW_CHARS:
                     raise csv.Error
-                cells = [_unwrapped(cell.strip()) for cell in found]
+                cells = [_without_excel_quoting(cell.strip()) for cell in raw_cells]
                 while cells and not cells[-1]:
                     cells.pop()
                 if cells:
@@ -131,7 +131,7 @@ class CsvFile:
         return 0
 
     def _sample(self, delimiter: str) -> list[Record]:
-        return list(itertools.islice(self._records(delimiter), SAMPLE))
+        return list(itertools.islice(self._records(delimiter), SAMPLE_ROWS))
 
     def _find_delimiter(self) -> str:
         """Returns the delimiter that splits the most rows consistently. The comma loses ties, because it may be a decimal mark."""
@@ -140,13 +140,13 @@ class CsvFile:
             with contextlib.suppress(UnreadableFileError):
                 sample = self._sample(delimiter)
                 widths = Counter(len(cells) for _, cells in sample)
-                divided = sum(count for width, count in widths.items() if width > 1)
+                split_rows = sum(count for width, count in widths.items() if width > 1)
                 # Detect a single column of numbers with decimal commas: its header is the only row that the comma does not split.
-                numbers = delimiter == "," and all(numerals.plain(",".join(cells), ",") for _, cells in sample[1:]) and widths[1] > 0
-                if divided and not (numbers and len(sample[0].cells) == 1):
-                    names = any(len(cells) >= max(widths.most_common(1)[0][0], 2) and _could_be_header(cells) for _, cells in sample)
+                has_decimal_commas = delimiter == "," and all(numerals.normalize(",".join(cells), ",") for _, cells in sample[1:]) and widths[1] > 0
+                if split_rows and not (has_decimal_commas and len(sample[0].cells) == 1):
+                    has_header = any(len(cells) >= max(widths.most_common(1)[0][0], 2) and _could_be_header(cells) for _, cells in sample)
                     # Compared in order: splits at least half the rows, yields a header, number of split rows, is not the comma.
-                    scores[delimiter] = (2 * divided >= len(sample), names, divided, delimiter != ",")
+                    scores[delimiter] = (2 * split_rows >= len(sample), has_header, split_rows, delimiter != ",")
         best = [delimiter for delimiter, score in scores.items() if score == max(scores.values())]
         if len(best) > 1:
             raise UnreadableFileError(f"both a {DELIMITERS[best[0]]} and a {DELIMITERS[best[1]]} divide its rows; set 'delimiter'")
@@ -159,7 +159,7 @@ class CsvTail(CsvFile):
 
     def __init__(self, file: Path, encoding: str, delimiter: str, header: list[str], columns: list[str], lines_before: int) -> None:
         self._file, self.encoding, self.delimiter, self.columns = file, encoding, delimiter, columns
-        self._header, self._lines_before, self._skipped, self._last_unit_line = Record(0, header), lines_before, 0, 0
+        self._header, self._lines_before, self._lines_to_skip, self._last_unit_line = Record(0, header), lines_before, 0, 0
 
 
 def _find_header(sample: list[Record]) -> Record:
@@ -167,7 +167,7 @@ def _find_header(sample: list[Record]) -> Record:
     rows = [record for record in sample if not _is_comment(record.cells)] or sample
     widths = Counter(len(cells) for _, cells in rows)
     # The table's width is the most common one, preferring several columns. The narrower one wins a tie.
-    width = max(widths, key=lambda one: (one > 1, widths[one], -one))
+    width = max(widths, key=lambda candidate: (candidate > 1, widths[candidate], -candidate))
     wide = [record for record in rows if len(record.cells) >= width]
     # A few lines of "name;value" may outnumber the rows of a short table below them.
     wider = list(itertools.dropwhile(lambda record: len(record.cells) == width, wide))
@@ -179,14 +179,14 @@ def _find_header(sample: list[Record]) -> Record:
     ):
         wide = wider
     header = next((record for record in wide if _could_be_header(record.cells)), None)
-    if header is None and (names := [one for one in rows if one.line < wide[0].line and len(one.cells) > 1 and _could_be_header(one.cells)]):
-        return names[-1]  # `rows` then reports the line that has too many values
+    if header is None and (name_rows := [row for row in rows if row.line < wide[0].line and len(row.cells) > 1 and _could_be_header(row.cells)]):
+        return name_rows[-1]  # `rows` then reports the line that has too many values
     # A header below other wide rows is accepted only after a blank line (a gap).
     if header is None or (header is not wide[0] and not _follows_gap(header, sample)):
         raise UnreadableFileError(
             f"line {wide[0].line} has numbers where the header should be; set 'columns' if the file has no header, or else 'headerLine'"
         )
-    below = [record for record in wide if record.line > max(header.line, _units_line(header, sample)) and record.cells != header.cells]
+    below = [record for record in wide if record.line > max(header.line, _last_unit_line(header, sample)) and record.cells != header.cells]
     # In a mostly numeric table, a second row of names right below the header or after a blank line makes the header ambiguous.
     if 2 * sum(_has_number(cells) for _, cells in below) >= len(below):
         for record in below:
@@ -195,23 +195,27 @@ def _find_header(sample: list[Record]) -> Record:
     return header
 
 
-def _units_line(header: Record, sample: list[Record], header_is_sure: bool = False) -> int:
+def _last_unit_line(header: Record, sample: list[Record], is_header_given: bool = False) -> int:
     """Returns the last of the unit lines (such as `mm` or `[bar]`) between the header and the data, or 0 if there are none."""
     below = [record for record in sample if record.line > header.line][: MAX_UNIT_LINES + 1]
-    data = next((record for record in below if _has_number(record.cells)), None)
+    first_data_row = next((record for record in below if _has_number(record.cells)), None)
     if not header.line or not below:
         return 0
-    if not data:  # a data logger has only just created the file
-        only_units = len(below) == 1 and len(below[0].cells) > 1 and all(_NO_DATA.fullmatch(one) or _UNIT.fullmatch(one) for one in below[0].cells)
+    if not first_data_row:  # a data logger has only just created the file
+        only_units = (
+            len(below) == 1 and len(below[0].cells) > 1 and all(_UNIT_LINE_FILLER.fullmatch(cell) or _UNIT.fullmatch(cell) for cell in below[0].cells)
+        )
         return below[0].line if only_units else 0
-    timed = any(":" in cell and cell[0].isdigit() for cell in data.cells)
+    has_timestamps = any(":" in cell and cell[0].isdigit() for cell in first_data_row.cells)
     last = 0
-    for line, cells in below[: below.index(data)]:
-        pairs = itertools.zip_longest(cells, data.cells, fillvalue="")
-        known = all(_NO_DATA.fullmatch(unit) or (_UNIT.fullmatch(unit) and _has_number([value])) for unit, value in pairs)
+    for line, cells in below[: below.index(first_data_row)]:
+        pairs = itertools.zip_longest(cells, first_data_row.cells, fillvalue="")
+        has_known_units = all(_UNIT_LINE_FILLER.fullmatch(unit) or (_UNIT.fullmatch(unit) and _has_number([value])) for unit, value in pairs)
         # If the data rows have timestamps, a line without one counts as a unit line, unless it could be the real header below a title.
-        untimed = timed and not any(cell[:1].isdigit() and ":" in cell for cell in cells) and (header_is_sure or last or not cells[0])
-        if not known and not untimed:
+        lacks_timestamp = (
+            has_timestamps and not any(cell[:1].isdigit() and ":" in cell for cell in cells) and (is_header_given or last or not cells[0])
+        )
+        if not has_known_units and not lacks_timestamp:
             break
         last = line
     return last
@@ -222,23 +226,23 @@ def _follows_gap(record: Record, sample: list[Record]) -> bool:
 
 
 def _has_number(cells: Iterable[str]) -> bool:
-    return any(numerals.plain(cell, numerals.POINT) or numerals.plain(cell, numerals.COMMA) for cell in cells)
+    return any(numerals.normalize(cell, numerals.POINT) or numerals.normalize(cell, numerals.COMMA) for cell in cells)
 
 
 def _could_be_header(cells: list[str]) -> bool:
-    return not _has_number(cells) and not any(map(_NO_NAME.fullmatch, cells))
+    return not _has_number(cells) and not any(map(_NOT_A_NAME.fullmatch, cells))
 
 
 def _is_comment(cells: list[str]) -> bool:
     return len(cells) == 1 and cells[0].startswith("#")
 
 
-def _unwrapped(cell: str) -> str:
-    return found[1] if cell.startswith("=") and (found := _EXCEL_TEXT.fullmatch(cell)) else cell
+def _without_excel_quoting(cell: str) -> str:
+    return match[1] if cell.startswith("=") and (match := _EXCEL_TEXT.fullmatch(cell)) else cell
 
 
-def _names(cells: list[str]) -> list[str]:
-    names = [" ".join(cell.split()) or f"column{place}" for place, cell in enumerate(cells, 1)]
+def _column_names(cells: list[str]) -> list[str]:
+    names = [" ".join(cell.split()) or f"column{position}" for position, cell in enumerate(cells, 1)]
     if len(names) > MAX_COLUMNS:
         raise UnreadableFileError(f"it has more than {MAX_COLUMNS} columns")
     if duplicates := [name for name, count in Counter(names).items() if count > 1]:

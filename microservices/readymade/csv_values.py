@@ -19,9 +19,9 @@ Value = str | int | float | None
 # floats.
 _IDENTIFIER = re.compile(r"[0０]\d+|-?\d{16,}|\+\d{9,}")
 # Markers of a failed reading.
-_FAILED = re.compile(r"[-+#]*(?:err(?:or)?|over|under|ovf|o\.?l|burn ?out|inf|invalid|\*+|\++|#+|エラー)!?", re.IGNORECASE)
-# A column's type is POINT or COMMA (numbers with that decimal mark), TEXTS, or WHOLE (only integers so far, so the mark is unknown).
-TEXTS, WHOLE = "", "?"
+_FAILURE_MARKER = re.compile(r"[-+#]*(?:err(?:or)?|over|under|ovf|o\.?l|burn ?out|inf|invalid|\*+|\++|#+|エラー)!?", re.IGNORECASE)
+# A column's type is POINT or COMMA (numbers with that decimal mark), TEXT, or INTEGERS (only integers so far, so the mark is unknown).
+TEXT, INTEGERS = "", "?"
 
 
 @dataclass
@@ -30,95 +30,103 @@ class _Column:
 
     name: str
     # The number of cells that are neither empty nor the marker of a failed reading.
-    filled: int = 0
+    filled_count: int = 0
     # Whether a cell looks like an identifier, such as 007.
-    codes: bool = False
+    has_identifiers: bool = False
     # How many cells are numbers with each mark, and how many of those have a fractional part.
-    numbers: Counter[str] = field(default_factory=Counter)
-    fractions: Counter[str] = field(default_factory=Counter)
+    number_counts: Counter[str] = field(default_factory=Counter)
+    fraction_counts: Counter[str] = field(default_factory=Counter)
     proof: dict[str, str] = field(default_factory=dict)
     """For each mark, the first cell that is a valid number only with that mark."""
-    doubt: str = ""
+    ambiguous_cell: str = ""
     """The first cell whose value depends on the decimal mark, such as 1.234."""
     # The number of cells that are numeric with at least one decimal mark.
-    either: int = 0
+    numeric_count: int = 0
 
-    def note(self, line: int, text: str) -> None:
-        if text.lower() in numerals.NO_VALUE or _FAILED.fullmatch(text):
+    def add_cell(self, line: int, text: str) -> None:
+        if text.lower() in numerals.NO_VALUE or _FAILURE_MARKER.fullmatch(text):
             return
-        self.filled += 1
-        self.codes = self.codes or bool(_IDENTIFIER.fullmatch(text))
-        parsed = {mark: number for mark in (POINT, COMMA) if (number := numerals.plain(text, mark))}
-        self.either += bool(parsed)
+        self.filled_count += 1
+        self.has_identifiers = self.has_identifiers or bool(_IDENTIFIER.fullmatch(text))
+        parsed = {mark: number for mark in (POINT, COMMA) if (number := numerals.normalize(text, mark))}
+        self.numeric_count += bool(parsed)
         for mark, number in parsed.items():
-            self.numbers[mark] += 1
-            self.fractions[mark] += POINT in number
+            self.number_counts[mark] += 1
+            self.fraction_counts[mark] += POINT in number
             if len(parsed) == 1 and mark not in self.proof:
                 self.proof[mark] = f"{text} in line {line}"
-        if not self.doubt and len(set(parsed.values())) > 1:
-            self.doubt = f"{text} in line {line}"
+        if not self.ambiguous_cell and len(set(parsed.values())) > 1:
+            self.ambiguous_cell = f"{text} in line {line}"
 
-    def has_numbers(self, mark: str) -> bool:
+    def is_numeric(self, mark: str) -> bool:
         """Returns whether the column is numeric. Text such as OVER may occur among decimals, but among integers it suggests identifiers."""
-        return not self.codes and (self.numbers[mark] == self.filled or (self.fractions[mark] > 0 and 2 * self.numbers[mark] >= self.filled))
+        return not self.has_identifiers and (
+            self.number_counts[mark] == self.filled_count or (self.fraction_counts[mark] > 0 and 2 * self.number_counts[mark] >= self.filled_count)
+        )
 
 
 def values(
-    table: CsvFile, decimal: str = "", texts: Collection[str] = (), known: dict[str, str] | None = None
+    table: CsvFile, decimal: str = "", texts: Collection[str] = (), column_types: dict[str, str] | None = None
 ) -> Iterator[tuple[int, dict[str, Value]]]:
     """Returns the line number and values of each row. Scans the whole file first, and raises UnreadableFileError or OSError at that point.
 
-    `decimal` is the decimal mark. The columns in `texts` stay strings. An empty cell becomes None. `known` holds the column types found
-    in earlier rows of a growing file. They also apply to these rows, and `known` is updated in place.
+    `decimal` is the decimal mark. The columns in `texts` stay strings. An empty cell becomes None. `column_types` holds the column types
+    found in earlier rows of a growing file. They also apply to these rows, and `column_types` is updated in place.
     """
-    known = {} if known is None else known
-    columns = [_Column(name) for name in table.columns if name not in texts and known.get(name) != TEXTS]
+    column_types = {} if column_types is None else column_types
+    columns = [_Column(name) for name in table.columns if name not in texts and column_types.get(name) != TEXT]
     for line, row in table.rows():
         for column in columns:
-            column.note(line, row[column.name])
-    # `known` is empty for the first rows of a file.
-    marks = _later_marks(columns, decimal, table.delimiter, known) if known else _marks(columns, decimal, table.delimiter)
+            column.add_cell(line, row[column.name])
+    # `column_types` is empty for the first rows of a file.
+    marks = (
+        _appended_decimal_marks(columns, decimal, table.delimiter, column_types)
+        if column_types
+        else _decimal_marks(columns, decimal, table.delimiter)
+    )
     for column in columns:
-        if column.filled and known.get(column.name, WHOLE) == WHOLE:
-            mark = marks.get(column.name, TEXTS)
-            known[column.name] = mark if not mark or column.proof or column.doubt else WHOLE
+        if column.filled_count and column_types.get(column.name, INTEGERS) == INTEGERS:
+            mark = marks.get(column.name, TEXT)
+            column_types[column.name] = mark if not mark or column.proof or column.ambiguous_cell else INTEGERS
     return ((line, {name: _value(text, marks.get(name)) for name, text in row.items()}) for line, row in table.rows())
 
 
-def _marks(columns: list[_Column], decimal: str, delimiter: str) -> dict[str, str]:
+def _decimal_marks(columns: list[_Column], decimal: str, delimiter: str) -> dict[str, str]:
     """Returns the decimal mark of each numeric column. Raises UnreadableFileError if it is ambiguous."""
-    columns = [column for column in columns if not column.codes and 2 * column.either >= column.filled]
+    columns = [column for column in columns if not column.has_identifiers and 2 * column.numeric_count >= column.filled_count]
     proven = {mark for column in columns for mark in column.proof}
     marks = {}
     for column in columns:
         if len(column.proof) > 1 or (decimal and column.proof.keys() - {decimal}):
             found = " and ".join(column.proof.values())
-            other = "" if len(column.proof) > 1 else ", against 'decimal'"
-            raise UnreadableFileError(f"the column '{column.name}' has {found}{other}; use one decimal mark, or name the column in 'texts'")
-        possible = {decimal} if decimal else set(column.proof) or proven
+            conflict = "" if len(column.proof) > 1 else ", against 'decimal'"
+            raise UnreadableFileError(f"the column '{column.name}' has {found}{conflict}; use one decimal mark, or name the column in 'texts'")
+        candidates = {decimal} if decimal else set(column.proof) or proven
         # If the delimiter is a comma, assume a decimal point: files with decimal commas use a different delimiter.
-        if len(possible) != 1 and column.doubt and (delimiter != COMMA or COMMA in column.doubt):
-            raise UnreadableFileError(f"{column.doubt} may have a decimal mark or a thousands separator; set 'decimal' to point or comma")
-        mark = next(iter(possible)) if len(possible) == 1 else POINT
-        if column.has_numbers(mark):
+        if len(candidates) != 1 and column.ambiguous_cell and (delimiter != COMMA or COMMA in column.ambiguous_cell):
+            raise UnreadableFileError(f"{column.ambiguous_cell} may have a decimal mark or a thousands separator; set 'decimal' to point or comma")
+        mark = next(iter(candidates)) if len(candidates) == 1 else POINT
+        if column.is_numeric(mark):
             marks[column.name] = mark
     return marks
 
 
-def _later_marks(columns: list[_Column], decimal: str, delimiter: str, known: dict[str, str]) -> dict[str, str]:
+def _appended_decimal_marks(columns: list[_Column], decimal: str, delimiter: str, column_types: dict[str, str]) -> dict[str, str]:
     """Returns the decimal marks for appended rows. An unusual cell neither changes a column's type nor raises an error."""
-    proven = {*known.values()} & {POINT, COMMA} or {mark for column in columns for mark in column.proof}
+    proven = {*column_types.values()} & {POINT, COMMA} or {mark for column in columns for mark in column.proof}
     # The mark for columns without their own: the setting, else the only proven mark, else a point if commas delimit, else unknown.
-    default = decimal or (min(proven) if len(proven) == 1 else POINT if delimiter == COMMA else WHOLE)
-    marks = {column.name: default for column in columns if column.name in known or column.has_numbers(POINT if default == WHOLE else default)}
-    return marks | {name: mark for name, mark in known.items() if mark in (POINT, COMMA)}
+    default = decimal or (min(proven) if len(proven) == 1 else POINT if delimiter == COMMA else INTEGERS)
+    marks = {
+        column.name: default for column in columns if column.name in column_types or column.is_numeric(POINT if default == INTEGERS else default)
+    }
+    return marks | {name: mark for name, mark in column_types.items() if mark in (POINT, COMMA)}
 
 
 def _value(text: str, mark: str | None) -> Value:
-    """Converts a cell. `mark` is None for a text column. While the mark is unknown (WHOLE), a cell that depends on it stays text."""
+    """Converts a cell. `mark` is None for a text column. While the mark is unknown (INTEGERS), a cell that depends on it stays text."""
     if not mark:
         return text or None
-    number = numerals.plain(text, POINT if mark == WHOLE else mark)
-    if number is None or _IDENTIFIER.fullmatch(text) or (mark == WHOLE and number != numerals.plain(text, COMMA)):
+    number = numerals.normalize(text, POINT if mark == INTEGERS else mark)
+    if number is None or _IDENTIFIER.fullmatch(text) or (mark == INTEGERS and number != numerals.normalize(text, COMMA)):
         return None if text.lower() in numerals.NO_VALUE else text
     return int(number) if number.lstrip("-").isdecimal() else numerals.float_or_text(number)

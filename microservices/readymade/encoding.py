@@ -19,33 +19,33 @@ class UnreadableFileError(ValueError):
     """A file is malformed or ambiguous. The message says where, why, and how to fix it."""
 
 
-def encoding_of(file: Path, named: str = "") -> str:
+def encoding_of(file: Path, configured: str = "") -> str:
     """Returns the file's Python codec name. Reads the whole file. Raises UnreadableFileError or OSError.
 
-    A byte order mark takes precedence over `named`. Without either, detects UTF-8, UTF-16, Shift_JIS and Windows-1252.
+    A byte order mark takes precedence over `configured`. Without either, detects UTF-8, UTF-16, Shift_JIS and Windows-1252.
     """
     with open(file, "rb") as content:
         start = content.read(CHUNK_SIZE)
     # The signatures of a ZIP archive, such as .xlsx, and of an old .xls workbook.
     if start.startswith((b"PK\x03\x04", b"\xd0\xcf\x11\xe0")):
         raise UnreadableFileError("it is a workbook or an archive, not a text; save it as CSV")
-    declared = "utf-8" if start.startswith(codecs.BOM_UTF8) else next((name for mark, name in _BOMS.items() if start.startswith(mark)), named)
+    declared = "utf-8" if start.startswith(codecs.BOM_UTF8) else next((name for mark, name in _BOMS.items() if start.startswith(mark)), configured)
     # In UTF-16, ASCII characters put zeros at only even or only odd offsets. The zero padding of fixed-width fields occurs at both.
-    even, odd = start[::2].count(0), start[1::2].count(0)
-    if not declared and abs(even - odd) > max(len(start) // 10, 1):
-        declared = "utf-16-le" if odd > even else "utf-16-be"
+    even_zeros, odd_zeros = start[::2].count(0), start[1::2].count(0)
+    if not declared and abs(even_zeros - odd_zeros) > max(len(start) // 10, 1):
+        declared = "utf-16-le" if odd_zeros > even_zeros else "utf-16-be"
     if declared:
-        if not _decodes(file, codec_of(declared)):
+        if not _can_decode(file, codec_of(declared)):
             raise UnreadableFileError(f"it has bytes that are not {declared}; save it again, or correct 'encoding'")
         return codec_of(declared)
-    if _decodes(file, "utf-8"):
+    if _can_decode(file, "utf-8"):
         return "utf-8"
-    japanese = _decodes(file, "cp932") and any(map(_has_common_japanese, _chunks(file, "cp932")))
-    western = _decodes(file, "cp1252") and not any(map(_NOT_WESTERN.search, _chunks(file, "cp1252")))
+    may_be_japanese = _can_decode(file, "cp932") and any(map(_has_common_japanese, _chunks(file, "cp932")))
+    may_be_western = _can_decode(file, "cp1252") and not any(map(_NOT_WESTERN.search, _chunks(file, "cp1252")))
     # If both are plausible, two adjacent Japanese characters decide. A single one may be a misread Western character.
-    if japanese and (not western or any(map(_TWO_BEYOND_ASCII.search, _chunks(file, "cp932")))):
+    if may_be_japanese and (not may_be_western or any(map(_TWO_BEYOND_ASCII.search, _chunks(file, "cp932")))):
         return "cp932"
-    if western and not japanese:
+    if may_be_western and not may_be_japanese:
         return "cp1252"
     raise UnreadableFileError("it is not UTF-8, and its bytes do not tell its encoding; set 'encoding', such as shift_jis, windows-1252 or gbk")
 
@@ -75,7 +75,7 @@ def _chunks(file: Path, encoding: str) -> Iterator[str]:
         yield from iter(lambda: text.read(CHUNK_SIZE), "")
 
 
-def _decodes(file: Path, encoding: str) -> bool:
+def _can_decode(file: Path, encoding: str) -> bool:
     try:
         return all(_chunks(file, encoding))
     except UnicodeError:

@@ -8,37 +8,37 @@ from typing import Any
 import aion
 from aion.state import EPOCH, MILLISECOND
 
-from readymade.values import shown
+from readymade.values import format_for_message
 
 
-def flat(name: str, value: object) -> Iterator[tuple[str, object]]:
+def flatten(name: str, value: object) -> Iterator[tuple[str, object]]:
     """Yields the leaves of a field, named as in placeholders: `motor.load`, `zones.0`."""
     if isinstance(value, dict | list):
         for key, part in value.items() if isinstance(value, dict) else enumerate(value):
-            yield from flat(f"{name}.{key}", part)
+            yield from flatten(f"{name}.{key}", part)
     else:
         yield name, value
 
 
-def reading(work: aion.Work) -> tuple[Mapping[str, Any], Mapping[str, Any]]:
+def split_reading(work: aion.Work) -> tuple[Mapping[str, Any], Mapping[str, Any]]:
     """Splits a kanban's metadata into its values and its `machine` field. The latter is empty unless the kanban is a reading.
 
     A reading holds the values that a connector has read from a machine. Its `machine` field describes their origin and has a `time`.
     """
     values = dict(work.kanban.metadata)
-    if not isinstance(facts := values.get("machine"), dict):
+    if not isinstance(machine := values.get("machine"), dict):
         return values, {}
-    if "time" in facts:
+    if "time" in machine:
         return values, values.pop("machine")
     # Otherwise `machine` stays among the values, except for two members that the aggregating rule `window` copies from readings.
-    return values | {"machine": {name: fact for name, fact in facts.items() if name not in ("source", "faults")}}, {}
+    return values | {"machine": {name: member for name, member in machine.items() if name not in ("source", "faults")}}, {}
 
 
-def moment(name: str, value: object) -> datetime:
+def parse_time(name: str, value: object) -> datetime:
     """Parses a field as an ISO 8601 time with an offset, or as epoch milliseconds. Raises aion.GiveUp otherwise."""
     with suppress(ValueError, OverflowError):
-        if isinstance(value, str) and (found := datetime.fromisoformat(value)).tzinfo:
-            return found
+        if isinstance(value, str) and (parsed := datetime.fromisoformat(value)).tzinfo:
+            return parsed
         if isinstance(value, int | float) and not isinstance(value, bool):
             return EPOCH + value * MILLISECOND
-    raise aion.GiveUp(f"its field '{name}' has {shown(value)}, which is neither a time with an offset nor milliseconds since 1970")
+    raise aion.GiveUp(f"its field '{name}' has {format_for_message(value)}, which is neither a time with an offset nor milliseconds since 1970")

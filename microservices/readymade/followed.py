@@ -4,40 +4,40 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import ClassVar, Generic, TypeVar
 
-LOOK_EVERY = 2.0
+CHECK_INTERVAL_SECONDS = 2.0
 Content = TypeVar("Content")
 
 
-class FollowedList(Generic[Content]):
+class WatchedList(Generic[Content]):
     """A list file that this process has read and now watches for changes."""
 
-    all: ClassVar[list["FollowedList"]] = []
+    instances: ClassVar[list["WatchedList"]] = []
 
     def __init__(self, path: Path, read: Callable[[], Content]) -> None:
         """`read` raises SystemExit for a file that can't be used."""
         self.path = path
-        self.fault = ""
+        self.error = ""
         """Why the saved file is not in effect."""
         self._read = read
-        self._seen = self._checked = self._stamp()
+        self._seen_version = self._checked_version = self._file_version()
         self.content = read()
-        FollowedList.all.append(self)
+        WatchedList.instances.append(self)
 
-    def changed(self) -> bool:
+    def has_changed(self) -> bool:
         """Returns whether the file has new, valid content. To skip half-written files, waits until two calls see the same version."""
-        before, self._seen = self._seen, self._stamp()
-        if self._seen != before or self._seen == self._checked:
+        previous_version, self._seen_version = self._seen_version, self._file_version()
+        if self._seen_version != previous_version or self._seen_version == self._checked_version:
             return False
-        self._checked, self.fault = self._seen, ""
+        self._checked_version, self.error = self._seen_version, ""
         try:
             return self._read() != self.content
         except SystemExit as error:
-            self.fault = f"the earlier list stays in effect, because {error}"
+            self.error = f"the earlier list stays in effect, because {error}"
             return False
 
-    def _stamp(self) -> object:
+    def _file_version(self) -> object:
         try:
-            found = self.path.stat()
+            stat = self.path.stat()
         except OSError:
             return None
-        return found.st_ino, found.st_ctime_ns, found.st_size
+        return stat.st_ino, stat.st_ctime_ns, stat.st_size

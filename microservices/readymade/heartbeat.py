@@ -8,7 +8,7 @@ from typing import TypeVar
 
 from readymade.memory_file import memory_file
 
-STILL_LIMIT = 480  # one-second beats for which a delivery may use no CPU; far longer than any network timeout
+MAX_IDLE_BEATS = 480  # one-second beats for which a delivery may use no CPU; far longer than any network timeout
 
 T = TypeVar("T")
 
@@ -19,14 +19,14 @@ class Heartbeat:
     def __init__(self) -> None:
         self._file = memory_file("aion-heartbeat")
         self._count = 0
-        self._deliveries: set[int] = set()  # the CPU clocks of the threads that are currently delivering
+        self._delivery_clocks: set[int] = set()  # the CPU clocks of the threads that are currently delivering
         self._idle_beats: dict[tuple[int, int], int] = {}  # keyed by clock and CPU time, so that the count restarts when a clock advances
 
     def beat(self) -> None:
         """Increments the counter, unless a delivery is hung in a blocking call."""
-        times = [(clock, time.clock_gettime_ns(clock)) for clock in self._deliveries.copy()]
-        self._idle_beats = {sample: self._idle_beats.get(sample, -1) + 1 for sample in times}
-        if max(self._idle_beats.values(), default=0) < STILL_LIMIT:
+        samples = [(clock, time.clock_gettime_ns(clock)) for clock in self._delivery_clocks.copy()]
+        self._idle_beats = {sample: self._idle_beats.get(sample, -1) + 1 for sample in samples}
+        if max(self._idle_beats.values(), default=0) < MAX_IDLE_BEATS:
             self._count += 1
             os.pwrite(self._file, b"%d" % self._count, 0)
 
@@ -34,10 +34,10 @@ class Heartbeat:
         """Wraps `deliver`, so that `beat` detects when a call to it hangs."""
 
         def attempt(work: T) -> None:
-            self._deliveries.add(clock := time.pthread_getcpuclockid(threading.get_ident()))
+            self._delivery_clocks.add(clock := time.pthread_getcpuclockid(threading.get_ident()))
             try:
                 deliver(work)
             finally:
-                self._deliveries.remove(clock)
+                self._delivery_clocks.remove(clock)
 
         return attempt

@@ -5,20 +5,20 @@ import socket
 import ssl
 import urllib.request
 
-from readymade.tcp import LONGEST_DELIVERY
+from readymade.tcp import MAX_DELIVERY_SECONDS
 
 
 class _Connection(http.client.HTTPConnection):
     def connect(self) -> None:
         super().connect()
-        self.sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT, int(LONGEST_DELIVERY * 1000))
+        self.sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT, int(MAX_DELIVERY_SECONDS * 1000))
 
 
 class _TlsConnection(_Connection, http.client.HTTPSConnection):
     pass
 
 
-class ExpiringRequests(urllib.request.HTTPSHandler, urllib.request.HTTPHandler):
+class ExpiringRequestHandler(urllib.request.HTTPSHandler, urllib.request.HTTPHandler):
     """Replaces the default HTTP and HTTPS handlers of `build_opener`."""
 
     def __init__(self, context: ssl.SSLContext | None) -> None:

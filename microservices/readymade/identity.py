@@ -21,8 +21,8 @@ class MachineId(NamedTuple):
 
 def machine_of(work: aion.Work) -> MachineId | None:
     """Returns the kanban's machine, or None if the kanban is neither a reading nor derived from one."""
-    facts = work.kanban.metadata.get("machine")
-    if not isinstance(facts, Mapping) or facts.keys().isdisjoint(("time", *MachineId._fields)):
+    machine = work.kanban.metadata.get("machine")
+    if not isinstance(machine, Mapping) or machine.keys().isdisjoint(("time", *MachineId._fields)):
         return None
-    name, source, unit = ("" if facts.get(part) is None else str(facts[part]) for part in MachineId._fields)
+    name, source, unit = ("" if machine.get(part) is None else str(machine[part]) for part in MachineId._fields)
     return MachineId(name, source or work.sender, unit)

@@ -22,7 +22,7 @@ import aion
 from aion.codec import encode
 from aion.payloads import MEMBER
 
-LARGE = 1e12  # above this, a double starts to lose the third decimal place
+MAX_PRECISE_FLOAT = 1e12  # above this, a double starts to lose the third decimal place
 
 
 class Content(NamedTuple):
@@ -51,8 +51,8 @@ def from_content(here: aion.Environment, content: Content, body: bytes, origin: 
     # The field MEMBER refers to payloads, binary data that is stored outside the kanban. Don't let an external sender set it, because the
     # next microservice would read and delete those payloads.
     metadata: dict[str, Any] = {"body": content.fields} if MEMBER in content.fields else dict(content.fields)
-    for name, facts in origin.items():
-        metadata[name] = {**facts, "original": metadata[name]} if name in metadata else facts
+    for name, details in origin.items():
+        metadata[name] = {**details, "original": metadata[name]} if name in metadata else details
     files = tuple(str(store(here, name, io.BytesIO(data))) for name, data in content.files)
     kanban = replace(first_kanban(here, metadata), file_list=files)
     try:
@@ -93,14 +93,14 @@ def parse_json(text: bytes | str) -> Any:
     Raises ValueError for invalid JSON, and for a duplicate key with different values.
     """
     try:
-        return json.loads(text, parse_constant=str, parse_float=_float, object_pairs_hook=_object)
+        return json.loads(text, parse_constant=str, parse_float=_parse_float, object_pairs_hook=_parse_object)
     except RecursionError:
         raise ValueError("it is nested too deeply") from None
 
 
-def _float(digits: str) -> float | str:
+def _parse_float(digits: str) -> float | str:
     number = float(digits)
-    if abs(number) < LARGE:
+    if abs(number) < MAX_PRECISE_FLOAT:
         return number
     if not math.isfinite(number):
         return digits
@@ -110,7 +110,7 @@ def _float(digits: str) -> float | str:
     return number if exact in map(Decimal, printed) else digits
 
 
-def _object(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
+def _parse_object(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
     fields = dict(pairs)
     for name, value in pairs if len(fields) < len(pairs) else ():
         if value != fields[name]:
@@ -140,9 +140,9 @@ def store(here: aion.Environment, name: str, content: IO[bytes]) -> Path:
 def replace_file(file: Path, data: bytes) -> None:
     """Replaces a file atomically: after a power cut, it has either the old or the new content. Raises OSError."""
     file.parent.mkdir(parents=True, exist_ok=True)
-    (part := file.with_name(f".{file.name}.part")).write_bytes(data)
-    sync(part)
-    part.replace(file)
+    (partial_file := file.with_name(f".{file.name}.part")).write_bytes(data)
+    sync(partial_file)
+    partial_file.replace(file)
 
 
 def sync(*paths: Path) -> None:

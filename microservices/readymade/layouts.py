@@ -6,17 +6,17 @@ from decimal import Decimal
 from functools import cached_property
 from typing import NamedTuple, Protocol
 
-from readymade.values import ValueRefusedError, attempted, composed, finite, fitted, number
+from readymade.values import ValueRefusedError, compose, finite_float, fit_to_type, require_number, value_or_unreadable
 
 # The `struct` format character for each type name: first those of IEC 61131-3, then those used in Modbus manuals.
-NUMBERS = {"SINT": "b", "INT": "h", "DINT": "i", "LINT": "q", "USINT": "B", "UINT": "H", "UDINT": "I", "ULINT": "Q"}
-NUMBERS |= {"BYTE": "B", "WORD": "H", "DWORD": "I", "LWORD": "Q", "REAL": "f", "LREAL": "d", "TIME": "i"}
-NUMBERS |= {"INT16": "h", "INT32": "i", "INT64": "q", "UINT16": "H", "UINT32": "I", "UINT64": "Q", "FLOAT32": "f", "FLOAT64": "d"}
-ORDERS = ("ABCD", "CDAB", "BADC", "DCBA")
+STRUCT_CODES = {"SINT": "b", "INT": "h", "DINT": "i", "LINT": "q", "USINT": "B", "UINT": "H", "UDINT": "I", "ULINT": "Q"}
+STRUCT_CODES |= {"BYTE": "B", "WORD": "H", "DWORD": "I", "LWORD": "Q", "REAL": "f", "LREAL": "d", "TIME": "i"}
+STRUCT_CODES |= {"INT16": "h", "INT32": "i", "INT64": "q", "UINT16": "H", "UINT32": "I", "UINT64": "Q", "FLOAT32": "f", "FLOAT64": "d"}
+BYTE_ORDERS = ("ABCD", "CDAB", "BADC", "DCBA")
 """The byte orders in which a machine may store a number. A is the most significant byte."""
-TYPE = rf"(?: +(?!{'|'.join(ORDERS)})(?P<type>\w+)(?:\[(?P<length>\d+)\])?)?"
-SCALE = r"(?: *\* *(?P<factor>-?[\d.]+))?(?: *(?P<offset>[+-] *[\d.]+))?"
-"""TYPE and SCALE match the suffix of an address, such as ` INT[4] * 0.1 + 5`."""
+TYPE_PATTERN = rf"(?: +(?!{'|'.join(BYTE_ORDERS)})(?P<type>\w+)(?:\[(?P<length>\d+)\])?)?"
+SCALE_PATTERN = r"(?: *\* *(?P<factor>-?[\d.]+))?(?: *(?P<offset>[+-] *[\d.]+))?"
+"""TYPE_PATTERN and SCALE_PATTERN match the suffix of an address, such as ` INT[4] * 0.1 + 5`."""
 
 
 class Layout(Protocol):
@@ -52,9 +52,9 @@ class Point:
     def decode(self, data: bytes) -> object:
         """Decodes the point's bytes. The result may be Unreadable or Doubtful."""
         if not self.length:
-            return attempted(self.layout.decode, data)
+            return value_or_unreadable(self.layout.decode, data)
         size = self.layout.size
-        return composed([attempted(self.layout.decode, data[at : at + size]) for at in range(0, len(data), size)])
+        return compose([value_or_unreadable(self.layout.decode, data[offset : offset + size]) for offset in range(0, len(data), size)])
 
 
 class Scale(NamedTuple):
@@ -65,7 +65,7 @@ class Scale(NamedTuple):
 
     @staticmethod
     def parse(factor: str | None, offset: str | None) -> "Scale | None":
-        """Creates a Scale from the groups that SCALE matched, or returns None if both are absent."""
+        """Creates a Scale from the groups that SCALE_PATTERN matched, or returns None if both are absent."""
         return Scale(Decimal(factor or 1), Decimal((offset or "0").replace(" ", ""))) if factor or offset else None
 
 
@@ -74,7 +74,7 @@ class Number:
     """An integer or floating-point number."""
 
     code: str
-    """A `struct` format character from NUMBERS."""
+    """A `struct` format character from STRUCT_CODES."""
     order: str = "ABCD"
     scale: Scale | None = None
 
@@ -85,25 +85,25 @@ class Number:
     def decode(self, data: bytes) -> object:
         value = struct.unpack(f">{self.code}", reordered(data, self.order))[0]
         if isinstance(value, float):
-            value = finite(value, self.code == "f")
+            value = finite_float(value, self.code == "f")
         if not self.scale:
             return value
         scaled = Decimal(str(value)) * self.scale.factor + self.scale.offset
         # Keep a 64-bit counter as an integer if a float would lose digits.
-        return int(scaled) if self.code in "qQ" and scaled == int(scaled) != float(scaled) else finite(float(scaled), False)
+        return int(scaled) if self.code in "qQ" and scaled == int(scaled) != float(scaled) else finite_float(float(scaled), False)
 
     def encode(self, value: object) -> bytes:
         if not self.scale:
             return self._packed(value)
         factor, offset = self.scale
-        stored = (Decimal(str(number(value))) - offset) / factor
+        unscaled = (Decimal(str(require_number(value))) - offset) / factor
         try:
-            return self._packed(int(stored) if stored == int(stored) else float(stored))
+            return self._packed(int(unscaled) if unscaled == int(unscaled) else float(unscaled))
         except ValueRefusedError as refusal:
             raise ValueRefusedError(f"{'without its offset and ' if offset else ''}divided by {factor}, {refusal}") from None
 
     def _packed(self, value: object) -> bytes:
-        return reordered(struct.pack(f">{self.code}", fitted(value, self.code)), self.order)
+        return reordered(struct.pack(f">{self.code}", fit_to_type(value, self.code)), self.order)
 
 
 @dataclass(frozen=True)
@@ -118,7 +118,7 @@ class Bit:
         return bool(int.from_bytes(reordered(data, self.order)) >> self.position & 1)
 
     def encode(self, value: object) -> bytes:
-        return bytes([fitted(value, "?")])
+        return bytes([fit_to_type(value, "?")])
 
 
 @dataclass(frozen=True)
@@ -134,7 +134,7 @@ class PaddedText:
         return self._swapped(data)[: self.capacity].partition(b"\0")[0].decode("latin-1")
 
     def encode(self, value: object) -> bytes:
-        text = fitted(value, "s")
+        text = fit_to_type(value, "s")
         if len(text) > self.capacity or not all("\0" < character <= "\xff" for character in text):
             raise ValueRefusedError(f"it takes at most {self.capacity} characters of Latin-1")
         return self._swapped(text.encode("latin-1").ljust(self.size, b"\0"))
@@ -148,5 +148,5 @@ def reordered(data: bytes, order: str) -> bytes:
     if order == "ABCD":
         return data
     step = -1 if order in ("BADC", "DCBA") else 1
-    words = [data[at : at + 2][::step] for at in range(0, len(data), 2)]
+    words = [data[offset : offset + 2][::step] for offset in range(0, len(data), 2)]
     return b"".join(reversed(words) if order in ("CDAB", "DCBA") else words)

@@ -6,7 +6,7 @@ import re
 from datetime import datetime, tzinfo
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
-_IN_UTC = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z")
+_UTC_TIMESTAMP = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z")
 # Deliberately excludes 03/04/2026, which means March in the US and April elsewhere.
 _WITHOUT_OFFSET = re.compile(r"(?:(\d{4})[-/.](\d\d?)[-/.](\d\d?)|(\d\d?)\.(\d\d?)\.(\d{4}))(?:T| +)(\d\d?):(\d\d)(?::(\d\d)(?:[.,](\d{1,6}))?)?")
 
@@ -22,24 +22,24 @@ def plant_zone() -> tzinfo | None:
         raise SystemExit(f"this device does not know the time zone '{name}' (sudo apt-get install tzdata)") from None
 
 
-def for_people(text: str, zone: tzinfo | None) -> str:
+def format_local(text: str, zone: tzinfo | None) -> str:
     """Formats a UTC timestamp as local time, such as `2026-03-04 09:30:00 JST`. Returns any other text unchanged."""
-    if zone and _IN_UTC.fullmatch(text):
+    if zone and _UTC_TIMESTAMP.fullmatch(text):
         with contextlib.suppress(ValueError, OverflowError):
             return f"{datetime.fromisoformat(text).astimezone(zone):%Y-%m-%d %H:%M:%S %Z}"
     return text
 
 
-def of_logger(text: str, zone: tzinfo, previous: float) -> datetime | None:
+def parse_local(text: str, zone: tzinfo, previous: float) -> datetime | None:
     """Parses a date and time without an offset. Returns None for any other text.
 
     When daylight saving time ends, one hour occurs twice. `previous`, the preceding row's time in epoch seconds, resolves the ambiguity.
     """
-    if not (found := _WITHOUT_OFFSET.fullmatch(text)):
+    if not (match := _WITHOUT_OFFSET.fullmatch(text)):
         return None
-    year, month, day = map(int, found.group(1, 2, 3) if found[1] else found.group(6, 5, 4))
+    year, month, day = map(int, match.group(1, 2, 3) if match[1] else match.group(6, 5, 4))
     try:
-        moment = datetime(year, month, day, int(found[7]), int(found[8]), int(found[9] or 0), int((found[10] or "").ljust(6, "0")), zone)
+        moment = datetime(year, month, day, int(match[7]), int(match[8]), int(match[9] or 0), int((match[10] or "").ljust(6, "0")), zone)
     except ValueError:
         return None
     return moment.replace(fold=1) if moment.timestamp() < previous else moment

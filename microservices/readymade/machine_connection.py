@@ -9,11 +9,11 @@ from typing import Protocol
 
 import aion
 
-from readymade.retry import LONGEST_PAUSE, TryLater, one_line
+from readymade.retry import MAX_PAUSE_SECONDS, TryLater, one_line
 from readymade.values import Reading, Writable
 from readymade.waiting import thread
 
-ANSWER_LIMIT = 5.0  # machines are on the local network and normally answer within milliseconds
+RESPONSE_TIMEOUT_SECONDS = 5.0  # machines are on the local network and normally answer within milliseconds
 
 
 class NoResponseError(TryLater):
@@ -38,23 +38,23 @@ class Unit:
     """The member of `machine` that holds the name: `unit` for an entry of `units`, and `name` for an entry of `machines`."""
     outage: str = ""
     """Why the unit can't be read at the moment. Empty while it responds."""
-    due: float = 0.0
+    due_at: float = 0.0
     """When the next read is due, on the monotonic clock."""
-    earliest: float = 0.0
+    not_before: float = 0.0
     """The earliest time for a request. Until then an overdue response may still arrive, and a request would block the shared connection."""
 
-    def hurry(self) -> None:
+    def retry_soon(self) -> None:
         """Cuts the backoff after a failure short, as far as possible without delaying other units."""
-        self.due = min(self.due, max(self.earliest, time.monotonic()))
+        self.due_at = min(self.due_at, max(self.not_before, time.monotonic()))
 
 
 class MachineConnection(Protocol):
     """A protocol-specific connection. It never retries a write. Any exception except ValueRefusedError and NoResponseError closes it."""
 
-    def read(self, unit: Unit, spare: float) -> list[Reading]:
+    def read(self, unit: Unit, wait_budget: float) -> list[Reading]:
         """Returns the new readings, oldest first. It is called only after RabbitMQ has confirmed the unit's earlier readings.
 
-        `spare` is the number of seconds to wait for a unit whose last request timed out. A longer wait would delay the other units.
+        `wait_budget` is the number of seconds to wait for a unit whose last request timed out. A longer wait would delay the other units.
         """
 
     def prepare(self, unit: Unit, name: str, value: object) -> Callable[[], None]:
@@ -74,12 +74,12 @@ class SharedConnection:
         self.subject = subject
         self._connect = connect
         self._connection: MachineConnection | None = None
-        self._in_use = threading.Lock()
+        self._lock = threading.Lock()
 
     @contextlib.contextmanager
-    def lent(self, unit: Unit) -> Iterator[MachineConnection]:
+    def borrow(self, unit: Unit) -> Iterator[MachineConnection]:
         """Yields the connection for exclusive use. Converts every exception except aion.GiveUp to a TryLater with a full message."""
-        thread.waits.acquire(self._in_use)
+        thread.waits.acquire(self._lock)
         try:
             self._connection = self._connection or self._connect()
             yield self._connection
@@ -89,9 +89,9 @@ class SharedConnection:
             raise type(timeout)(f"{unit.subject} {timeout}", timeout.seconds) from None
         except Exception as error:  # noqa: BLE001  The libraries have no common class of errors.
             self.disconnect()
-            raise TryLater(failure_sentence(self.subject, error)) from None
+            raise TryLater(failure_message(self.subject, error)) from None
         finally:
-            self._in_use.release()
+            self._lock.release()
 
     def disconnect(self) -> None:
         """Closes the connection. Only the thread that currently holds it may call this."""
@@ -102,7 +102,7 @@ class SharedConnection:
 
     def close(self) -> None:
         """Disconnects for good and keeps the lock, so that nothing reconnects. Does nothing if a thread is using the connection."""
-        if self._in_use.acquire(blocking=False):
+        if self._lock.acquire(blocking=False):
             self.disconnect()
 
 
@@ -111,18 +111,18 @@ class RetryTimer:
 
     def __init__(self) -> None:
         self._pause = 1.0
-        self._at = time.monotonic() + self._pause
+        self._due_at = time.monotonic() + self._pause
 
-    def due(self) -> bool:
+    def take_due(self) -> bool:
         """Returns whether a retry is due. If so, schedules the next one after a longer pause."""
-        if time.monotonic() < self._at:
+        if time.monotonic() < self._due_at:
             return False
-        self._pause = min(self._pause * 2, LONGEST_PAUSE)
-        self._at = time.monotonic() + self._pause
+        self._pause = min(self._pause * 2, MAX_PAUSE_SECONDS)
+        self._due_at = time.monotonic() + self._pause
         return True
 
 
-def failure_sentence(subject: str, error: Exception) -> str:
+def failure_message(subject: str, error: Exception) -> str:
     """Builds the message for a failure. A TryLater's text is phrased to follow the subject. Other errors come from a library."""
     return f"{subject} {error}" if isinstance(error, TryLater) else f"{subject} can't be reached: {reason_of(error)}"
 

@@ -10,11 +10,11 @@ from pathlib import Path
 from typing import Any, TypeVar, cast
 
 from readymade.encoding import UnreadableFileError
-from readymade.followed import FollowedList
+from readymade.followed import WatchedList
 from readymade.machine import MachineSettings
 from readymade.schema import accepts
-from readymade.tags import Row, rows_below_header, tell_left_out
-from readymade.values import ValueRefusedError, shown
+from readymade.tags import Row, log_skipped_rows, rows_below_header
+from readymade.values import ValueRefusedError, format_for_message
 
 MAX_MACHINES = 500  # each needs a thread and a socket, and `select` supports only 1,024 file descriptors
 
@@ -33,16 +33,16 @@ def machines_of(settings: Settings, schema: Mapping[str, Any]) -> dict[str, Sett
     entries = settings["machines"]
     if isinstance(entries, str):
         path = Path(os.environ.get("AION_SERVICES_DIR", ""), entries)
-        entries = FollowedList(path, lambda: _machine_list(path, schema)).content
+        entries = WatchedList(path, lambda: _machine_list(path, schema)).content
     return {name: cast(Settings, {**settings, **entry}) for name, entry in _check_count(entries).items()}
 
 
 def _machine_list(path: Path, schema: Mapping[str, Any]) -> dict[str, Entry]:
     try:
-        entries, faults = _entries(path, schema["machines"])
+        entries, errors = _entries(path, schema["machines"])
     except (OSError, UnreadableFileError) as error:
         raise SystemExit(f"the list of machines {path} can't be used: {getattr(error, 'strerror', error)}") from None
-    tell_left_out(f"the list of machines {path}", faults)
+    log_skipped_rows(f"the list of machines {path}", errors)
     return _check_count(entries)
 
 
@@ -54,34 +54,36 @@ def _check_count(entries: dict[str, Entry]) -> dict[str, Entry]:
 
 def _entries(path: Path, schema: Mapping[str, Any]) -> tuple[dict[str, Entry], list[str]]:
     """Reads the CSV file. Returns each machine's own settings by name, and an error message for each skipped row."""
-    keys = {"name": schema["propertyNames"], **schema["additionalProperties"]["properties"]}
+    column_schemas = {"name": schema["propertyNames"], **schema["additionalProperties"]["properties"]}
     [address_key] = schema["additionalProperties"]["required"]
     entries: dict[str, Entry] = {}
     first_lines: dict[object, int] = {}
-    faults = []
-    for line, row in rows_below_header(path, {key: rule["headers"] for key, rule in keys.items()}, [address_key]):
+    errors = []
+    for line, row in rows_below_header(path, {key: column_schema["headers"] for key, column_schema in column_schemas.items()}, [address_key]):
         try:
             if not row[address_key]:
                 raise ValueRefusedError(f"it has no {address_key}")
-            entry = {key: _cell(row, key, keys[key]) for key in row if row[key] or key == "name"}
+            entry = {key: _parse_cell(row, key, column_schemas[key]) for key in row if row[key] or key == "name"}
             name = str(entry.pop("name"))
-            for what, identity in (("name", name), ("address", tuple(entry.items()))):
+            for label, identity in (("name", name), ("address", tuple(entry.items()))):
                 if identity in first_lines:
-                    raise ValueRefusedError(f"line {first_lines[identity]} has that {what} already")
+                    raise ValueRefusedError(f"line {first_lines[identity]} has that {label} already")
             first_lines[name] = first_lines[tuple(entry.items())] = line
             entries[name] = entry
         except ValueRefusedError as refusal:
-            faults.append(f"line {line}, {shown(row['name'])}: {refusal}")
-    return entries, faults
+            errors.append(f"line {line}, {format_for_message(row['name'])}: {refusal}")
+    return entries, errors
 
 
-def _cell(row: Row, key: str, rule: Mapping[str, Any]) -> str | int:
+def _parse_cell(row: Row, key: str, column_schema: Mapping[str, Any]) -> str | int:
     text = row[key]
-    if rule["type"] == "string":
-        if not accepts(rule, text):
-            raise ValueRefusedError(f"the {key} {shown(text)} is not {rule['title']}")
+    if column_schema["type"] == "string":
+        if not accepts(column_schema, text):
+            raise ValueRefusedError(f"the {key} {format_for_message(text)} is not {column_schema['title']}")
         return text
-    whole = re.fullmatch(r"(\d{1,9})(?:[.,]00?)?", text)  # a spreadsheet may write 502.0, but 5.000 may be five thousand
-    if not (whole and rule["minimum"] <= int(whole[1]) <= rule["maximum"]):
-        raise ValueRefusedError(f"the {key} {shown(text)} is not a whole number from {rule['minimum']} to {rule['maximum']}")
-    return int(whole[1])
+    match = re.fullmatch(r"(\d{1,9})(?:[.,]00?)?", text)  # a spreadsheet may write 502.0, but 5.000 may be five thousand
+    if not (match and column_schema["minimum"] <= int(match[1]) <= column_schema["maximum"]):
+        raise ValueRefusedError(
+            f"the {key} {format_for_message(text)} is not a whole number from {column_schema['minimum']} to {column_schema['maximum']}"
+        )
+    return int(match[1])

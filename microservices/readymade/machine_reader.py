@@ -24,17 +24,17 @@ from aion.unconfirmed import IN_FLIGHT
 from readymade import incoming
 from readymade.machine_connection import InconclusiveTimeoutError, NoResponseError, SharedConnection, Unit
 from readymade.reporting import Reporting
-from readymade.retry import LONGEST_ASKED, Backoff, TryLater, log, one_line
-from readymade.service import Failures, Service
-from readymade.settling import settled
+from readymade.retry import MAX_RETRY_AFTER_SECONDS, Backoff, TryLater, log, one_line
+from readymade.service import SendFailures, Service
+from readymade.settling import reread_after_trigger
 from readymade.values import Reading, Unreadable
 from readymade.waiting import thread
 
-SPARE_SHARE = 0.1  # fraction of a cycle that a silent unit gets even if the others leave no time
-MAX_SLEEP = 1.0  # short, because a pending write may bring a unit's next read forward
-GATHER = 0.1  # how long a reading may be held back to be sent with other units' readings
-ROUNDING = 0.001  # fraction of a cycle; keeps a time exactly on a cycle boundary from being rounded down
-FULL_WAIT_EVERY = 600.0  # this often a silent unit gets the full timeout, in case it is merely slow
+MIN_WAIT_SHARE = 0.1  # fraction of a cycle that a silent unit gets even if the others leave no time
+MAX_SLEEP_SECONDS = 1.0  # short, because a pending write may bring a unit's next read forward
+MAX_GATHER_SECONDS = 0.1  # how long a reading may be held back to be sent with other units' readings
+ROUNDING_TOLERANCE = 0.001  # fraction of a cycle; keeps a time exactly on a cycle boundary from being rounded down
+FULL_WAIT_INTERVAL_SECONDS = 600.0  # this often a silent unit gets the full timeout, in case it is merely slow
 
 
 @dataclass(eq=False)
@@ -45,38 +45,38 @@ class _UnitPollState:
     reporting: Reporting
     backoff: Backoff
     # Slows the polling while the unit's values don't fit into a kanban.
-    too_large: Backoff
-    silent: bool = False
+    too_large_backoff: Backoff
+    is_silent: bool = False
     # Whether the unit has responded since this process started.
-    answered: bool = False
-    full_wait_at: float = 0.0
-    asked_at: int = 0  # when the last request was sent, in epoch microseconds; 0 before the first
-    values: dict[str, object] = field(default_factory=dict)
+    has_responded: bool = False
+    next_full_wait_at: float = 0.0
+    requested_at: int = 0  # when the last request was sent, in epoch microseconds; 0 before the first
+    previous_values: dict[str, object] = field(default_factory=dict)
     # For each logged fault (name and reason), the time until which it is not logged again.
-    told: dict[tuple[str, str], float] = field(default_factory=dict)
+    muted_until: dict[tuple[str, str], float] = field(default_factory=dict)
 
 
 class PollSchedule(NamedTuple):
-    """A connection's polling schedule: a cycle starts at `began`, and then each `every` seconds.
+    """A connection's polling schedule: a cycle starts at `started_at`, and then each `period` seconds.
 
     Cycles keep this phase after an outage, so that connections still send together and share RabbitMQ's disk syncs.
     """
 
-    began: float
-    every: float
+    started_at: float
+    period: float
     linger: float
     """Seconds for which a reading waits for those of other connections."""
-    interval: int
+    max_interval_ms: int
     """The maximum milliseconds between two kanban of a unit, or 0 if kanban are sent only on change."""
-    awaited: "set[MachineReader] | None"
+    polling_readers: "set[MachineReader] | None"
     """The readers of all connections that are polling now and should finish within `linger`. The last one to finish ends that wait.
 
     None if each reader has its own thread. The threads start one after another, so the set could empty too early.
     """
 
-    def after(self, due: float) -> float:
+    def next_cycle_after(self, due: float) -> float:
         """Returns the start of the first cycle after `due`."""
-        return self.began + (math.floor((due - self.began) / self.every + ROUNDING) + 1) * self.every
+        return self.started_at + (math.floor((due - self.started_at) / self.period + ROUNDING_TOLERANCE) + 1) * self.period
 
 
 class MachineReader:
@@ -85,10 +85,10 @@ class MachineReader:
     def __init__(self, service: Service, connection: SharedConnection, units: Mapping[Unit, Reporting], schedule: PollSchedule) -> None:
         self._service = service
         self._connection = connection
-        self._every = schedule.every
+        self._period = schedule.period
         self._schedule = schedule
         self._backoff = Backoff(f"reading {connection.subject}", service.stopping)
-        self._polls = [
+        self._states = [
             _UnitPollState(
                 unit,
                 reporting,
@@ -98,16 +98,18 @@ class MachineReader:
             for unit, reporting in units.items()
         ]
         self._unsent: dict[_UnitPollState, list[tuple[aion.Kanban, str]]] = {}
-        self._send_at = 0.0
+        self._send_deadline = 0.0
         # When the current round started, or infinity between two rounds.
         self._round_start = math.inf
-        self._was_fast = False
-        self._unconfirmed: list[tuple[_UnitPollState, str, Failures]] = []
+        self._was_round_fast = False
+        self._unconfirmed: list[tuple[_UnitPollState, str, SendFailures]] = []
 
     def run(self) -> None:
         """Polls until the process is asked to stop."""
-        self._all_due_in(0)
-        while not thread.waits.stopped(self._service.stopping, min(min(state.unit.due for state in self._polls) - time.monotonic(), MAX_SLEEP)):
+        self._reschedule_all(0)
+        while not thread.waits.wait_for_stop(
+            self._service.stopping, min(min(state.unit.due_at for state in self._states) - time.monotonic(), MAX_SLEEP_SECONDS)
+        ):
             self._await_confirms()  # deferred until now, which saves the thread a wake-up
             if state := self._next_due():
                 self._poll(state)
@@ -119,105 +121,113 @@ class MachineReader:
     def _next_due(self) -> _UnitPollState | None:
         now = time.monotonic()
         # A silent unit lets the others go first, but for one cycle at most.
-        due = (state for state in self._polls if state.unit.due <= now)
-        return min(due, key=lambda one: one.unit.due + one.silent * self._every, default=None)
+        due_states = (state for state in self._states if state.unit.due_at <= now)
+        return min(due_states, key=lambda state: state.unit.due_at + state.is_silent * self._period, default=None)
 
     def _may_gather(self) -> bool:
         """Returns whether to hold back the unsent readings for the next unit. A unit is never read before its last reading is confirmed."""
         state = self._next_due()
-        answers = state is not None and state.asked_at > 0 and not state.silent
-        return answers and state not in self._unsent and len(self._unsent) < IN_FLIGHT and time.monotonic() < self._send_at
+        is_responsive = state is not None and state.requested_at > 0 and not state.is_silent
+        return is_responsive and state not in self._unsent and len(self._unsent) < IN_FLIGHT and time.monotonic() < self._send_deadline
 
     def _poll(self, state: _UnitPollState) -> None:
         """Polls one unit and schedules its next poll. A timeout delays only this unit, and a connection failure delays all."""
         unit = state.unit
         self._round_start = min(self._round_start, time.monotonic())
-        if self._was_fast and not state.silent and self._schedule.awaited is not None:
-            self._schedule.awaited.add(self)
+        if self._was_round_fast and not state.is_silent and self._schedule.polling_readers is not None:
+            self._schedule.polling_readers.add(self)
         try:
             readings = self._read(state)
             self._gather(state, readings)
         except NoResponseError as timeout:
             # Leave time for the overdue response, which would otherwise block the shared connection. An inconclusive timeout gets no
             # backoff, because only another request can show whether the unit is unreachable.
-            unit.earliest = time.monotonic() + timeout.seconds
-            unit.due = unit.earliest if isinstance(timeout, InconclusiveTimeoutError) else time.monotonic() + state.backoff.failed(timeout)
+            unit.not_before = time.monotonic() + timeout.seconds
+            unit.due_at = (
+                unit.not_before if isinstance(timeout, InconclusiveTimeoutError) else time.monotonic() + state.backoff.record_failure(timeout)
+            )
         except TryLater as failure:
-            self._all_due_in(self._backoff.failed(failure))
+            self._reschedule_all(self._backoff.record_failure(failure))
         else:
-            self._backoff.succeeded()
-            state.backoff.succeeded()
+            self._backoff.record_success()
+            state.backoff.record_success()
             # Continue at once while the machine returns history, the values that it stored during an outage. Skip missed cycles.
-            unit.due = time.monotonic() if readings and readings[-1].history else max(self._schedule.after(unit.due), time.monotonic())
+            unit.due_at = (
+                time.monotonic() if readings and readings[-1].history else max(self._schedule.next_cycle_after(unit.due_at), time.monotonic())
+            )
 
-    def _all_due_in(self, seconds: float) -> None:
+    def _reschedule_all(self, seconds: float) -> None:
         due = time.monotonic() + seconds
-        for state in self._polls:
-            state.unit.due = due
+        for state in self._states:
+            state.unit.due_at = due
 
     def _read(self, state: _UnitPollState) -> list[Reading]:
         try:
-            with self._connection.lent(state.unit) as connection:
-                state.asked_at = time.time_ns() // 1000
+            with self._connection.borrow(state.unit) as connection:
+                state.requested_at = time.time_ns() // 1000
                 readings = connection.read(state.unit, self._wait_budget(state))
                 # After a non-atomic read, read again if a trigger, such as a "part done" flag, has changed, so that the other
                 # values are not older than the trigger.
-                if readings and readings[0].piecemeal:
-                    readings = [settled(readings[0], state.values, lambda: connection.read(state.unit, math.inf)[0], state.reporting.only_changes)]
-                    state.values = readings[0].values
+                if readings and readings[0].is_non_atomic:
+                    readings = [
+                        reread_after_trigger(
+                            readings[0], state.previous_values, lambda: connection.read(state.unit, math.inf)[0], state.reporting.only_changes
+                        )
+                    ]
+                    state.previous_values = readings[0].values
         except NoResponseError as timeout:
-            state.silent = True
+            state.is_silent = True
             if not isinstance(timeout, InconclusiveTimeoutError):
                 self._mark_offline(state, str(timeout))
             raise
         except TryLater as failure:
-            for each in self._polls:
-                self._mark_offline(each, str(failure))
+            for affected in self._states:
+                self._mark_offline(affected, str(failure))
             raise
         # Announce that the unit is online. Do so after startup too, because the previous run may have ended during an outage.
-        if (state.unit.outage or not state.answered) and "AION_SEND_ONLINE" in os.environ:
-            self._announce("online", {}, self._facts(state.unit))
-        state.silent, state.answered, state.unit.outage = False, True, ""
+        if (state.unit.outage or not state.has_responded) and "AION_SEND_ONLINE" in os.environ:
+            self._announce("online", {}, self._machine_details(state.unit))
+        state.is_silent, state.has_responded, state.unit.outage = False, True, ""
         return readings
 
     def _wait_budget(self, state: _UnitPollState) -> float:
         """Returns how many seconds to wait for this unit. Infinity stands for the connection's full timeout."""
         now = time.monotonic()
-        if not state.silent or now >= state.full_wait_at:
-            state.full_wait_at = now + FULL_WAIT_EVERY
+        if not state.is_silent or now >= state.next_full_wait_at:
+            state.next_full_wait_at = now + FULL_WAIT_INTERVAL_SECONDS
             return math.inf
-        return max(min((other.unit.due for other in self._polls if not other.silent), default=math.inf) - now, self._every * SPARE_SHARE)
+        return max(min((other.unit.due_at for other in self._states if not other.is_silent), default=math.inf) - now, self._period * MIN_WAIT_SHARE)
 
     def _mark_offline(self, state: _UnitPollState, reason: str) -> None:
-        before, state.unit.outage = state.unit.outage, reason
+        previous_outage, state.unit.outage = state.unit.outage, reason
         # If only changed values are sent, the first reading after the outage must be complete.
         if state.reporting.by_exception:
             state.reporting.restart()
         # AION sets this variable if `nextService` has an `offline` entry. Without one, the kanban would go to the `default` targets.
-        if not before and "AION_SEND_OFFLINE" in os.environ:
+        if not previous_outage and "AION_SEND_OFFLINE" in os.environ:
             self._send()
             self._await_confirms()
             state.reporting.restart()
-            self._announce("offline", dict.fromkeys(state.unit.read), {"offline": reason, **self._facts(state.unit)})
+            self._announce("offline", dict.fromkeys(state.unit.read), {"offline": reason, **self._machine_details(state.unit)})
 
-    def _announce(self, key: str, values: dict[str, object], facts: Mapping[str, object]) -> None:
-        metadata = Reading(values, datetime.now(UTC)).metadata(facts)
-        thread.waits.result(self._service.begin(replace(incoming.first_kanban(self._service.here, metadata), connection_key=key)))
+    def _announce(self, key: str, values: dict[str, object], details: Mapping[str, object]) -> None:
+        metadata = Reading(values, datetime.now(UTC)).metadata(details)
+        thread.waits.wait_for_result(self._service.begin(replace(incoming.first_kanban(self._service.here, metadata), connection_key=key)))
 
     def _gather(self, state: _UnitPollState, readings: list[Reading]) -> None:
         now = time.monotonic()
         if not self._unsent:
-            self._send_at = now + GATHER
+            self._send_deadline = now + MAX_GATHER_SECONDS
         # Without a new reading, repeat the latest values if a kanban is overdue.
-        if not readings and (latest := state.reporting.overdue(now)):
+        if not readings and (latest := state.reporting.overdue_values(now)):
             readings = [Reading(latest, datetime.now(UTC))]
         for reading in readings:
-            if not (metadata := state.reporting.metadata(reading, self._facts(state.unit), now)):
+            if not (metadata := state.reporting.metadata(reading, self._machine_details(state.unit), now)):
                 continue
             if metadata["machine"]["faults"]:
                 _log_faults(state, reading)
             # Date the flow from the request, so that a downstream `maxAge` also accounts for a delayed response.
-            self._unsent.setdefault(state, []).append((incoming.first_kanban(self._service.here, metadata), ids.first_id(state.asked_at)))
+            self._unsent.setdefault(state, []).append((incoming.first_kanban(self._service.here, metadata), ids.first_id(state.requested_at)))
 
     def _send(self) -> None:
         unsent = [(state, flow) for state, flows in self._unsent.items() for flow in flows]
@@ -230,39 +240,39 @@ class MachineReader:
 
     def _end_round(self) -> None:
         """Notes whether the polls since the last send took less than `linger`. Only then will other readers wait for this one next time."""
-        self._was_fast, self._round_start = time.monotonic() - self._round_start < self._schedule.linger, math.inf
-        if (awaited := self._schedule.awaited) and self in awaited:
-            awaited.remove(self)
-            if not awaited:
+        self._was_round_fast, self._round_start = time.monotonic() - self._round_start < self._schedule.linger, math.inf
+        if (polling_readers := self._schedule.polling_readers) and self in polling_readers:
+            polling_readers.remove(self)
+            if not polling_readers:
                 self._service.end_linger()
 
     def _await_confirms(self) -> None:
         unconfirmed, self._unconfirmed = self._unconfirmed, []
         for state, id, failures in unconfirmed:
             try:
-                if cause := thread.waits.result(failures).get(id):
+                if cause := thread.waits.wait_for_result(failures).get(id):
                     raise cause
-                state.too_large.succeeded()
+                state.too_large_backoff.record_success()
             except aion.Refused as error:
                 state.reporting.restart()
                 failure = TryLater(f"the values of {state.unit.subject} do not fit into a kanban: {error}")
-                state.unit.due = time.monotonic() + state.too_large.failed(failure)
+                state.unit.due_at = time.monotonic() + state.too_large_backoff.record_failure(failure)
 
-    def _facts(self, unit: Unit) -> dict[str, object]:
+    def _machine_details(self, unit: Unit) -> dict[str, object]:
         """Returns the details that go into a kanban's `machine` field."""
-        facts = {unit.name_field: unit.name, "source": self._service.here.service, "interval": self._schedule.interval}
-        return {name: fact for name, fact in facts.items() if fact}
+        details = {unit.name_field: unit.name, "source": self._service.here.service, "interval": self._schedule.max_interval_ms}
+        return {name: value for name, value in details.items() if value}
 
 
 def _log_faults(state: _UnitPollState, reading: Reading) -> None:
     """Logs one message per reason. A value that keeps failing is logged once an hour."""
     now = time.monotonic()
-    state.told = {fault: until for fault, until in state.told.items() if now < until}
+    state.muted_until = {fault: expiry for fault, expiry in state.muted_until.items() if now < expiry}
     names: dict[tuple[str, bool], list[str]] = {}
     for name, reason in reading.faults().items():
-        if (name, reason) not in state.told:
-            state.told[name, reason] = now + LONGEST_ASKED
+        if (name, reason) not in state.muted_until:
+            state.muted_until[name, reason] = now + MAX_RETRY_AFTER_SECONDS
             names.setdefault((reason, isinstance(reading.values[name], Unreadable)), []).append(f"'{name}' ({state.unit.read[name]})")
-    for (reason, missing), tags in names.items():
-        sentence = "%s gives no value for %s: %s; the kanban have null there" if missing else "%s gives a doubtful value for %s: %s"
-        log.warning(sentence, state.unit.subject, one_line(", ".join(tags)), reason)
+    for (reason, is_missing), tags in names.items():
+        message = "%s gives no value for %s: %s; the kanban have null there" if is_missing else "%s gives a doubtful value for %s: %s"
+        log.warning(message, state.unit.subject, one_line(", ".join(tags)), reason)

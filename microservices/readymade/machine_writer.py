@@ -15,14 +15,14 @@ from typing import NamedTuple
 import aion
 
 from readymade import tcp, template
-from readymade.commands import CommandRecord
+from readymade.commands import CommandLog
 from readymade.identity import MachineId
 from readymade.machine_connection import MachineConnection, NoResponseError, SharedConnection, Unit, reason_of
 from readymade.retry import TryLater, one_line
 from readymade.values import ValueRefusedError
 
 
-class _Written(NamedTuple):
+class _LastWrite(NamedTuple):
     value: object
     flow_start: datetime
     deadline: float
@@ -31,77 +31,77 @@ class _Written(NamedTuple):
 class MachineWriter:
     """Writes each kanban at most once, because a repeated command such as `start` could start the machine twice."""
 
-    def __init__(self, connection: SharedConnection, units: Sequence[Unit], max_age: int, record: CommandRecord) -> None:
-        """`max_age` is in seconds. `record` remembers on disk which kanban have been written, to detect redeliveries."""
+    def __init__(self, connection: SharedConnection, units: Sequence[Unit], max_age: int, command_log: CommandLog) -> None:
+        """`max_age` is in seconds. `command_log` remembers on disk which kanban have been written, to detect redeliveries."""
         self._connection = connection
         self._units = units
         self._max_age = max_age
-        self._record = record
+        self._command_log = command_log
         # The current kanban, and the monotonic time at which its flow exceeds `max_age`.
-        self._writing: aion.Work | None = None
+        self._current_work: aion.Work | None = None
         self._deadline = 0.0
         # For each unit and field, the write from the latest flow.
-        self._newest: dict[tuple[Unit, str], _Written] = {}
+        self._last_writes: dict[tuple[Unit, str], _LastWrite] = {}
 
     def write(self, work: aion.Work) -> None:
         """Writes a kanban's values. Raises TryLater only if nothing has been written yet, and otherwise fails with aion.GiveUp."""
         metadata = work.kanban.metadata
-        unit = addressed_unit(self._units, metadata, work.here.service)
-        if not self._record.is_new(work, unit.subject):
+        unit = target_unit(self._units, metadata, work.here.service)
+        if not self._command_log.is_new(work, unit.subject):
             return
         self._check_age(work, unit)
         values = {name: metadata[name] for name in unit.write if name in metadata}
         start = template.flow_start(work)
-        if overtaken := [name for name, value in values.items() if (newer := self._newer(unit, name, start)) and newer.value != value]:
-            raise aion.GiveUp(f"nothing was written to {unit.subject}: a flow that began later has already written '{overtaken[0]}'; send a new one")
+        if superseded := [name for name, value in values.items() if (newer := self._newer_write(unit, name, start)) and newer.value != value]:
+            raise aion.GiveUp(f"nothing was written to {unit.subject}: a flow that began later has already written '{superseded[0]}'; send a new one")
         if unit.name and (outage := unit.outage):
             # A named unit may share its connection, so waiting for it here would delay others. Ask the polling loop to retry it soon.
-            unit.hurry()
+            unit.retry_soon()
             raise TryLater(outage)
-        with self._connection.lent(unit) as connection:
+        with self._connection.borrow(unit) as connection:
             writes = _prepare(connection, unit, values)
             self._check_age(work, unit)
-            with self._record.writing(work, unit.subject):
+            with self._command_log.writing(work, unit.subject):
                 for name in self._send(connection, unit, writes):
-                    if not self._newer(unit, name, start):
-                        self._newest[unit, name] = _Written(values[name], start, self._deadline)
+                    if not self._newer_write(unit, name, start):
+                        self._last_writes[unit, name] = _LastWrite(values[name], start, self._deadline)
 
     def _send(self, connection: MachineConnection, unit: Unit, writes: Mapping[str, Callable[[], None]]) -> Iterator[str]:
         """Performs the writes, and yields the name of each value that the machine has confirmed."""
         # Give a command that starts just before its deadline a minimum time to finish.
-        deadline = max(self._deadline, time.monotonic() + tcp.SHORTEST_DELIVERY)
-        done: list[str] = []
+        deadline = max(self._deadline, time.monotonic() + tcp.MIN_DELIVERY_SECONDS)
+        written: list[str] = []
         for name, write in writes.items():
-            before = f"written before it: {', '.join(done) or 'nothing'}"
+            progress = f"written before it: {', '.join(written) or 'nothing'}"
             if time.monotonic() > deadline:
-                raise aion.GiveUp(f"'{name}' was not written to {unit.subject} within {self._max_age} s ('maxAge'); {before}")
+                raise aion.GiveUp(f"'{name}' was not written to {unit.subject} within {self._max_age} s ('maxAge'); {progress}")
             try:
                 with connection.expiring(deadline):
                     write()
             except ValueRefusedError as refusal:
-                raise aion.GiveUp(f"{unit.subject} refuses '{name}': {refusal}; {before}") from None
+                raise aion.GiveUp(f"{unit.subject} refuses '{name}': {refusal}; {progress}") from None
             except Exception as error:  # noqa: BLE001  The libraries have no common class of errors.
                 if not isinstance(error, NoResponseError):
                     self._connection.disconnect()
                 reason = f"it {error}" if isinstance(error, TryLater) else reason_of(error)
-                raise aion.GiveUp(f"{unit.subject} has not confirmed '{name}', which may have been written: {reason}; {before}") from None
-            done.append(name)
+                raise aion.GiveUp(f"{unit.subject} has not confirmed '{name}', which may have been written: {reason}; {progress}") from None
+            written.append(name)
             yield name
 
-    def _newer(self, unit: Unit, name: str, start: datetime) -> _Written | None:
+    def _newer_write(self, unit: Unit, name: str, start: datetime) -> _LastWrite | None:
         """Returns the last write if it came from a later flow. Also compares monotonic deadlines, in case the wall clock was set back."""
-        last = self._newest.get((unit, name))
+        last = self._last_writes.get((unit, name))
         return last if last and last.flow_start > start and last.deadline > self._deadline else None
 
     def _check_age(self, work: aion.Work, unit: Unit) -> None:
         # Compute the deadline once per kanban, so that retries don't extend it.
-        if work is not self._writing:
-            self._writing, self._deadline = work, template.deadline(work, self._max_age)
+        if work is not self._current_work:
+            self._current_work, self._deadline = work, template.deadline(work, self._max_age)
         if time.monotonic() > self._deadline:
             raise aion.GiveUp(f"nothing was written to {unit.subject}: its flow began more than {self._max_age} s ago ('maxAge'); send a new one")
 
 
-def addressed_unit(units: Sequence[Unit], metadata: Mapping[str, object], service: str = "") -> Unit:
+def target_unit(units: Sequence[Unit], metadata: Mapping[str, object], service: str = "") -> Unit:
     """Returns the target unit: the one named by `machine.unit` or `machine.name`, or the only one that accepts these fields.
 
     Raises aion.GiveUp if there is no such unit, or more than one.
@@ -110,26 +110,26 @@ def addressed_unit(units: Sequence[Unit], metadata: Mapping[str, object], servic
     if not candidates:
         allowed = dict.fromkeys(name for unit in units for name in unit.write)
         raise aion.GiveUp(f"its metadata has no field that 'write' allows: {one_line(', '.join(allowed))}")
-    facts, field = metadata.get("machine"), candidates[0].name_field
-    named = facts.get(field) if isinstance(facts, Mapping) and candidates[0].name else None
-    if named is None and isinstance(facts, Mapping):  # screens and alarms put a unit's full id, "service/unit", into `machine.name`
-        named = next((unit.name for unit in candidates if facts.get("name") == MachineId("", service, unit.name).text()), None)
-    chosen = [unit for unit in candidates if named is None or unit.name == str(named)]
+    machine, field = metadata.get("machine"), candidates[0].name_field
+    target_name = machine.get(field) if isinstance(machine, Mapping) and candidates[0].name else None
+    if target_name is None and isinstance(machine, Mapping):  # screens and alarms put a unit's full id, "service/unit", into `machine.name`
+        target_name = next((unit.name for unit in candidates if machine.get("name") == MachineId("", service, unit.name).text()), None)
+    matches = [unit for unit in candidates if target_name is None or unit.name == str(target_name)]
     # With `machines`, always require a name, even for a single machine, because the list may grow.
-    if len(chosen) != 1 or (named is None and field == "name"):
+    if len(matches) != 1 or (target_name is None and field == "name"):
         names = one_line(", ".join(unit.name for unit in candidates))
         raise aion.GiveUp(f"nothing was written: its 'machine.{field}' must name one of these {'units' if field == 'unit' else 'machines'}: {names}")
-    return chosen[0]
+    return matches[0]
 
 
 def _prepare(connection: MachineConnection, unit: Unit, values: Mapping[str, object]) -> dict[str, Callable[[], None]]:
-    writes, faults = {}, []
+    writes, errors = {}, []
     for name, value in values.items():
         try:
             unit.write[name].check(value)
             writes[name] = connection.prepare(unit, name, value)
         except ValueRefusedError as refusal:
-            faults.append(f"'{name}': {refusal}")
-    if faults:
-        raise aion.GiveUp(f"nothing was written to {unit.subject}: {'; '.join(faults)}")
+            errors.append(f"'{name}': {refusal}")
+    if errors:
+        raise aion.GiveUp(f"nothing was written to {unit.subject}: {'; '.join(errors)}")
     return writes

@@ -15,21 +15,21 @@ from readymade.machine_connection import InconclusiveTimeoutError, NoResponseErr
 from readymade.retry import TryLater
 from readymade.values import Reading, Unreadable, ValueRefusedError
 
-MAX_GAP = 20  # maximum unused bytes between two values of a block; reading them is cheaper than another request
-UNANSWERED = "it does not answer for this address, though it does for others"
+MAX_GAP_BYTES = 20  # maximum unused bytes between two values of a block; reading them is cheaper than another request
+UNANSWERED_REASON = "it does not answer for this address, though it does for others"
 
 Block = list[tuple[str, Point]]
 """Named values that one request reads, in the order of their addresses."""
 Fetch = Callable[[str, int, int], bytes]
 """Reads an area, given the start and size in bytes, in one request. Raises ValueRefusedError for a missing address, or NoResponseError."""
-_Place = tuple[str, Point, int, int]  # a named point, with its start and end offsets within its block
+_BlockSlice = tuple[str, Point, int, int]  # a named point, with its start and end offsets within its block
 
 
 def plan_blocks(points: Mapping[str, Point], max_bytes: int, max_gap: int) -> list[Block]:
     """Groups nearby points into blocks. A value is never split across blocks, which prevents torn reads."""
     blocks: list[Block] = []
     first, end = None, 0
-    for name, point in sorted(points.items(), key=lambda named: (named[1].area, named[1].start)):
+    for name, point in sorted(points.items(), key=lambda item: (item[1].area, item[1].start)):
         if first is None or point.area != first.area or point.start > end + max_gap or max(end, point.end) - first.start > max_bytes:
             first, end = point, point.end
             blocks.append([])
@@ -45,25 +45,29 @@ class _Decoder:
     def __init__(self, block: Block) -> None:
         self.block = block
         self.first, self.end = block[0][1], max(point.end for _, point in block)
-        self._places = _places_by_byte(tuple((name, point, point.start - self.first.start, point.end - self.first.start) for name, point in block))
-        self._bits: int | None = None
+        self._slices_by_byte = _slices_by_byte(
+            tuple((name, point, point.start - self.first.start, point.end - self.first.start) for name, point in block)
+        )
+        self._data_as_int: int | None = None
 
     def update(self, values: dict[str, object], data: bytes) -> None:
         """Decodes into `values` the points whose bytes differ from the last call. An XOR of the old and new data finds those bytes."""
-        before, self._bits = self._bits, int.from_bytes(data)
-        changed = self._places if before is None else itertools.compress(self._places, (before ^ self._bits).to_bytes(len(data)))
-        for name, point, start, end in {place[0]: place for places in changed for place in places}.values():
+        previous, self._data_as_int = self._data_as_int, int.from_bytes(data)
+        changed = (
+            self._slices_by_byte if previous is None else itertools.compress(self._slices_by_byte, (previous ^ self._data_as_int).to_bytes(len(data)))
+        )
+        for name, point, start, end in {entry[0]: entry for slices in changed for entry in slices}.values():
             values[name] = point.decode(data[start:end])
 
 
 @functools.lru_cache(maxsize=256)  # machines of a kind share the result
-def _places_by_byte(places: tuple[_Place, ...]) -> list[tuple[_Place, ...]]:
+def _slices_by_byte(slices: tuple[_BlockSlice, ...]) -> list[tuple[_BlockSlice, ...]]:
     """Returns, for each byte of a block, the points that contain it."""
-    by_byte: list[tuple[_Place, ...]] = [()] * max(end for *_, end in places)
-    for place in places:
-        alone = (place,)
-        for byte in range(*place[2:]):
-            by_byte[byte] += alone
+    by_byte: list[tuple[_BlockSlice, ...]] = [()] * max(end for *_, end in slices)
+    for block_slice in slices:
+        singleton = (block_slice,)
+        for byte in range(*block_slice[2:]):
+            by_byte[byte] += singleton
     return by_byte
 
 
@@ -75,18 +79,18 @@ class BlockReader:
     block that times out twice while the probe succeeds counts as rejected.
     """
 
-    def __init__(self, points: Mapping[str, Point], max_bytes: int, max_gap: int = MAX_GAP) -> None:
+    def __init__(self, points: Mapping[str, Point], max_bytes: int, max_gap: int = MAX_GAP_BYTES) -> None:
         self._points = points
         self._max_bytes = max_bytes
         self._max_gap = max_gap
         self._refused: dict[str, Unreadable] = {}
         self._blocks = self._plan()
-        self._retry = RetryTimer()
-        self._witness = list(points)[-1] if points else ""
-        self._unreachable = False
-        # `_unanswered` has just timed out and awaits diagnosis. `_suspect` has timed out once although the probe succeeded.
-        self._unanswered: Block | None = None
-        self._suspect: Block | None = None
+        self._retry_timer = RetryTimer()
+        self._probe_name = list(points)[-1] if points else ""
+        self._was_unreachable = False
+        # `_timed_out_block` has just timed out and awaits diagnosis. `_suspect_block` has timed out once although the probe succeeded.
+        self._timed_out_block: Block | None = None
+        self._suspect_block: Block | None = None
         self._decoders: dict[str, _Decoder] = {}  # keyed by the first name in each block
         self._values: dict[str, object] = dict.fromkeys(points)
 
@@ -95,27 +99,27 @@ class BlockReader:
 
         Raises InconclusiveTimeoutError after a timeout that the next call will diagnose, and NoResponseError if the unit is unreachable.
         """
-        if self._unanswered:
-            self._diagnose_timeout(self._unanswered, fetch)
-        elif self._refused and self._retry.due():
+        if self._timed_out_block:
+            self._diagnose_timeout(self._timed_out_block, fetch)
+        elif self._refused and self._retry_timer.take_due():
             self._retry_refused(fetch)
-        now, at = datetime.now(UTC), 0
-        while at < len(self._blocks):
-            block = self._blocks[at]
+        now, index = datetime.now(UTC), 0
+        while index < len(self._blocks):
+            block = self._blocks[index]
             try:
                 self._read_block(block, fetch)
             except ValueRefusedError as refusal:
                 self._bisect(block, str(refusal))
                 continue
             except NoResponseError as timeout:
-                self._unanswered = block
+                self._timed_out_block = block
                 raise InconclusiveTimeoutError(str(timeout), timeout.seconds) from None
-            if not at:  # timestamp after the first response, which may have needed a timeout and a retry
+            if not index:  # timestamp after the first response, which may have needed a timeout and a retry
                 now = datetime.now(UTC)
-            self._witness, at = block[0][0], at + 1
-            if block is self._suspect:
-                self._suspect = None
-        return Reading(self._values | self._refused, now, piecemeal=len(self._blocks) > 1)
+            self._probe_name, index = block[0][0], index + 1
+            if block is self._suspect_block:
+                self._suspect_block = None
+        return Reading(self._values | self._refused, now, is_non_atomic=len(self._blocks) > 1)
 
     def _read_block(self, block: Block, fetch: Fetch) -> None:
         decoder = self._decoders.get(block[0][0])
@@ -133,37 +137,37 @@ class BlockReader:
         return plan_blocks({name: point for name, point in self._points.items() if name not in self._refused}, self._max_bytes, self._max_gap)
 
     def _bisect(self, block: Block, reason: str) -> None:
-        at, half = self._blocks.index(block), len(block) // 2
-        self._blocks[at : at + 1] = [block[:half], block[half:]] if half else []
+        index, half = self._blocks.index(block), len(block) // 2
+        self._blocks[index : index + 1] = [block[:half], block[half:]] if half else []
         if not half:
             self._refused[block[0][0]] = Unreadable(reason)
 
     def _diagnose_timeout(self, block: Block, fetch: Fetch) -> None:
         """Reads the probe to tell an outage from a rejected block. The first timeout makes a block suspect, and the second splits it."""
-        witness = self._points[self._witness]
+        probe = self._points[self._probe_name]
         try:
             with contextlib.suppress(ValueRefusedError):
-                fetch(witness.area, witness.start, witness.layout.size)
+                fetch(probe.area, probe.start, probe.layout.size)
         except NoResponseError:
             # Use a different probe next time, because this may be the very address that the unit lacks.
             names = list(self._points)
-            self._witness, self._unreachable, self._suspect = names[names.index(self._witness) - 1], True, None
+            self._probe_name, self._was_unreachable, self._suspect_block = names[names.index(self._probe_name) - 1], True, None
             raise
-        self._unanswered = None
+        self._timed_out_block = None
         # If the unit was unreachable until now, the outage explains the timeout, and the block is not to blame.
-        if self._unreachable:
-            self._unreachable = False
-        elif block is not self._suspect:
-            self._suspect = block
+        if self._was_unreachable:
+            self._was_unreachable = False
+        elif block is not self._suspect_block:
+            self._suspect_block = block
         elif self._max_gap and len(plan_blocks(dict(block), self._max_bytes, 0)) > 1:
             # Stop reading across all gaps at once, because locating each bad gap would cost two timeouts.
             self._max_gap = 0
             self._blocks = self._plan()
         else:
-            self._bisect(block, UNANSWERED)
+            self._bisect(block, UNANSWERED_REASON)
 
     def _retry_refused(self, fetch: Fetch) -> None:
-        before = len(self._refused)
+        refused_before = len(self._refused)
         for name in list(self._refused):
             try:
                 self._read_block([(name, self._points[name])], fetch)
@@ -173,5 +177,5 @@ class BlockReader:
                 self._refused[name] = self._refused.pop(name)  # stop after one timeout, and try this value last next time
                 break
             del self._refused[name]
-        if len(self._refused) < before:
+        if len(self._refused) < refused_before:
             self._blocks = self._plan()

@@ -12,13 +12,13 @@ from PIL import Image, ImageFile, ImageOps, TiffImagePlugin
 
 from readymade.retry import one_line
 
-MAX_FILE = 256 * 2**20  # the same limit as for a payload
-SNAPSHOT = "snapshot"  # the payload that an alarm saves; AlarmPictures.java reads it
-PICTURES = ("JPEG", "PNG", "BMP", "TIFF", "WEBP", "GIF", "PPM")
-MAX_ASPECT = 200  # Preprocessors enlarge the shorter side to hundreds of pixels, so a narrower picture would need gigabytes.
+MAX_FILE_BYTES = 256 * 2**20  # the same limit as for a payload
+SNAPSHOT_PAYLOAD = "snapshot"  # the payload that an alarm saves; AlarmPictures.java reads it
+PICTURE_FORMATS = ("JPEG", "PNG", "BMP", "TIFF", "WEBP", "GIF", "PPM")
+MAX_ASPECT_RATIO = 200  # Preprocessors enlarge the shorter side to hundreds of pixels, so a narrower picture would need gigabytes.
 # The bit depths to guess from, because cameras store 10 or 12 bits in 16-bit files without declaring it. 14 is omitted, because every dim
 # 16-bit picture would be mistaken for it.
-DEPTHS = 8, 10, 12, 16
+BIT_DEPTHS = 8, 10, 12, 16
 OVERSHOOT = 0.25  # fraction of the range; lighting correction leaves floats slightly beyond black and white
 MAX_UNIT_FLOAT = 8  # floats up to this value are treated as 0 to 1 with highlights; as 0 to 255 they would be black
 
@@ -32,12 +32,12 @@ def inputs(work: aion.Work, payload: str | None) -> Iterator[tuple[bytes, tuple[
     The input is the payload named `payload`. Without a name, it is the kanban's files, else its only payload, else `bodyBase64`.
     """
     kanban, names = work.kanban, list(work.payloads)
-    if payload is None and len(names) > 1 and SNAPSHOT in names:
-        names.remove(SNAPSHOT)
+    if payload is None and len(names) > 1 and SNAPSHOT_PAYLOAD in names:
+        names.remove(SNAPSHOT_PAYLOAD)
     summary = f"it has the payloads {', '.join(names)}" if names else "it has no payload"
     if payload is None and kanban.file_list:
         for name in kanban.file_list:
-            yield read(Path(kanban.data_path, name)), (str(Path(kanban.data_path, name)),)
+            yield read_file(Path(kanban.data_path, name)), (str(Path(kanban.data_path, name)),)
     elif payload in names or (payload is None and len(names) == 1):
         yield work.payload(payload or names[0]), tuple(kanban.file_list)
     elif payload or names:
@@ -52,11 +52,11 @@ def inputs(work: aion.Work, payload: str | None) -> Iterator[tuple[bytes, tuple[
         raise aion.GiveUp("it has nothing for the model: no file, no payload and no field 'bodyBase64'")
 
 
-def read(file: Path) -> bytes:
+def read_file(file: Path) -> bytes:
     """Reads a file. Raises GiveUp unless it is a regular file, because reading a pipe or a device might never end."""
     try:
-        if not file.is_file() or file.stat().st_size > MAX_FILE:
-            raise aion.GiveUp(f"{file} is missing, or is not a file of at most {MAX_FILE // 2**20} MiB")
+        if not file.is_file() or file.stat().st_size > MAX_FILE_BYTES:
+            raise aion.GiveUp(f"{file} is missing, or is not a file of at most {MAX_FILE_BYTES // 2**20} MiB")
         return file.read_bytes()
     except OSError as error:
         raise aion.GiveUp(f"{file} can't be read: {error.strerror}") from None
@@ -65,29 +65,29 @@ def read(file: Path) -> bytes:
 def picture(data: bytes) -> Image.Image:
     """Decodes a picture to upright 8-bit RGB. Raises GiveUp if that fails."""
     try:
-        image: Image.Image = _opened(data)
+        image: Image.Image = _open_picture(data)
         ImageOps.exif_transpose(image, in_place=True)
-        if max(image.size) > MAX_ASPECT * min(image.size):
+        if max(image.size) > MAX_ASPECT_RATIO * min(image.size):
             raise aion.GiveUp(f"its picture of {image.width} x {image.height} pixels is too narrow for a model")
         if image.mode.startswith(("I", "F")):  # Pillow would clip the values instead of scaling them.
             image = _to_8_bits(np.asarray(image))
         elif low := _low_bytes(data):
-            whole = np.asarray(image).astype(np.uint16) << 8 | np.asarray(low)
-            scaled = _to_8_bits(whole[..., :3])
+            pixels_16_bit = np.asarray(image).astype(np.uint16) << 8 | np.asarray(low)
+            scaled = _to_8_bits(pixels_16_bit[..., :3])
             if image.mode == "RGBA":
-                scaled.putalpha(_to_8_bits(whole[..., 3]))
+                scaled.putalpha(_to_8_bits(pixels_16_bit[..., 3]))
             image = scaled
         if image.has_transparency_data:  # Use a white background, because transparent pixels are usually black, like the text on them.
             image = Image.alpha_composite(Image.new("RGBA", image.size, "white"), image.convert("RGBA"))
         return image if image.mode == "RGB" else image.convert("RGB")
     except Image.UnidentifiedImageError:
-        raise aion.GiveUp(f"its input is not a picture in {', '.join(PICTURES)}, or has floats in colour") from None
+        raise aion.GiveUp(f"its input is not a picture in {', '.join(PICTURE_FORMATS)}, or has floats in colour") from None
     except (OSError, ValueError, SyntaxError, Image.DecompressionBombError) as error:
         raise aion.GiveUp(f"its picture can't be read: {one_line(error)}") from None
 
 
-def _opened(data: bytes) -> ImageFile.ImageFile:
-    file = Image.open(io.BytesIO(data), formats=PICTURES)
+def _open_picture(data: bytes) -> ImageFile.ImageFile:
+    file = Image.open(io.BytesIO(data), formats=PICTURE_FORMATS)
     match file.tile:
         case [("ppm", _, _, ("RGB", 65535)) as tile]:  # Pillow's PPM decoder would discard the low bytes.
             file.tile = [tile._replace(codec_name="raw", args="RGB;16B")]
@@ -98,7 +98,7 @@ def _opened(data: bytes) -> ImageFile.ImageFile:
 
 def _low_bytes(data: bytes) -> Image.Image | None:
     """Returns the low bytes of a 16-bit colour picture, which Pillow discards, by decoding it in the opposite byte order."""
-    file, tiles = _opened(data), []
+    file, tiles = _open_picture(data), []
     other_order = {"16B": "16L", "16L": "16B", "16N": "16B" if sys.byteorder == "little" else "16L"}
     for tile in file.tile:
         raw_mode, *rest = tile.args if isinstance(tile.args, tuple) else (tile.args,)
@@ -111,11 +111,11 @@ def _low_bytes(data: bytes) -> Image.Image | None:
 
 def _to_8_bits(values: np.ndarray) -> Image.Image:
     """Scales to 8 bits from the smallest common range that fits. Normalizing each picture to its extremes would hide a wrong shade."""
-    lowest, highest, floats = float(values.min()), float(values.max()), values.dtype.kind == "f"
-    scale = 255 if floats and highest <= MAX_UNIT_FLOAT else 1
-    reach = highest / (1 + OVERSHOOT) if floats else highest
-    bits = next((bits for bits in DEPTHS if reach < 2**bits), None)
+    lowest, highest, is_float = float(values.min()), float(values.max()), values.dtype.kind == "f"
+    scale = 255 if is_float and highest <= MAX_UNIT_FLOAT else 1
+    nominal_max = highest / (1 + OVERSHOOT) if is_float else highest
+    bits = next((bits for bits in BIT_DEPTHS if nominal_max < 2**bits), None)
     if bits is None or lowest * scale < -OVERSHOOT * 2**bits:
         raise aion.GiveUp(f"its picture has values from {lowest:g} to {highest:g}; save it with values from 0 to 1, 255 or 65535")
-    whole = np.rint(values * scale).astype(np.int32) if floats else values
-    return Image.fromarray((whole >> (bits - 8)).clip(0, 255).astype(np.uint8))
+    integers = np.rint(values * scale).astype(np.int32) if is_float else values
+    return Image.fromarray((integers >> (bits - 8)).clip(0, 255).astype(np.uint8))

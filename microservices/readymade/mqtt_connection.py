@@ -22,16 +22,16 @@ from paho.mqtt.properties import Properties
 from paho.mqtt.reasoncodes import ReasonCode
 from paho.mqtt.subscribeoptions import SubscribeOptions
 
-from readymade.retry import TIMEOUT, TryLater, one_line
+from readymade.retry import TIMEOUT_SECONDS, TryLater, one_line
 
-PORTS = {"mqtt": 1883, "mqtts": 8883, "ws": 80, "wss": 443}
+DEFAULT_PORTS = {"mqtt": 1883, "mqtts": 8883, "ws": 80, "wss": 443}
 SESSION_SECONDS = 30 * 86_400  # how long the broker keeps messages for a disconnected subscriber
-IN_FLIGHT = 100  # messages that are received and not yet confirmed by RabbitMQ
+MAX_INBOUND_IN_FLIGHT = 100  # messages that are received and not yet confirmed by RabbitMQ
 MAX_WINDOW = 100  # messages that are published and not yet confirmed by the broker
 AWS_HOST = re.compile(r".*\.iot(?:-fips)?\.[\w-]+\.amazonaws\.com(?:\.cn)?\.?")
-AWS_RATE = 90  # publishes per second; AWS IoT Core discards those above 100, and the network may bunch them
-CONNECTED = 0  # in place of a packet id, which CONNACK lacks
-CERTIFICATE_DATES = (9, 10)  # OpenSSL's codes for a certificate that is not yet valid, or has expired
+AWS_MAX_PER_SECOND = 90  # publishes per second; AWS IoT Core discards those above 100, and the network may bunch them
+CONNACK_ID = 0  # in place of a packet id, which CONNACK lacks
+CERTIFICATE_DATE_ERRORS = (9, 10)  # OpenSSL's codes for a certificate that is not yet valid, or has expired
 # Advice for the user, by MQTT 5 reason code.
 HINTS = {
     132: "write 'version: 3.1.1'",
@@ -43,7 +43,7 @@ HINTS = {
 Key = TypeVar("Key")
 
 
-def explained(reason: ReasonCode) -> str:
+def describe_reason(reason: ReasonCode) -> str:
     """Formats the broker's reason code, with a hint on how to fix it if one is known."""
     return f"{reason} ({HINTS[reason.value]})" if reason.value in HINTS else str(reason)
 
@@ -73,19 +73,19 @@ class MqttUnreachableError(TryLater):
 class BrokerRefusalError(TryLater):
     """The broker refused or closed the connection, and gave a reason code."""
 
-    def __init__(self, sentence: str, reason: ReasonCode) -> None:
-        super().__init__(f"{sentence}: {explained(reason)}")
+    def __init__(self, message: str, reason: ReasonCode) -> None:
+        super().__init__(f"{message}: {describe_reason(reason)}")
         self.reason = reason
 
 
-def _raw(open_socket: Any) -> socket.socket:
+def _raw_socket(open_socket: Any) -> socket.socket:
     """Returns a duplicate of the TCP socket that underlies a plain, TLS or WebSocket connection."""
     return socket.fromfd(open_socket.fileno(), socket.AF_INET, socket.SOCK_STREAM)
 
 
 def _disable_nagle(open_socket: Any) -> None:
     """Disables Nagle's algorithm. Otherwise a packet that follows an unanswered one waits 40 ms for TCP's acknowledgement."""
-    with _raw(open_socket) as raw:
+    with _raw_socket(open_socket) as raw:
         raw.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
 
 
@@ -117,31 +117,31 @@ class Connection:
         *,
         clean: bool,
         will: Will | None = None,
-        kind: str = "the MQTT broker",
+        remote_name: str = "the MQTT broker",
     ) -> None:
         """Uses the settings `url`, `version`, `clientId`, `keepAlive`, `maxPerSecond`, `username` and `password`.
 
-        Unless `clean` is set, the session persists after the connection ends. `kind` names the broker in messages.
+        Unless `clean` is set, the session persists after the connection ends. `remote_name` names the broker in messages.
         """
         url = urlsplit(settings["url"])
-        self.broker = f"{kind} {url.netloc}"
+        self.broker = f"{remote_name} {url.netloc}"
         self.ended = threading.Event()
-        self._end_reported = False
+        self._is_end_reported = False
         self._end_reason = ""
         self._refusal: ReasonCode | None = None
-        self._v5 = settings["version"] == "5"
+        self._is_v5 = settings["version"] == "5"
         # paho's thread puts each packet id and response here, and None when the connection ends.
-        self._answers: queue.SimpleQueue[tuple[int, Any] | None] = queue.SimpleQueue()
+        self._response_queue: queue.SimpleQueue[tuple[int, Any] | None] = queue.SimpleQueue()
         self._responses: dict[int, Any] = {}  # responses keyed by packet id; some cloud brokers acknowledge out of order
         self._window = 1
-        self._rate = settings.get("maxPerSecond", AWS_RATE if AWS_HOST.fullmatch(url.hostname or "") else 0)
-        self._next_publish = 0.0
+        self._max_per_second = settings.get("maxPerSecond", AWS_MAX_PER_SECOND if AWS_HOST.fullmatch(url.hostname or "") else 0)
+        self._next_publish_at = 0.0
         self._request_lock = threading.Lock()
         client = self._client = _Client(
             CallbackAPIVersion.VERSION2,
             client_id=settings["clientId"],
-            clean_session=None if self._v5 else clean,
-            protocol=paho.MQTTv5 if self._v5 else paho.MQTTv311,
+            clean_session=None if self._is_v5 else clean,
+            protocol=paho.MQTTv5 if self._is_v5 else paho.MQTTv311,
             transport="websockets" if url.scheme.startswith("ws") else "tcp",
             reconnect_on_failure=False,
             manual_ack=True,
@@ -154,33 +154,33 @@ class Connection:
             client.username_pw_set(settings["username"], settings.get("password"))
         if will:
             client.will_set(will.topic, will.payload, qos=1, retain=will.retain)
-        client.on_connect = lambda _client, _data, flags, reason, properties: self._answers.put((CONNECTED, (flags, reason, properties)))
-        client.on_publish = lambda _client, _data, id, reason, _properties: self._answers.put((id, reason))
-        client.on_subscribe = client.on_unsubscribe = lambda _client, _data, id, reasons, _properties: self._answers.put((id, reasons))
+        client.on_connect = lambda _client, _data, flags, reason, properties: self._response_queue.put((CONNACK_ID, (flags, reason, properties)))
+        client.on_publish = lambda _client, _data, id, reason, _properties: self._response_queue.put((id, reason))
+        client.on_subscribe = client.on_unsubscribe = lambda _client, _data, id, reasons, _properties: self._response_queue.put((id, reasons))
         client.on_message = lambda _client, _data, message: on_message(self, message)
-        client.on_disconnect = self._disconnected
+        client.on_disconnect = self._on_disconnect
         client.on_end = self._end
         client.on_socket_open = lambda _client, _data, opened: _disable_nagle(opened)
         try:
-            client.connect(url.hostname or "", url.port or PORTS[url.scheme], settings["keepAlive"], **self._session(clean))
+            client.connect(url.hostname or "", url.port or DEFAULT_PORTS[url.scheme], settings["keepAlive"], **self._session_options(clean))
         except (OSError, ValueError) as error:
-            hint = "; check this device's clock" if getattr(error, "verify_code", 0) in CERTIFICATE_DATES else ""
+            hint = "; check this device's clock" if getattr(error, "verify_code", 0) in CERTIFICATE_DATE_ERRORS else ""
             raise MqttUnreachableError(f"{self.broker} can't be reached: {one_line(error)}{hint}") from None
         client.loop_start()
-        flags, reason, properties = self._await_response(CONNECTED)
+        flags, reason, properties = self._await_response(CONNACK_ID)
         if reason.is_failure:
             raise BrokerRefusalError(f"{self.broker} refuses the connection", reason)
         self._max_window = min(getattr(properties, "ReceiveMaximum", MAX_WINDOW), MAX_WINDOW)
         self.session_present: bool = flags.session_present
-        self.max_packet: int = getattr(properties, "MaximumPacketSize", 0)
+        self.max_packet_bytes: int = getattr(properties, "MaximumPacketSize", 0)
         """The maximum packet size in bytes that the broker announced, or 0 if it announced none."""
 
-    def _session(self, clean: bool) -> dict[str, Any]:
-        if not self._v5:
+    def _session_options(self, clean: bool) -> dict[str, Any]:
+        if not self._is_v5:
             return {}
         properties = Properties(PacketTypes.CONNECT)
         properties.SessionExpiryInterval = 0 if clean else SESSION_SECONDS
-        properties.ReceiveMaximum = IN_FLIGHT
+        properties.ReceiveMaximum = MAX_INBOUND_IN_FLIGHT
         return {"clean_start": clean, "properties": properties}
 
     def publish(self, topic: str, payload: bytes, qos: int, retain: bool) -> ReasonCode:
@@ -188,8 +188,8 @@ class Connection:
         reason: ReasonCode = self._request(lambda: self._send(Message(topic, payload, qos, retain)))
         return reason
 
-    def publish_all(self, messages: Iterable[tuple[Key, Message]], answered: Callable[[Key, ReasonCode], None]) -> None:
-        """Pipelines the messages and passes each response to `answered`, in order. Stops sending if `answered` raises.
+    def publish_all(self, messages: Iterable[tuple[Key, Message]], on_response: Callable[[Key, ReasonCode], None]) -> None:
+        """Pipelines the messages and passes each response to `on_response`, in order. Stops sending if `on_response` raises.
 
         The window starts at one message and doubles with each round trip, so that an unstable link still gets some messages through.
         """
@@ -202,7 +202,7 @@ class Connection:
                         key, message = waiting.popleft()
                         in_flight.append((key, self._send(message)))
                     key, id = in_flight.popleft()
-                    answered(key, self._await_response(id))
+                    on_response(key, self._await_response(id))
                     # Adding one for each response doubles the window per round trip.
                     self._window = min(self._window + 1, self._max_window)
             except TryLater:
@@ -213,25 +213,25 @@ class Connection:
                 raise
 
     def _send(self, message: Message) -> int:
-        if self._rate:
-            self.ended.wait(self._next_publish - time.monotonic())
-            self._next_publish = time.monotonic() + 1 / self._rate
+        if self._max_per_second:
+            self.ended.wait(self._next_publish_at - time.monotonic())
+            self._next_publish_at = time.monotonic() + 1 / self._max_per_second
         properties = None
-        if self._v5 and message.id:
+        if self._is_v5 and message.id:
             properties = Properties(PacketTypes.PUBLISH)
             properties.UserProperty = ("aion-id", message.id)
         return self._client.publish(message.topic, message.payload, message.qos, message.retain, properties).mid
 
-    def subscribe(self, topics: str, qos: int) -> ReasonCode:
+    def subscribe(self, topic_filter: str, qos: int) -> ReasonCode:
         """Subscribes to a topic filter and returns the broker's reason code."""
         # With MQTT 5, exclude this client's own messages, and request retained messages only for a new subscription.
-        options = SubscribeOptions(qos, noLocal=not topics.startswith("$share/"), retainHandling=SubscribeOptions.RETAIN_SEND_IF_NEW_SUB)
-        reasons: list[ReasonCode] = self._request(lambda: self._client.subscribe((topics, options) if self._v5 else (topics, qos))[1])
+        options = SubscribeOptions(qos, noLocal=not topic_filter.startswith("$share/"), retainHandling=SubscribeOptions.RETAIN_SEND_IF_NEW_SUB)
+        reasons: list[ReasonCode] = self._request(lambda: self._client.subscribe((topic_filter, options) if self._is_v5 else (topic_filter, qos))[1])
         return reasons[0]
 
-    def unsubscribe(self, topics: str) -> None:
+    def unsubscribe(self, topic_filter: str) -> None:
         """Removes this filter from the session."""
-        self._request(lambda: self._client.unsubscribe(topics)[1])
+        self._request(lambda: self._client.unsubscribe(topic_filter)[1])
 
     def round_trip(self) -> None:
         """Waits until the broker has read everything sent so far, including QoS 0 messages."""
@@ -244,52 +244,52 @@ class Connection:
 
     def close(self) -> None:
         """Flushes pending packets and disconnects cleanly."""
-        self._end_reported = True
+        self._is_end_reported = True
         self._client.disconnect()
-        self.ended.wait(TIMEOUT)
+        self.ended.wait(TIMEOUT_SECONDS)
 
-    def raise_unknown_loss(self) -> None:
-        """Raises `lost()` if the connection has ended, unless it was closed deliberately or another caller has reported the loss."""
+    def raise_unreported_loss(self) -> None:
+        """Raises `loss_error()` if the connection has ended, unless it was closed deliberately or another caller has reported the loss."""
         if self.ended.is_set():
             with self._request_lock:  # lets a request in progress report the loss first
-                if not self._end_reported:
-                    raise self.lost()
+                if not self._is_end_reported:
+                    raise self.loss_error()
 
-    def lost(self) -> TryLater:
+    def loss_error(self) -> TryLater:
         """Returns the exception that explains why the connection ended, and marks the loss as reported."""
-        self._end_reported = True
-        sentence = f"the connection to {self.broker} was lost"
+        self._is_end_reported = True
+        message = f"the connection to {self.broker} was lost"
         if self._refusal is not None:
-            return BrokerRefusalError(sentence, self._refusal)
-        return TryLater(f"{sentence}: {self._end_reason}" if self._end_reason else sentence)
+            return BrokerRefusalError(message, self._refusal)
+        return TryLater(f"{message}: {self._end_reason}" if self._end_reason else message)
 
     def _request(self, request: Callable[[], int | None]) -> Any:
         """Sends a request and waits for its response. `request` sends the packet and returns its id."""
         with self._request_lock:
             if self.ended.is_set():
-                raise self.lost()
+                raise self.loss_error()
             return self._await_response(request())
 
     def _await_response(self, id: int | None) -> Any:
         while id not in self._responses:
             try:
-                answer = self._answers.get(timeout=0 if self.ended.is_set() else TIMEOUT)
+                response = self._response_queue.get(timeout=0 if self.ended.is_set() else TIMEOUT_SECONDS)
             except queue.Empty:
-                self._end("" if self.ended.is_set() else f"no answer for {TIMEOUT:.0f} s")
-                answer = None
-            if answer is None:
-                raise self.lost()
-            self._responses[answer[0]] = answer[1]
+                self._end("" if self.ended.is_set() else f"no answer for {TIMEOUT_SECONDS:.0f} s")
+                response = None
+            if response is None:
+                raise self.loss_error()
+            self._responses[response[0]] = response[1]
         return self._responses.pop(id)
 
-    def _disconnected(self, _client: object, _data: object, flags: paho.DisconnectFlags, reason: ReasonCode, _properties: object) -> None:
+    def _on_disconnect(self, _client: object, _data: object, flags: paho.DisconnectFlags, reason: ReasonCode, _properties: object) -> None:
         if flags.is_disconnect_packet_from_server:
             self._refusal = reason
 
-    def _end(self, why: str) -> None:
-        self._end_reason = self._end_reason or why
+    def _end(self, reason: str) -> None:
+        self._end_reason = self._end_reason or reason
         self.ended.set()
-        self._answers.put(None)
+        self._response_queue.put(None)
         if (open_socket := self._client.socket()) is not None:
-            with contextlib.suppress(OSError), _raw(open_socket) as raw:
+            with contextlib.suppress(OSError), _raw_socket(open_socket) as raw:
                 raw.shutdown(socket.SHUT_RDWR)

@@ -16,14 +16,14 @@ from aion import payloads
 from aion.store import Seldom, Store
 from aion.work import output_of
 
-PATIENCE = 10.0  # after this time a payload no longer occupies the window, because its kanban may be dead-lettered
-PAYLOAD_KEEP = "300"  # with the usual 24 h, frames that nobody handles would push everything else out of the cache
-SPARE = 8  # payloads kept for an absent reader; more would be stale when it returns
-GONE = payloads.MAX_READERS  # a reader count which means that all readers have freed the payload
-STUCK = "the payload '%s' is still there after %d s, so %s; check that the next services run, and that the last one does not pass it on"
+FREE_TIMEOUT_SECONDS = 10.0  # after this time a payload no longer occupies the window, because its kanban may be dead-lettered
+PAYLOAD_KEEP_SECONDS = "300"  # with the usual 24 h, frames that nobody handles would push everything else out of the cache
+MAX_SPARES = 8  # payloads kept for an absent reader; more would be stale when it returns
+FREED_BY_ALL = payloads.MAX_READERS  # a reader count which means that all readers have freed the payload
+STUCK_MESSAGE = "the payload '%s' is still there after %d s, so %s; check that the next services run, and that the last one does not pass it on"
 
 
-def readers(key: str = "default") -> int:
+def reader_count(key: str = "default") -> int:
     """Returns how many microservices get an output with this connection key, or 1 if none does."""
     counts = json.loads(os.environ.get("AION_READERS", "{}"))
     return max(int(counts.get(key, counts.get("default", 1))), 1)
@@ -37,25 +37,25 @@ class SentPayloads(Store):
 
     def add(self, data: bytes, key: str = "default") -> aion.PayloadReference:
         """Writes a payload for all next services of this connection key. Raises OSError."""
-        output = output_of(aion.Kanban(connection_key=key), self._here, {"one": aion.Payload(data, readers=readers(key))})
+        output = output_of(aion.Kanban(connection_key=key), self._here, {"one": aion.Payload(data, readers=reader_count(key))})
         return payloads.reference("one", self.write([output])[0].kanban.metadata[payloads.MEMBER]["one"])
 
-    def freed_by(self, one: aion.PayloadReference) -> int:
-        """Returns how many readers have freed the payload, or GONE if it no longer exists."""
-        if one.place == "file":
-            return len(list(file.parent.glob(f"{one.key}.*"))) if (file := one.file(self._here.home)).exists() else GONE
+    def freed_count(self, reference: aion.PayloadReference) -> int:
+        """Returns how many readers have freed the payload, or FREED_BY_ALL if it no longer exists."""
+        if reference.place == "file":
+            return len(list(file.parent.glob(f"{reference.key}.*"))) if (file := reference.file(self._here.home)).exists() else FREED_BY_ALL
         try:
-            count = int(self._cache.ask("SCARD", f"{one.cache_key}:readers"))
-            return count if self._cache.ask("EXISTS", one.cache_key) else GONE
+            count = int(self._cache.ask("SCARD", f"{reference.cache_key}:readers"))
+            return count if self._cache.ask("EXISTS", reference.cache_key) else FREED_BY_ALL
         except aion.CacheError:
-            return GONE  # nobody can read it now, and the next payload is written to a file
+            return FREED_BY_ALL  # nobody can read it now, and the next payload is written to a file
 
-    def discard(self, one: aion.PayloadReference) -> None:
+    def discard(self, reference: aion.PayloadReference) -> None:
         """Deletes a payload and its readers' markers. If that fails, the payload expires later."""
         with contextlib.suppress(aion.CacheError, OSError):
-            if one.place == "cache":
-                self._cache.ask("DEL", one.cache_key, f"{one.cache_key}:readers")
-            for file in one.file(self._here.home).parent.glob(f"{one.key}*"):
+            if reference.place == "cache":
+                self._cache.ask("DEL", reference.cache_key, f"{reference.cache_key}:readers")
+            for file in reference.file(self._here.home).parent.glob(f"{reference.key}*"):
                 file.unlink()
 
 
@@ -63,7 +63,7 @@ class PayloadWindow:
     """Limits how many payloads are in the pipeline at a time.
 
     Every client frees a payload after handling its kanban, so the slowest reader sets the rate, whatever program it is. If one of several
-    readers frees nothing for PATIENCE, it counts as absent, and is ignored until it frees a payload again.
+    readers frees nothing for FREE_TIMEOUT_SECONDS, it counts as absent, and is ignored until it frees a payload again.
 
     The window holds the payloads that the active readers have yet to free, and is full at `size`. Readers are only counted, not identified.
     A payload that only absent readers still need is a spare. A few spares are kept outside the window, because a further marker on one of
@@ -73,46 +73,48 @@ class PayloadWindow:
     def __init__(self, here: aion.Environment, name: str, size: int, clock: Callable[[], float] = time.monotonic) -> None:
         self._name, self._size, self._clock = name, size, clock
         self._sent = SentPayloads(here)
-        # `_written` holds the payloads that occupy the window, and `_spare` the payloads that only absent readers need. Each has a
+        # `_in_window` holds the payloads that occupy the window, and `_spares` the payloads that only absent readers need. Each has a
         # timestamp.
-        self._written: list[tuple[float, aion.PayloadReference]] = []
-        self._spare: list[tuple[float, aion.PayloadReference]] = []
-        self._active_readers = GONE  # the number of readers to wait for; GONE means all
-        self.last_freed = 0.0  # when a payload was last freed by all of those readers
-        self._full, self._stuck_log = False, Seldom()
+        self._in_window: list[tuple[float, aion.PayloadReference]] = []
+        self._spares: list[tuple[float, aion.PayloadReference]] = []
+        self._active_readers = FREED_BY_ALL  # the number of readers to wait for; FREED_BY_ALL means all
+        self.last_freed_at = 0.0  # when a payload was last freed by all of those readers
+        self._is_full, self._stuck_log = False, Seldom()
 
     def has_room(self) -> bool:
         """Returns whether another payload may be sent. Blocks on the cache."""
-        if len(self._written) >= self._size:
+        if len(self._in_window) >= self._size:
             now = self._clock()
             # An absent reader has freed a spare payload, so wait for that reader again.
-            if (freed := max((self._sent.freed_by(one) for _, one in self._spare[:2]), default=0)) > self._active_readers:
-                self._written[:0] = self._spare
-                self._active_readers, self._spare = freed, []
-            self._written = [(at, one) for at, one in self._written if self._occupies_window(at, one, now)]
-        self._full = len(self._written) >= self._size
-        return not self._full
+            if (freed_count := max((self._sent.freed_count(reference) for _, reference in self._spares[:2]), default=0)) > self._active_readers:
+                self._in_window[:0] = self._spares
+                self._active_readers, self._spares = freed_count, []
+            self._in_window = [
+                (written_at, reference) for written_at, reference in self._in_window if self._occupies_window(written_at, reference, now)
+            ]
+        self._is_full = len(self._in_window) >= self._size
+        return not self._is_full
 
     def attach(self, kanban: aion.Kanban, data: bytes) -> aion.Kanban:
         """Writes the payload, and returns the kanban with its reference. Raises OSError."""
-        self._written.append((self._clock(), one := self._sent.add(data, kanban.connection_key)))
-        return replace(kanban, metadata=payloads.with_references(kanban.metadata, {self._name: one}))
+        self._in_window.append((self._clock(), reference := self._sent.add(data, kanban.connection_key)))
+        return replace(kanban, metadata=payloads.with_references(kanban.metadata, {self._name: reference}))
 
-    def _occupies_window(self, at: float, one: aion.PayloadReference, now: float) -> bool:
-        """Returns whether a payload still counts. Also detects absent readers, and moves a payload that only they need to `_spare`."""
-        if (freed := self._sent.freed_by(one)) >= self._active_readers:
-            self.last_freed = now
+    def _occupies_window(self, written_at: float, reference: aion.PayloadReference, now: float) -> bool:
+        """Returns whether a payload still counts. Also detects absent readers, and moves a payload that only they need to `_spares`."""
+        if (freed_count := self._sent.freed_count(reference)) >= self._active_readers:
+            self.last_freed_at = now
         # A reader that works off a backlog is not absent.
-        late = now - (max(at, self.last_freed) if freed else at) >= PATIENCE
-        if late and self._full:
+        is_overdue = now - (max(written_at, self.last_freed_at) if freed_count else written_at) >= FREE_TIMEOUT_SECONDS
+        if is_overdue and self._is_full:
             # This payload holds up the sender. If any readers have freed it, wait for only that many from now on.
-            self._active_readers = freed or self._active_readers
-            while freed and self._spare:  # The absent reader's markers on the spare payloads would look as if it had returned.
-                self._sent.discard(self._spare.pop()[1])
-            self._stuck_log.warning(STUCK, self._name, PATIENCE, "a reader is skipped" if freed else "few are sent")
-        if self._active_readers <= freed < GONE:
-            self._spare.append((now, one))
-            if len(self._spare) > SPARE:
+            self._active_readers = freed_count or self._active_readers
+            while freed_count and self._spares:  # The absent reader's markers on the spare payloads would look as if it had returned.
+                self._sent.discard(self._spares.pop()[1])
+            self._stuck_log.warning(STUCK_MESSAGE, self._name, FREE_TIMEOUT_SECONDS, "a reader is skipped" if freed_count else "few are sent")
+        if self._active_readers <= freed_count < FREED_BY_ALL:
+            self._spares.append((now, reference))
+            if len(self._spares) > MAX_SPARES:
                 # The oldest stays longer, so that a slow reader can free it and thereby show that it has returned.
-                self._sent.discard(self._spare.pop(1 if now - self._spare[0][0] < PATIENCE else 0)[1])
-        return freed < self._active_readers and not late
+                self._sent.discard(self._spares.pop(1 if now - self._spares[0][0] < FREE_TIMEOUT_SECONDS else 0)[1])
+        return freed_count < self._active_readers and not is_overdue

@@ -8,7 +8,7 @@ from concurrent.futures import Future
 MAX_REMEMBERED = 1_000  # messages; more than a sender can have unacknowledged when its connection drops
 
 
-class Repeats:
+class Deduplicator:
     """Remembers the flows of recent messages that have an id, so that a duplicate does not start a second flow.
 
     A flow is the chain of kanban that one message causes. If starting it has failed, a duplicate tries again.
@@ -18,7 +18,7 @@ class Repeats:
         self._flows: dict[bytes, Future[str]] = {}
         self._lock = threading.Lock()
 
-    def once(self, id: str, body: bytes, begin: Callable[[], Future[str]], may_repeat: bool = True) -> Future[str]:
+    def begin_once(self, id: str, body: bytes, begin: Callable[[], Future[str]], may_repeat: bool = True) -> Future[str]:
         """Returns the message's flow. Calls `begin` if the message is new, `id` is empty, or `may_repeat` is false."""
         if not id:
             return begin()

@@ -24,19 +24,19 @@ class Reporting:
         self.by_exception = bool(deadbands)
         self._deadbands = deadbands
         self._full_every = full_every
-        self._with_minor = [name for name, deadband in deadbands.items() if minor and deadband]
+        self._minor_names = [name for name, deadband in deadbands.items() if minor and deadband]
         self.restart()
 
     def restart(self) -> None:
         """Resets the state, so that the next reading is sent in full."""
         self._sent: dict[str, object] = {}
         self._latest: dict[str, object] = {}
-        self._full_at = -math.inf
+        self._next_full_at = -math.inf
         self._in_history = False
 
-    def overdue(self, now: float) -> dict[str, object]:
+    def overdue_values(self, now: float) -> dict[str, object]:
         """Returns the latest values if a full reading is due, or an empty dict. Subscriptions deliver nothing while values are constant."""
-        return self._latest if now >= self._full_at else {}
+        return self._latest if now >= self._next_full_at else {}
 
     def metadata(self, reading: Reading, facts: Mapping[str, object], now: float) -> dict[str, Any] | None:
         """Returns the kanban metadata for a reading, or None if nothing is to be sent. `facts` are added to the `machine` field."""
@@ -44,28 +44,32 @@ class Reporting:
         if not self.by_exception:
             self._sent = reading.values
             return None if self.only_changes and reading.values == sent else reading.metadata(facts)
-        before, self._latest = self._latest, reading.values
+        previous, self._latest = self._latest, reading.values
         # The history consists of past readings that the machine stored during an outage.
         # Send a full reading when the history ends, because consumers of current values, such as screens, have skipped the history.
         history_ends, self._in_history = self._in_history and not reading.history, reading.history
-        if now >= self._full_at or history_ends:
-            self._sent, self._full_at = dict(reading.values), now + self._full_every
+        if now >= self._next_full_at or history_ends:
+            self._sent, self._next_full_at = dict(reading.values), now + self._full_every
             return reading.metadata({**facts, "partial": False})
         # Compare with the last value sent, not the previous reading, so that a slow drift accumulates.
-        moved = {name: value for name, value in reading.values.items() if value != sent[name] and _exceeds(value, sent[name], self._deadbands[name])}
-        minor = {name: reading.values[name] for name in self._with_minor if name not in moved and reading.values[name] != before[name]}
-        if self.only_changes and not moved and not minor:
+        changed = {
+            name: value
+            for name, value in reading.values.items()
+            if value != sent[name] and _exceeds_deadband(value, sent[name], self._deadbands[name])
+        }
+        minor = {name: reading.values[name] for name in self._minor_names if name not in changed and reading.values[name] != previous[name]}
+        if self.only_changes and not changed and not minor:
             return None
-        sent |= moved
-        return reading.metadata({**facts, "partial": True, **({"minor": minor} if minor else {})}, moved)
+        sent |= changed
+        return reading.metadata({**facts, "partial": True, **({"minor": minor} if minor else {})}, changed)
 
 
-def _exceeds(value: object, sent: object, deadband: Decimal) -> bool:
+def _exceeds_deadband(value: object, sent: object, deadband: Decimal) -> bool:
     """Returns whether a value has left its deadband. For an array or a structure, one such element is enough."""
     if isinstance(value, dict) and isinstance(sent, dict) and value.keys() == sent.keys():
-        return any(_exceeds(part, sent[name], deadband) for name, part in value.items())
+        return any(_exceeds_deadband(part, sent[name], deadband) for name, part in value.items())
     if isinstance(value, list) and isinstance(sent, list) and len(value) == len(sent):
-        return any(_exceeds(part, before, deadband) for part, before in zip(value, sent, strict=True))
+        return any(_exceeds_deadband(part, before, deadband) for part, before in zip(value, sent, strict=True))
     if deadband and type(value) in (int, float) and type(sent) in (int, float):
         return abs(Decimal(str(value)) - Decimal(str(sent))) > deadband  # as floats, 21.3 - 21.2 is more than 0.1
     return value != sent

@@ -6,11 +6,11 @@ import time
 from collections.abc import Callable
 from typing import ClassVar
 
-FIRST_PAUSE = 0.1  # a dropped connection can usually be restored immediately
-LONGEST_PAUSE = 60.0  # the longest delay until a recovery is noticed
-LONGEST_ASKED = 3600.0  # caps the pause that a remote system requests
-TIMEOUT = 30.0  # the wait for one response
-MAX_REASON = 300  # a remote system's error message is cut off after this length
+FIRST_PAUSE_SECONDS = 0.1  # a dropped connection can usually be restored immediately
+MAX_PAUSE_SECONDS = 60.0  # the longest delay until a recovery is noticed
+MAX_RETRY_AFTER_SECONDS = 3600.0  # caps the pause that a remote system requests
+TIMEOUT_SECONDS = 30.0  # the wait for one response
+MAX_REASON_CHARS = 300  # a remote system's error message is cut off after this length
 
 log = logging.getLogger("readymade")
 
@@ -28,7 +28,7 @@ def one_line(text: object) -> str:
     words = text.decode(errors="replace") if isinstance(text, bytes) else str(text)
     if not words and isinstance(text, BaseException):
         return type(text).__name__
-    return " ".join(words.split())[:MAX_REASON]
+    return " ".join(words.split())[:MAX_REASON_CHARS]
 
 
 class Backoff:
@@ -38,44 +38,44 @@ class Backoff:
     _outages: ClassVar[dict["Backoff", tuple[str, float]]] = {}  # the reason and expiry time of each current outage
 
     @staticmethod
-    def outage() -> str:
+    def current_outage() -> str:
         """Returns the reason for the oldest current outage in this process, or an empty string."""
-        return next((reason for reason, end in Backoff._outages.copy().values() if time.monotonic() < end), "")
+        return next((reason for reason, expiry in Backoff._outages.copy().values() if time.monotonic() < expiry), "")
 
-    def __init__(self, what: str, stopping: threading.Event, longest: float = LONGEST_PAUSE) -> None:
-        """`what` names the operation in the log, such as "the delivery". Pauses grow to at most `longest` seconds."""
-        self._operation = what
+    def __init__(self, operation: str, stopping: threading.Event, max_pause: float = MAX_PAUSE_SECONDS) -> None:
+        """`operation` names the operation in the log, such as "the delivery". Pauses grow to at most `max_pause` seconds."""
+        self._operation = operation
         self._stopping = stopping
-        self._max_pause = longest
-        self._pause = FIRST_PAUSE
-        self._logged = ""
+        self._max_pause = max_pause
+        self._pause = FIRST_PAUSE_SECONDS
+        self._logged_reason = ""
         self._logged_at = 0.0
 
-    def failed(self, failure: TryLater) -> float:
+    def record_failure(self, failure: TryLater) -> float:
         """Logs the reason if it is new, and returns the seconds to pause."""
         reason, now = str(failure), time.monotonic()
         # A reason may contain a changing time or number, so once the pause is at its maximum, log only once an hour.
-        if reason != self._logged and (self._pause < LONGEST_PAUSE or now - self._logged_at >= LONGEST_ASKED):
-            before, Backoff._last_logged = Backoff._last_logged, reason
-            if reason != before:
+        if reason != self._logged_reason and (self._pause < MAX_PAUSE_SECONDS or now - self._logged_at >= MAX_RETRY_AFTER_SECONDS):
+            previous, Backoff._last_logged = Backoff._last_logged, reason
+            if reason != previous:
                 log.warning("%s; trying again with growing pauses", reason)
-            self._logged, self._logged_at = reason, now
-        pause, self._pause = self._pause, min(self._pause * 2, LONGEST_PAUSE)
-        pause = max(min(pause, self._max_pause), min(failure.seconds, LONGEST_ASKED))
-        # Let outages expire, because `succeeded` is not always called. A kanban may be dead-lettered, and an attempt to run a server does
-        # not return when it succeeds.
-        Backoff._outages[self] = reason, now + pause + 2 * TIMEOUT
+            self._logged_reason, self._logged_at = reason, now
+        pause, self._pause = self._pause, min(self._pause * 2, MAX_PAUSE_SECONDS)
+        pause = max(min(pause, self._max_pause), min(failure.seconds, MAX_RETRY_AFTER_SECONDS))
+        # Let outages expire, because `record_success` is not always called. A kanban may be dead-lettered, and an attempt to run a server
+        # does not return when it succeeds.
+        Backoff._outages[self] = reason, now + pause + 2 * TIMEOUT_SECONDS
         return pause
 
-    def succeeded(self) -> None:
+    def record_success(self) -> None:
         """Ends the outage, if there is one."""
-        if self._logged:
+        if self._logged_reason:
             log.info("%s works again", self._operation)
             Backoff._last_logged = ""
-        self._pause, self._logged = FIRST_PAUSE, ""
+        self._pause, self._logged_reason = FIRST_PAUSE_SECONDS, ""
         Backoff._outages.pop(self, None)
 
-    def until_done(self, attempt: Callable[[], None]) -> None:
+    def retry(self, attempt: Callable[[], None]) -> None:
         """Retries the attempt for as long as it raises TryLater. Re-raises TryLater only when the process is asked to stop.
 
         The handler holds on to its kanban in the meantime, so all later kanban wait behind it.
@@ -84,8 +84,8 @@ class Backoff:
             try:
                 attempt()
             except TryLater as failure:
-                if self._stopping.wait(self.failed(failure)):
+                if self._stopping.wait(self.record_failure(failure)):
                     raise
             else:
-                self.succeeded()
+                self.record_success()
                 return

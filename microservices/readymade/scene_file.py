@@ -6,10 +6,10 @@ from pathlib import Path
 
 from readymade.scene_memory import SceneMemory
 
-SAVE_EVERY = 3600
+MAX_SAVE_INTERVAL_SECONDS = 3600
 
 
-def stored_scene(file: Path, stopping: threading.Event) -> SceneMemory:
+def load_and_autosave(file: Path, stopping: threading.Event) -> SceneMemory:
     """Loads the scene, and saves it in the background until the process stops."""
     memory = SceneMemory()
     with contextlib.suppress(OSError):
@@ -18,11 +18,11 @@ def stored_scene(file: Path, stopping: threading.Event) -> SceneMemory:
     def save(pause: int = 1) -> None:
         while not stopping.wait(pause):
             if scene := memory.to_bytes():
-                pause = min(pause * 2, SAVE_EVERY)
+                pause = min(pause * 2, MAX_SAVE_INTERVAL_SECONDS)
                 with contextlib.suppress(OSError):
                     file.parent.mkdir(parents=True, exist_ok=True)
-                    (new := file.with_name(".scene")).write_bytes(scene)
-                    new.replace(file)
+                    (partial_file := file.with_name(".scene")).write_bytes(scene)
+                    partial_file.replace(file)
 
     threading.Thread(target=save, daemon=True).start()
     return memory

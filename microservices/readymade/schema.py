@@ -9,10 +9,10 @@ from typing import Any
 
 def schema_of(program: str) -> dict[str, Any]:
     """Returns the properties of the settings.json next to the file `program`."""
-    keys: dict[str, Any] = json.loads(Path(program).with_name("settings.json").read_text("utf-8"))["properties"]
-    return keys
+    properties: dict[str, Any] = json.loads(Path(program).with_name("settings.json").read_text("utf-8"))["properties"]
+    return properties
 
 
-def accepts(key: Mapping[str, Any], text: str) -> bool:
+def accepts(node: Mapping[str, Any], text: str) -> bool:
     """Returns whether `aionctl apply` would accept the text for this schema node."""
-    return len(text) <= key.get("maxLength", len(text)) and bool(re.fullmatch(key.get("pattern", "(?s).*"), text))
+    return len(text) <= node.get("maxLength", len(text)) and bool(re.fullmatch(node.get("pattern", "(?s).*"), text))

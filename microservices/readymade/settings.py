@@ -6,37 +6,37 @@ import re
 from pathlib import Path
 from typing import Any, TypeVar, cast
 
-VARIABLE = "AION_READY_MADE"
+SETTINGS_VARIABLE = "AION_READY_MADE"
 Typed = TypeVar("Typed")
 
 
-def load(program: str, kind: type[Typed]) -> Typed:
+def load(program: str, settings_type: type[Typed]) -> Typed:
     """Loads the settings, using the settings.json next to the file `program`. Exits if they are invalid.
 
     Call this first, because in a dry run it also stops any connector that reaches external systems.
 
-    `kind` is a TypedDict with the keys of settings.json. Keys that are optional and have no default must be `NotRequired`.
+    `settings_type` is a TypedDict with the keys of settings.json. Keys that are optional and have no default must be `NotRequired`.
     """
     schema = json.loads(Path(program).with_name("settings.json").read_text("utf-8"))
     if os.environ.get("AION_TRIAL") and "reaches-world" in schema.get("traits", ["reaches-world"]):
         raise SystemExit("this ready-made reaches the world outside AION, so it does not run in a trial (AION_TRIAL is set)")
-    if differing := kind.__annotations__.keys() ^ schema["properties"].keys():
-        raise SystemExit(f"only one of settings.json and the class {kind.__name__} has {', '.join(sorted(differing))}; add it to the other")
-    if VARIABLE not in os.environ:
-        raise SystemExit(f"the variable {VARIABLE} is not set; AION sets it from 'readyMade' in services.yml")
-    return cast(Typed, _complete(json.loads(os.environ[VARIABLE]), schema, ""))
+    if differing := settings_type.__annotations__.keys() ^ schema["properties"].keys():
+        raise SystemExit(f"only one of settings.json and the class {settings_type.__name__} has {', '.join(sorted(differing))}; add it to the other")
+    if SETTINGS_VARIABLE not in os.environ:
+        raise SystemExit(f"the variable {SETTINGS_VARIABLE} is not set; AION sets it from 'readyMade' in services.yml")
+    return cast(Typed, _with_defaults(json.loads(os.environ[SETTINGS_VARIABLE]), schema, ""))
 
 
-def _complete(value: object, schema: dict[str, Any], name: str) -> object:
+def _with_defaults(value: object, schema: dict[str, Any], name: str) -> object:
     """Adds the schema's defaults at every level. Exits if a string does not match its pattern."""
     if isinstance(value, dict) and "properties" in schema:
-        known = schema["properties"]
-        defaults = {key: one["default"] for key, one in known.items() if "default" in one}
-        return defaults | {key: _complete(inner, known.get(key, {}), key) for key, inner in value.items()}
+        properties = schema["properties"]
+        defaults = {key: node["default"] for key, node in properties.items() if "default" in node}
+        return defaults | {key: _with_defaults(inner, properties.get(key, {}), key) for key, inner in value.items()}
     if isinstance(value, dict):
-        return {key: _complete(inner, schema.get("additionalProperties", {}), key) for key, inner in value.items()}
+        return {key: _with_defaults(inner, schema.get("additionalProperties", {}), key) for key, inner in value.items()}
     if isinstance(value, list):
-        return [_complete(inner, schema.get("items", {}), name) for inner in value]
+        return [_with_defaults(inner, schema.get("items", {}), name) for inner in value]
     # AION has checked the file, but not the content of secrets and variables.
     if isinstance(value, str) and "pattern" in schema and not re.fullmatch(schema["pattern"], value):
         raise SystemExit(f"with its secrets and variables filled in, the setting '{name}' is not {schema['title']}")

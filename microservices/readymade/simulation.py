@@ -7,21 +7,21 @@ import socket
 import time
 from collections.abc import Callable
 
-TICK = 0.2  # time between two updates of the values
-_BEGAN = time.monotonic()
+TICK_SECONDS = 0.2  # time between two updates of the values
+_STARTED_AT = time.monotonic()
 
 
-def press() -> tuple[int, float]:
+def press_values() -> tuple[int, float]:
     """Returns the simulated press's stroke count (one per second) and its temperature in °C."""
-    seconds = int(time.monotonic() - _BEGAN)
+    seconds = int(time.monotonic() - _STARTED_AT)
     return seconds, round(60 + 5 * math.sin(seconds / 10), 1)
 
 
 def simulate(protocol: str, default_port: int, serve: Callable[[int], None]) -> None:
     """Runs `serve` on the port given on the command line, until Ctrl-C."""
-    arguments = argparse.ArgumentParser("run --simulate NAME", description=f"A simulated press that speaks {protocol} on 127.0.0.1.")
-    arguments.add_argument("port", nargs="?", type=int, default=default_port, help=f"default {default_port}")
-    port = arguments.parse_args().port
+    parser = argparse.ArgumentParser("run --simulate NAME", description=f"A simulated press that speaks {protocol} on 127.0.0.1.")
+    parser.add_argument("port", nargs="?", type=int, default=default_port, help=f"default {default_port}")
+    port = parser.parse_args().port
     try:
         socket.create_server(("127.0.0.1", port)).close()
     except (OSError, OverflowError) as error:

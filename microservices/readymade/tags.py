@@ -16,20 +16,20 @@ from typing import Any
 
 from readymade.csv_file import CsvFile
 from readymade.encoding import UnreadableFileError
-from readymade.followed import FollowedList
+from readymade.followed import WatchedList
 from readymade.retry import log, one_line
 from readymade.schema import accepts
-from readymade.values import ValueRefusedError, field_name, shown
+from readymade.values import ValueRefusedError, field_name, format_for_message
 
 MAX_TAGS = 20_000  # all values of a reading have to fit into one kanban
 MAX_COLUMNS = 200
-MAX_NAME = 63  # the same limit as in `read`
-MAX_LOGGED = 20  # skipped rows that are logged individually
+MAX_NAME_CHARS = 63  # the same limit as in `read`
+MAX_LOGGED_ROWS = 20  # skipped rows that are logged individually
 KEPWARE_TYPES = {"BOOLEAN": "BOOL", "SHORT": "INT", "LONG": "DINT", "LLONG": "LINT", "QWORD": "LWORD", "FLOAT": "REAL", "DOUBLE": "LREAL"}
-RANGES = ("rawLow", "rawHigh", "scaledLow", "scaledHigh")
-UNUSED = re.compile(r"(?:reserved?|reserviert|spare|not used|unused|予約|予備)[\W\d]*", re.IGNORECASE)
-DEADBAND = re.compile(r"(?![1-9]\d{0,2}[.,]\d{3}$)\d*[.,]?\d+(?:[Ee][+-]?\d\d?)?")  # rejects 1,000, which may mean one or a thousand
-ADDRESS_KEYS = ("address", "hex", "offset")
+RANGE_COLUMNS = ("rawLow", "rawHigh", "scaledLow", "scaledHigh")
+FILLER_NAME = re.compile(r"(?:reserved?|reserviert|spare|not used|unused|予約|予備)[\W\d]*", re.IGNORECASE)
+DEADBAND_PATTERN = re.compile(r"(?![1-9]\d{0,2}[.,]\d{3}$)\d*[.,]?\d+(?:[Ee][+-]?\d\d?)?")  # rejects 1,000, which may mean one or a thousand
+ADDRESS_COLUMNS = ("address", "hex", "offset")
 
 Row = Mapping[str, str]
 """The cells of one tag, keyed as in `headers` of settings.json. Columns that the file lacks are absent."""
@@ -54,31 +54,31 @@ def addresses_to_read(read: dict[str, str] | str, schema: Mapping[str, Any], dia
     if not isinstance(read, str):
         return read
     path = Path(os.environ.get("AION_SERVICES_DIR", ""), read)
-    # FollowedList detects changes by comparing this result. Include the deadbands, because TagList's equality ignores them.
-    return FollowedList(path, lambda: (tags := _tag_list(path, schema, dialect), tags.deadbands)).content[0]
+    # WatchedList detects changes by comparing this result. Include the deadbands, because TagList's equality ignores them.
+    return WatchedList(path, lambda: (tags := _tag_list(path, schema, dialect), tags.deadbands)).content[0]
 
 
 def _tag_list(path: Path, schema: Mapping[str, Any], dialect: Callable[[Sequence[Row]], AddressOf]) -> TagList:
     try:
         rows = _rows(path, schema["read"]["headers"])
-        addresses, faults = _addresses(rows, dialect(list(rows.values())), schema["read"]["additionalProperties"])
+        addresses, errors = _addresses(rows, dialect(list(rows.values())), schema["read"]["additionalProperties"])
     except (OSError, UnreadableFileError) as error:
         raise SystemExit(f"the tag list {path} can't be used: {getattr(error, 'strerror', error)}") from None
-    tell_left_out(f"the tag list {path}", faults)
+    log_skipped_rows(f"the tag list {path}", errors)
     if not addresses:
         raise SystemExit(f"the tag list {path} has no value that can be read")
     return addresses
 
 
-def tell_left_out(subject: str, faults: Sequence[str]) -> None:
+def log_skipped_rows(subject: str, errors: Sequence[str]) -> None:
     """Logs the first skipped rows of a list, and the number of further ones."""
-    for fault in faults[:MAX_LOGGED]:
-        log.warning("%s leaves out %s", subject, one_line(fault))
-    if len(faults) > MAX_LOGGED:
-        log.warning("%s leaves out %d further lines", subject, len(faults) - MAX_LOGGED)
+    for error in errors[:MAX_LOGGED_ROWS]:
+        log.warning("%s leaves out %s", subject, one_line(error))
+    if len(errors) > MAX_LOGGED_ROWS:
+        log.warning("%s leaves out %d further lines", subject, len(errors) - MAX_LOGGED_ROWS)
 
 
-def scaling(rows: Sequence[Row]) -> Callable[[Row], str]:
+def scale_formatter(rows: Sequence[Row]) -> Callable[[Row], str]:
     """Returns a function that formats a row's factor and offset as an address suffix.
 
     Raises UnreadableFileError for an ambiguous list. The returned function raises ValueRefusedError for an invalid row.
@@ -87,23 +87,23 @@ def scaling(rows: Sequence[Row]) -> Callable[[Row], str]:
         raise UnreadableFileError(
             "its column Offset may belong to the address or to the value; call it Value offset if it is added to the value, or remove it"
         )
-    cells = [row.get(column, "") for row in rows for column in ("factor", "divisor", "scale", "valueOffset", *RANGES)]
+    cells = [row.get(column, "") for row in rows for column in ("factor", "divisor", "scale", "valueOffset", *RANGE_COLUMNS)]
     # A cell such as 0,5 proves the list's decimal mark. Without such proof, 1,000 is ambiguous and is rejected.
-    marks = {found[1] for cell in cells if (found := re.fullmatch(r"-?0([.,])\d+", cell))}
+    proven_marks = {match[1] for cell in cells if (match := re.fullmatch(r"-?0([.,])\d+", cell))}
 
-    def number(row: Row, column: str, otherwise: int) -> Decimal:
+    def number(row: Row, column: str, default: int) -> Decimal:
         # A cell of only dashes counts as empty.
         text = row.get(column, "").strip("-") and row[column]
         ambiguous = re.fullmatch(r"[+-]?[1-9]\d{0,2}([.,])\d{3}", text)
-        if text and not re.fullmatch(r"[+-]?\d+(?:[.,]\d+)?(?:[Ee][+-]?\d\d?)?", text) or (ambiguous and ambiguous[1] not in marks):
+        if text and not re.fullmatch(r"[+-]?\d+(?:[.,]\d+)?(?:[Ee][+-]?\d\d?)?", text) or (ambiguous and ambiguous[1] not in proven_marks):
             raise ValueRefusedError(f"'{text}' is not a plain number")
-        return Decimal(text.replace(",", ".") or otherwise)
+        return Decimal(text.replace(",", ".") or default)
 
     def suffix(row: Row) -> str:
-        kind = row.get("scale", "").lower()
-        if kind == "linear":
-            return _linear(row, *(number(row, column, 0) for column in RANGES))
-        scale = Decimal(1) if kind == "none" else number(row, "scale", 1)
+        scale_cell = row.get("scale", "").lower()
+        if scale_cell == "linear":
+            return _linear_suffix(row, *(number(row, column, 0) for column in RANGE_COLUMNS))
+        scale = Decimal(1) if scale_cell == "none" else number(row, "scale", 1)
         divisor, offset = number(row, "divisor", 1), number(row, "valueOffset", 0)
         if abs(scale) > 1:
             raise UnreadableFileError(
@@ -117,9 +117,9 @@ def scaling(rows: Sequence[Row]) -> Callable[[Row], str]:
     return suffix
 
 
-def _linear(row: Row, raw_low: Decimal, raw_high: Decimal, low: Decimal, high: Decimal) -> str:
+def _linear_suffix(row: Row, raw_low: Decimal, raw_high: Decimal, low: Decimal, high: Decimal) -> str:
     """Converts Kepware's linear scaling to a suffix. Does not clamp, which would make a broken wire look like a normal value."""
-    if raw_low == raw_high or low == high or not all(map(row.get, RANGES)):
+    if raw_low == raw_high or low == high or not all(map(row.get, RANGE_COLUMNS)):
         raise ValueRefusedError("linear scaling needs two ranges, in Raw Low, Raw High, Scaled Low and Scaled High")
     sign = -1 if row.get("negate", "").lower() in ("1", "true", "yes") else 1
     factor = Context(prec=20).divide(sign * (high - low), raw_high - raw_low)
@@ -128,28 +128,28 @@ def _linear(row: Row, raw_low: Decimal, raw_high: Decimal, low: Decimal, high: D
     return f" * {factor.normalize():f} {offset.normalize():+f}"
 
 
-def rows_below_header(path: Path, headers: Mapping[str, str], addresses: Sequence[str]) -> Iterator[tuple[int, Row]]:
+def rows_below_header(path: Path, headers: Mapping[str, str], address_columns: Sequence[str]) -> Iterator[tuple[int, Row]]:
     """Yields the data rows with their line numbers. Raises UnreadableFileError or OSError.
 
-    The header is the first line with a name column and one of the `addresses` columns, so a title above it is ignored.
+    The header is the first line with a name column and one of the `address_columns` columns, so a title above it is ignored.
     """
-    places: dict[str, int] = {}
+    positions: dict[str, int] = {}
     try:
-        for line, row in CsvFile(path, columns=[str(place) for place in range(MAX_COLUMNS)]).rows():
+        for line, row in CsvFile(path, columns=[str(position) for position in range(MAX_COLUMNS)]).rows():
             cells = list(row.values())
-            if not places:
-                places = _header_columns(cells, headers, addresses)
-            elif any(cells[place] for place in places.values()) and _header_columns(cells, headers, addresses) != places:
-                yield line, {column: cells[place] for column, place in places.items()}
+            if not positions:
+                positions = _header_columns(cells, headers, address_columns)
+            elif any(cells[position] for position in positions.values()) and _header_columns(cells, headers, address_columns) != positions:
+                yield line, {column: cells[position] for column, position in positions.items()}
     except UnreadableFileError as error:  # replace the hint, which refers to settings of the `folder` connector
         raise UnreadableFileError(f"{str(error).partition('; ')[0]}; save it as CSV in UTF-8") from None
-    if not places:
-        raise UnreadableFileError(f"no line has the headers Name and {addresses[0].title()}; give these to its columns")
+    if not positions:
+        raise UnreadableFileError(f"no line has the headers Name and {address_columns[0].title()}; give these to its columns")
 
 
 def _rows(path: Path, headers: Mapping[str, str]) -> dict[int, Row]:
     """Returns the rows that describe tags, keyed by line number."""
-    tags = ((line, row) for line, row in rows_below_header(path, headers, ADDRESS_KEYS) if any(map(row.get, ADDRESS_KEYS)) and _is_tag(row))
+    tags = ((line, row) for line, row in rows_below_header(path, headers, ADDRESS_COLUMNS) if any(map(row.get, ADDRESS_COLUMNS)) and _is_tag(row))
     rows = dict(itertools.islice(tags, MAX_TAGS + 1))
     if len(rows) > MAX_TAGS:
         raise UnreadableFileError(f"it has more than {MAX_TAGS} tags; remove those that you don't need")
@@ -161,61 +161,63 @@ def _is_tag(row: Row) -> bool:
     return "scope" not in row or (row.get("record", "TAG").upper() in ("TAG", "ALIAS") and not row["scope"].upper().endswith(":AOI"))
 
 
-def _header_columns(cells: list[str], headers: Mapping[str, str], addresses: Sequence[str]) -> dict[str, int]:
+def _header_columns(cells: list[str], headers: Mapping[str, str], address_columns: Sequence[str]) -> dict[str, int]:
     """Returns the position of each known column if the cells are a header, or else an empty dict."""
-    words = {re.sub(r"[\W_]", "", cell.lower()): place for place, cell in reversed(list(enumerate(cells))) if cell}
-    found = {column: next((words[one] for one in known.split() if one in words), -1) for column, known in headers.items()}
-    places = {column: place for column, place in found.items() if place >= 0}
-    return places if "name" in places and any(column in places for column in addresses) else {}
+    title_positions = {re.sub(r"[\W_]", "", cell.lower()): position for position, cell in reversed(list(enumerate(cells))) if cell}
+    candidates = {
+        column: next((title_positions[title] for title in titles.split() if title in title_positions), -1) for column, titles in headers.items()
+    }
+    positions = {column: position for column, position in candidates.items() if position >= 0}
+    return positions if "name" in positions and any(column in positions for column in address_columns) else {}
 
 
-def _with_structures(rows: Mapping[int, Row]) -> Iterator[tuple[int, Row]]:
+def _with_qualified_names(rows: Mapping[int, Row]) -> Iterator[tuple[int, Row]]:
     """Prefixes a name that occurs several times with its structure or program, as in Motor1.Speed.
 
     The first occurrence is also yielded under its plain name.
     """
     counts, seen = Counter(row["name"] for row in rows.values()), set()
     path: list[str] = []
-    # `path` holds the enclosing structures, and `opened` those that have started since the last plain member.
-    opened: list[str] = []
+    # `path` holds the enclosing structures, and `new_structures` those that have started since the last plain member.
+    new_structures: list[str] = []
     for (line, row), following in itertools.zip_longest(rows.items(), list(rows.values())[1:]):
         # The list does not show nesting, but a structure or an array of structures has the same offset as its first member.
         if following and "address" not in row and row.get("offset") and row["offset"] == following["offset"]:
-            opened = [*(one for one in opened if not row["name"].startswith(f"{one}[")), row["name"]]
-        elif opened:
-            path, opened = path[: -len(opened)] + opened, []
+            new_structures = [*(structure for structure in new_structures if not row["name"].startswith(f"{structure}[")), row["name"]]
+        elif new_structures:
+            path, new_structures = path[: -len(new_structures)] + new_structures, []
         if "scope" in row:
             path = [row["scope"]] if row["scope"] else []
-        qualified = path and not opened and counts[row["name"]] > 1
-        if not qualified or row["name"] not in seen:
+        needs_prefix = path and not new_structures and counts[row["name"]] > 1
+        if not needs_prefix or row["name"] not in seen:
             yield line, row
-        if qualified:
+        if needs_prefix:
             yield line, {**row, "name": ".".join([*path, row["name"]])}
         seen.add(row["name"])
 
 
-def _addresses(rows: Mapping[int, Row], address_of: AddressOf, rule: Mapping[str, Any]) -> tuple[TagList, list[str]]:
-    """Returns the valid tags, and a message for each invalid row or deadband. `rule` is the schema of an address."""
+def _addresses(rows: Mapping[int, Row], address_of: AddressOf, address_schema: Mapping[str, Any]) -> tuple[TagList, list[str]]:
+    """Returns the valid tags, and a message for each invalid row or deadband. `address_schema` is the schema of an address."""
     addresses = TagList()
     first_lines: dict[str, int] = {}
-    faults = []
-    for line, row in _with_structures(rows):
+    errors = []
+    for line, row in _with_qualified_names(rows):
         name = field_name(row["name"])
         try:
-            if UNUSED.fullmatch(row["name"]) or not (address := address_of(row)):
+            if FILLER_NAME.fullmatch(row["name"]) or not (address := address_of(row)):
                 continue
-            if not row["name"] or len(name) > MAX_NAME + len(row.get("scope", "")):
-                raise ValueRefusedError(f"a name needs 1 to {MAX_NAME} characters")
+            if not row["name"] or len(name) > MAX_NAME_CHARS + len(row.get("scope", "")):
+                raise ValueRefusedError(f"a name needs 1 to {MAX_NAME_CHARS} characters")
             if (first := first_lines.setdefault(name, line)) != line:
                 raise ValueRefusedError(f"line {first} has that name already; rename one")
-            if not accepts(rule, re.sub(r"(\.\d{9})\d+", r"\1", address)):  # a computed factor has more decimals than a typed one
-                raise ValueRefusedError(f"'{address}' is not {rule['title']}")
+            if not accepts(address_schema, re.sub(r"(\.\d{9})\d+", r"\1", address)):  # a computed factor has more decimals than a typed one
+                raise ValueRefusedError(f"'{address}' is not {address_schema['title']}")
             addresses[name] = address
             if cell := row.get("deadband", "").strip("-") and row["deadband"]:
-                plain = DEADBAND.fullmatch(cell)
-                addresses.deadbands[name] = Decimal(cell.replace(",", ".") if plain else 0)
-                if not plain:
-                    faults.append(f"the deadband of line {line}, '{name}': {shown(cell)} is not a plain number, so each change counts")
+                is_plain = DEADBAND_PATTERN.fullmatch(cell)
+                addresses.deadbands[name] = Decimal(cell.replace(",", ".") if is_plain else 0)
+                if not is_plain:
+                    errors.append(f"the deadband of line {line}, '{name}': {format_for_message(cell)} is not a plain number, so each change counts")
         except ValueRefusedError as refusal:
-            faults.append(f"line {line}, '{row['name'][:MAX_NAME]}': {refusal}")
-    return addresses, faults
+            errors.append(f"line {line}, '{row['name'][:MAX_NAME_CHARS]}': {refusal}")
+    return addresses, errors

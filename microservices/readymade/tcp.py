@@ -9,8 +9,8 @@ import time
 from collections.abc import Iterator
 from urllib.parse import urlsplit
 
-SHORTEST_DELIVERY = 1.0  # a command that has started gets this much time, even just before its deadline
-LONGEST_DELIVERY = 25.0  # below retry.TIMEOUT_SECONDS, so that Linux gives up before the caller tries again
+MIN_DELIVERY_SECONDS = 1.0  # a command that has started gets this much time, even just before its deadline
+MAX_DELIVERY_SECONDS = 25.0  # below retry.TIMEOUT_SECONDS, so that Linux gives up before the caller tries again
 # Values of SO_LINGER: on with a timeout of 0, and off.
 _DISCARD_ON_CLOSE, _SEND_ON_CLOSE = struct.pack("ii", 1, 0), struct.pack("ii", 0, 0)
 
@@ -21,21 +21,21 @@ def expiring(connection: socket.socket, deadline: float) -> Iterator[None]:
 
     Raises TimeoutError if the deadline has already passed. A caller that gives up earlier must close the socket.
     """
-    if (seconds := min(deadline - time.monotonic(), LONGEST_DELIVERY)) <= 0:
+    if (seconds := min(deadline - time.monotonic(), MAX_DELIVERY_SECONDS)) <= 0:
         raise TimeoutError
-    usual = connection.getsockopt(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT)
+    previous_timeout = connection.getsockopt(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT)
     connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT, int(seconds * 1000) + 1)
     connection.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, _DISCARD_ON_CLOSE)
     try:
         yield
     finally:
-        if not unacknowledged(connection):
+        if not has_unacknowledged_bytes(connection):
             with contextlib.suppress(OSError):  # a library may have closed it
-                connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT, usual)
+                connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT, previous_timeout)
                 connection.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, _SEND_ON_CLOSE)
 
 
-def unacknowledged(connection: socket.socket) -> bool:
+def has_unacknowledged_bytes(connection: socket.socket) -> bool:
     """Returns whether the socket is open and has sent bytes that the peer has not acknowledged."""
     return connection.fileno() >= 0 and any(fcntl.ioctl(connection, termios.TIOCOUTQ, bytes(4)))
 

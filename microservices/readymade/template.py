@@ -22,7 +22,7 @@ _YEAR_9999 = 253_402_300_799  # the latest time that a datetime can hold, in epo
 
 def fill(template: str, work: aion.Work, escape: Callable[[str], str] = str) -> str:
     """Replaces each placeholder with its value, passed through `escape`. Raises GiveUp for a missing field."""
-    return PLACEHOLDER.sub(lambda found: escape(as_text(_look_up(found, work))), template)
+    return PLACEHOLDER.sub(lambda match: escape(as_text(_look_up(match, work))), template)
 
 
 def value(template: str, work: aion.Work) -> Any:
@@ -30,10 +30,10 @@ def value(template: str, work: aion.Work) -> Any:
 
     Raises GiveUp, instead of returning an empty result, if the message was too large and its fields are in a file.
     """
-    whole = PLACEHOLDER.fullmatch(template)
-    if not whole:
+    placeholder = PLACEHOLDER.fullmatch(template)
+    if not placeholder:
         return fill(template, work)
-    field = _look_up(whole, work)
+    field = _look_up(placeholder, work)
     if (field is None or field is work.kanban.metadata) and (file := incoming.message_file(work.kanban)):
         raise aion.GiveUp(f"its message was too large for a kanban, so its fields are not in the metadata but in {file}")
     return field
@@ -54,16 +54,16 @@ def as_text(field: Any) -> str:
     if not isinstance(field, str):
         # Python's backslash escape for a lone surrogate is also valid JSON.
         return json.dumps(field, ensure_ascii=False, separators=(",", ":"), default=as_text).encode(errors="backslashreplace").decode()
-    if fault := half_character(field):
-        raise aion.GiveUp(fault)
+    if error := lone_surrogate_error(field):
+        raise aion.GiveUp(error)
     return field
 
 
-def half_character(text: str) -> str:
+def lone_surrogate_error(text: str) -> str:
     """Returns an error message if the text has a lone surrogate, as when JavaScript's `slice` cuts an emoji. Otherwise returns ''."""
-    if not (half := _SURROGATE.search(text)):
+    if not (surrogate := _SURROGATE.search(text)):
         return ""
-    excerpt = text[max(half.start() - 20, 0) : half.end()]
+    excerpt = text[max(surrogate.start() - 20, 0) : surrogate.end()]
     return f"the text {excerpt!r} has half of a character, such as an emoji that was cut; its sender must cut between characters"
 
 
@@ -74,8 +74,8 @@ def header_id(work: aion.Work) -> str:
 
 def flow_start(work: aion.Work) -> datetime:
     """Returns when the kanban's flow started, from the timestamp in the flow's id. Returns now if the id is not a UUIDv7."""
-    found = _UUID_7.fullmatch(work.flow)
-    return datetime.fromtimestamp(min(int(found[1] + found[2], 16) / 1000, _YEAR_9999), UTC) if found else datetime.now(UTC)
+    match = _UUID_7.fullmatch(work.flow)
+    return datetime.fromtimestamp(min(int(match[1] + match[2], 16) / 1000, _YEAR_9999), UTC) if match else datetime.now(UTC)
 
 
 def deadline(work: aion.Work, max_age: float) -> float:

@@ -9,7 +9,7 @@ import traceback
 import aion
 from aion.testing import hand_over
 
-from readymade.batches import Batches
+from readymade.batches import BatchDispatcher
 from readymade.retry import TryLater
 
 
@@ -18,7 +18,7 @@ def outcomes(deliver, count, size=8):
 
     async def run():
         ready = threading.Event()
-        batches = Batches(lambda batch: ready.wait() and deliver(batch), size, threading.Event())
+        batches = BatchDispatcher(lambda batch: ready.wait() and deliver(batch), size, threading.Event())
         handlers = [asyncio.create_task(hand_over(batches.handle, id=str(n))) for n in range(count)]
         await asyncio.sleep(0)
         ready.set()
@@ -50,7 +50,7 @@ def test_a_burst_waits_for_its_rest_and_a_single_kanban_for_nothing():
         go_on.wait()
 
     async def run():
-        batches = Batches(transaction, 4, threading.Event(), linger=600)
+        batches = BatchDispatcher(transaction, 4, threading.Event(), linger=600)
         single = asyncio.create_task(hand_over(batches.handle))
         assert await asyncio.to_thread(entered.wait, 60)
         burst = [asyncio.create_task(hand_over(batches.handle)) for _ in range(2)]
@@ -117,7 +117,7 @@ def test_at_a_stop_the_traceback_does_not_grow_from_kanban_to_kanban():
         stopping.set()
         await asyncio.gather(*handlers)
 
-    batches = Batches(away, 250, stopping)
+    batches = BatchDispatcher(away, 250, stopping)
     asyncio.run(run())
     assert len(depths) == 500
     assert max(depths) < 20

@@ -1,4 +1,4 @@
-"""Each delivery meets a new CommandRecord, as after a restart."""
+"""Each delivery meets a new CommandLog, as after a restart."""
 
 import aion
 import pytest
@@ -16,7 +16,7 @@ def deliver(tmp_path):
     def outcome(id, plc="answers", redelivered=False, headers=None, service="a"):
         here = aion.Environment("", service, home=tmp_path)
         came = unpack(here, 0, redelivered, 1, BasicProperties(message_id=id, headers=headers), b"{}")
-        work, record = aion.Work(came.kanban, came.trail, 1, redelivered, False, here, about("", ""), print, str), commands.CommandRecord(here)
+        work, record = aion.Work(came.kanban, came.trail, 1, redelivered, False, here, about("", ""), print, str), commands.CommandLog(here)
         try:
             if not record.is_new(work, "the PLC"):
                 return "skipped"

@@ -9,6 +9,6 @@ def test_a_broken_list_does_not_hide_an_outage(device, tmp_path, many):
     (tags := tmp_path / "tags.csv").write_text("Name,Address\nspeed,40001\n")
     plc = {"host": "127.0.0.1", "port": free_port()}
     device.start("modbus", {"read": str(tags)} | ({"machines": {"press": plc}} if many else plc))
-    device.reports_outage(address := f"127.0.0.1:{plc['port']}")
+    device.await_outage_report(address := f"127.0.0.1:{plc['port']}")
     tags.write_text("")
     assert address in until(lambda: "the earlier list stays in effect" in (text := device.take("progress")["text"]) and text)

@@ -1,7 +1,7 @@
 import threading
 from pathlib import Path
 
-from readymade.heartbeat import STILL_LIMIT, Heartbeat
+from readymade.heartbeat import MAX_IDLE_BEATS, Heartbeat
 
 
 def test_it_stops_while_a_delivery_stands_still():
@@ -13,12 +13,12 @@ def test_it_stops_while_a_delivery_stands_still():
         heart.beat()
         return file.read_text() != before
 
-    assert all(beats() for _ in range(2 * STILL_LIMIT))
+    assert all(beats() for _ in range(2 * MAX_IDLE_BEATS))
     delivery = threading.Thread(target=heart.watched(lambda _: (begun.set(), answer.wait())), args=[None], daemon=True)
     delivery.start()
     begun.wait()
-    assert all(beats() for _ in range(STILL_LIMIT))
-    assert not all(beats() for _ in range(100 * STILL_LIMIT))
+    assert all(beats() for _ in range(MAX_IDLE_BEATS))
+    assert not all(beats() for _ in range(100 * MAX_IDLE_BEATS))
     answer.set()
     delivery.join()
     assert beats()

@@ -6,9 +6,9 @@ import aion
 import pytest
 from aion import payloads
 from aion.store import Store
-from conftest import free_port, installed, listens, server
+from conftest import free_port, is_listening, require_program, server
 
-from readymade.payload_window import SPARE, PayloadWindow
+from readymade.payload_window import MAX_SPARES, PayloadWindow
 
 TICKS = 10  # in a second; the camera has a frame at each
 
@@ -54,7 +54,9 @@ def here(request, tmp_path):
         yield aion.Environment("", "gate", home=tmp_path, payload_in_cache=0)
         return
     port = free_port()
-    with server([installed("redis-server", "redis-server"), "--bind", "127.0.0.1", "--port", str(port), "--save", ""], lambda: listens(port)):
+    with server(
+        [require_program("redis-server", "redis-server"), "--bind", "127.0.0.1", "--port", str(port), "--save", ""], lambda: is_listening(port)
+    ):
         yield aion.Environment("", "gate", home=tmp_path, redis_host="127.0.0.1", redis_port=port)
 
 
@@ -69,7 +71,7 @@ def test_the_detector_keeps_its_rate_and_its_frames_while_other_readers_come_and
         pipeline.run(12, detector=5, **others)
         assert pipeline.run(25, detector=5, **others) == 2
         assert pipeline.lost["detector"] == 0 and len(pipeline.queues["detector"]) <= 2
-        assert 0 < stored(here) <= 3 * (SPARE + 2)  # each frame with two marks
+        assert 0 < stored(here) <= 3 * (MAX_SPARES + 2)  # each frame with two marks
 
 
 def test_a_slow_detector_that_starts_late_sets_the_rate_from_then_on(here, monkeypatch):

@@ -13,7 +13,7 @@ import pytest
 from aion import ids
 from aion.log import about
 from aion.sender import Trail
-from conftest import PATIENCE, free_port, installed, listens, server, until
+from conftest import WAIT_SECONDS, free_port, is_listening, require_program, server, until
 
 from readymade import periodic_frames
 from readymade.periodic_frames import FrameRate, FrameSkipper
@@ -43,7 +43,7 @@ def test_a_busy_ready_made_frees_only_shared_periodic_frames(device, name):
         def do_POST(self):
             for n in re.findall(rb"clock\W+(\d)", self.rfile.read(int(self.headers["Content-Length"]))):
                 arrived.put(int(n))
-            may_answer.wait(PATIENCE)
+            may_answer.wait(WAIT_SECONDS)
             self.send_response(204)
             self.end_headers()
 
@@ -51,12 +51,12 @@ def test_a_busy_ready_made_frees_only_shared_periodic_frames(device, name):
         threading.Thread(target=site.serve_forever, daemon=True).start()
         device.start(name, {"url": f"http://127.0.0.1:{port}/write"})
         put_frame(device, 0)
-        assert arrived.get(timeout=PATIENCE) == 0
+        assert arrived.get(timeout=WAIT_SECONDS) == 0
         marks = {n: put_frame(device, n, triggered=n == 2, readers=1 if n == 3 else 2) for n in range(1, 6)}
         until(lambda: sum(mark.exists() for mark in marks.values()) == 2)
         freed = {n for n, mark in marks.items() if mark.exists()}
         may_answer.set()
-        assert freed < {1, 4, 5} and [arrived.get(timeout=PATIENCE) for _ in range(3)] == sorted(marks.keys() - freed)
+        assert freed < {1, 4, 5} and [arrived.get(timeout=WAIT_SECONDS) for _ in range(3)] == sorted(marks.keys() - freed)
         assert "has skipped 1 periodic frames" in device.log and device.count("dead") == 0
         site.shutdown()
 
@@ -70,7 +70,9 @@ def fault(here, per_second, every_nth, reading=True):
 
 def test_a_slowed_camera_is_a_fault_unless_its_only_reader_is_a_busy_ready_made(tmp_path, monkeypatch):
     port = free_port()
-    with server([installed("redis-server", "redis-server"), "--bind", "127.0.0.1", "--port", str(port), "--save", ""], lambda: listens(port)):
+    with server(
+        [require_program("redis-server", "redis-server"), "--bind", "127.0.0.1", "--port", str(port), "--save", ""], lambda: is_listening(port)
+    ):
         here, id = aion.Environment("", "gate", home=tmp_path, redis_host="127.0.0.1", redis_port=port), ids.first_id(0)
         assert "a later service is too slow, so only 3 of 30 frames" in fault(here, 3, 10)
         assert not fault(here, 3, 1) and not fault(here, 100, 4) and not fault(here, 3, 10, reading=False)
@@ -78,6 +80,6 @@ def test_a_slowed_camera_is_a_fault_unless_its_only_reader_is_a_busy_ready_made(
             trail = Trail(id=id, flow=id, service="gate")
             work = aion.Work(aion.Kanban(metadata=frame(id, readers)), trail, 1, False, False, here, about("", ""), print, str)
             with monkeypatch.context() as patch:
-                patch.setattr(periodic_frames, "PERIOD", 0)
-                FrameSkipper(here).handled(work, time.monotonic() - seconds)
+                patch.setattr(periodic_frames, "PERIOD_SECONDS", 0)
+                FrameSkipper(here).record_load(work, time.monotonic() - seconds)
             assert bool(fault(here, 3, 10)) != excused

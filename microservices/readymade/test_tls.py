@@ -5,7 +5,7 @@ import ssl
 import subprocess
 
 import pytest
-from conftest import installed
+from conftest import require_program
 
 from readymade import tls
 
@@ -23,7 +23,7 @@ def pem(tmp_path_factory):
         "server": "-addext subjectAltName=DNS:broker -CA middle.pem -CAkey middle.key",
     }.items():
         request = f"req -config bare.cnf -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN={name} -out {name}.pem -keyout {name}.key"
-        subprocess.run([installed("openssl", "openssl"), *request.split(), *options.split()], cwd=folder, check=True, capture_output=True)
+        subprocess.run([require_program("openssl", "openssl"), *request.split(), *options.split()], cwd=folder, check=True, capture_output=True)
     return {file.name: file.read_text() for file in folder.iterdir()}
 
 

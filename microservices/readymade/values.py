@@ -11,10 +11,10 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, NamedTuple
 
-from readymade.template import as_text, half_character
+from readymade.template import as_text, lone_surrogate_error
 
-_LIMITS = re.compile(r"(.*?)(?: +(-?[0-9.]+?)\.\.(-?[0-9.]+))?")
-MAX_SHOWN = 40  # a message shows this much of an invalid value
+_ADDRESS_WITH_LIMITS = re.compile(r"(.*?)(?: +(-?[0-9.]+?)\.\.(-?[0-9.]+))?")
+MAX_SHOWN_CHARS = 40  # a message shows this much of an invalid value
 
 
 class ValueRefusedError(Exception):
@@ -46,7 +46,7 @@ class Reading(NamedTuple):
     time: datetime
     # Whether these are past values, which the machine stored during an outage.
     history: bool = False
-    piecemeal: bool = False
+    is_non_atomic: bool = False
     """Whether the values were not read atomically, so that the machine may have changed some in between."""
 
     def faults(self) -> dict[str, str]:
@@ -55,12 +55,12 @@ class Reading(NamedTuple):
             return {}
         return {name: value.reason for name, value in self.values.items() if isinstance(value, _FAULTY)}
 
-    def metadata(self, facts: Mapping[str, object], part: dict[str, object] | None = None) -> dict[str, object]:
-        """Returns the metadata for the next service, with all values or the given subset. `facts` go into the field `machine`."""
+    def metadata(self, details: Mapping[str, object], subset: dict[str, object] | None = None) -> dict[str, object]:
+        """Returns the metadata for the next service, with all values or the given subset. `details` go into the field `machine`."""
         faults = self.faults()
-        machine = {"time": as_text(self.time), "history": self.history, "faults": faults, **facts}
-        values = self.values if part is None else part
-        return {**values, **{name: plain(values[name]) for name in faults if name in values}, "machine": machine}
+        machine = {"time": as_text(self.time), "history": self.history, "faults": faults, **details}
+        values = self.values if subset is None else subset
+        return {**values, **{name: unwrap(values[name]) for name in faults if name in values}, "machine": machine}
 
 
 class Writable(NamedTuple):
@@ -72,16 +72,16 @@ class Writable(NamedTuple):
     @staticmethod
     def parse(text: str) -> "Writable":
         """Parses `ADDRESS` or `ADDRESS LOWEST..HIGHEST`."""
-        address, lowest, highest = _LIMITS.fullmatch(text).groups()  # type: ignore[union-attr]
+        address, lowest, highest = _ADDRESS_WITH_LIMITS.fullmatch(text).groups()  # type: ignore[union-attr]
         return Writable(address, (lowest, highest) if lowest else None)
 
     def check(self, value: object) -> None:
         """Raises ValueRefusedError for a value outside the limits."""
-        if self.limits and not float(self.limits[0]) <= number(value) <= float(self.limits[1]):
-            raise ValueRefusedError(f"{shown(value)} is not within {'..'.join(self.limits)}")
+        if self.limits and not float(self.limits[0]) <= require_number(value) <= float(self.limits[1]):
+            raise ValueRefusedError(f"{format_for_message(value)} is not within {'..'.join(self.limits)}")
 
 
-def writables(write: Mapping[str, str]) -> dict[str, Writable]:
+def parse_writables(write: Mapping[str, str]) -> dict[str, Writable]:
     """Parses the entries of `write`, preserving their order."""
     return {name: Writable.parse(text) for name, text in write.items()}
 
@@ -92,12 +92,12 @@ def field_name(text: str) -> str:
     return f"{name}_" if name in ("", "machine") else name
 
 
-def plain(value: object) -> object:
+def unwrap(value: object) -> object:
     """Unwraps a Doubtful value, and converts an Unreadable one to None."""
     return value.value if isinstance(value, Doubtful) else None if isinstance(value, Unreadable) else value
 
 
-def attempted(convert: Callable[..., object], *arguments: object) -> object:
+def value_or_unreadable(convert: Callable[..., object], *arguments: object) -> object:
     """Returns the result of the call, or Unreadable if it raises ValueRefusedError."""
     try:
         return convert(*arguments)
@@ -105,57 +105,57 @@ def attempted(convert: Callable[..., object], *arguments: object) -> object:
         return Unreadable(str(refusal))
 
 
-def composed(parts: list[object] | dict[str, object]) -> object:
+def compose(parts: list[object] | dict[str, object]) -> object:
     """Builds an array or structure. An Unreadable part becomes null and makes the whole Doubtful, so the other parts are preserved."""
     named = parts.items() if isinstance(parts, dict) else enumerate(parts)
     fault = next((f"at {key}, {part.reason}" for key, part in named if isinstance(part, Unreadable | Doubtful)), "")
     if not fault:
         return parts
-    return Doubtful({key: plain(part) for key, part in parts.items()} if isinstance(parts, dict) else list(map(plain, parts)), fault)
+    return Doubtful({key: unwrap(part) for key, part in parts.items()} if isinstance(parts, dict) else list(map(unwrap, parts)), fault)
 
 
-def finite(value: float, single: bool) -> float:
+def finite_float(value: float, is_float32: bool) -> float:
     """Returns a float for JSON, or raises ValueRefusedError. A 32-bit float gets its shortest form: 21.3, not 21.299999237."""
     if not math.isfinite(value):
         raise ValueRefusedError(f"it is {'NaN' if math.isnan(value) else 'infinite'}, which is not a number")
-    if not single:
+    if not is_float32:
         return value
     shorter = (float(f"{value:.{digits}g}") for digits in (6, 7, 8, 9))
     return next((short for short in shorter if struct.unpack("f", struct.pack("f", short))[0] == value), value)
 
 
-def number(value: object) -> int | float:
+def require_number(value: object) -> int | float:
     """Returns the value if it is a number. Otherwise raises ValueRefusedError."""
     if isinstance(value, bool) or not isinstance(value, int | float):
-        raise ValueRefusedError(f"{shown(value)} is not a number")
+        raise ValueRefusedError(f"{format_for_message(value)} is not a number")
     return value
 
 
-def fitted(value: object, code: str) -> Any:
+def fit_to_type(value: object, code: str) -> Any:
     """Converts a value to the type with this `struct` format character. Raises ValueRefusedError instead of truncating it."""
     if code == "s":
         if not isinstance(value, str):
-            raise ValueRefusedError(f"{shown(value)} is not text")
-        if fault := half_character(value):
-            raise ValueRefusedError(fault)
+            raise ValueRefusedError(f"{format_for_message(value)} is not text")
+        if error := lone_surrogate_error(value):
+            raise ValueRefusedError(error)
         return value
     if code == "?":
         if value not in (True, False):
-            raise ValueRefusedError(f"{shown(value)} is neither true nor false")
+            raise ValueRefusedError(f"{format_for_message(value)} is neither true nor false")
         return bool(value)
-    given = number(value)
+    given = require_number(value)
     if given % 1 and code not in "fd":
-        raise ValueRefusedError(f"{shown(value)} is not a whole number")
+        raise ValueRefusedError(f"{format_for_message(value)} is not a whole number")
     try:
-        exact = float(given) if code in "fd" else int(given)
-        stored = struct.unpack(f">{code}", struct.pack(f">{code}", exact))[0]
+        converted = float(given) if code in "fd" else int(given)
+        stored = struct.unpack(f">{code}", struct.pack(f">{code}", converted))[0]
     except (struct.error, OverflowError):
-        raise ValueRefusedError(f"{shown(value)} does not fit its type") from None
+        raise ValueRefusedError(f"{format_for_message(value)} does not fit its type") from None
     if isinstance(given, int) and stored != given:
-        raise ValueRefusedError(f"{shown(value)} has more digits than its type, which would hold {stored:.0f}")
-    return exact
+        raise ValueRefusedError(f"{format_for_message(value)} has more digits than its type, which would hold {stored:.0f}")
+    return converted
 
 
-def shown(value: object) -> str:
+def format_for_message(value: object) -> str:
     """Formats an invalid value for an error message."""
-    return (repr(value) if isinstance(value, str) else as_text(value) or "null")[:MAX_SHOWN]
+    return (repr(value) if isinstance(value, str) else as_text(value) or "null")[:MAX_SHOWN_CHARS]

@@ -10,28 +10,28 @@ from typing import TypeVar
 T = TypeVar("T")
 
 
-class Waits:
+class BlockingWaits:
     """Blocks the calling thread. `EventLoop` overrides each method to run other readers instead."""
 
     def sleep(self, seconds: float) -> None:
         """Sleeps. A negative duration counts as 0."""
         time.sleep(max(seconds, 0))
 
-    def stopped(self, stopping: threading.Event, seconds: float) -> bool:
+    def wait_for_stop(self, stopping: threading.Event, seconds: float) -> bool:
         """Returns whether the process is asked to stop within this time."""
         return stopping.wait(seconds)
 
-    def readable(self, descriptor: int, until: float) -> bool:
-        """Returns whether bytes arrive or the connection ends before `until`, a time of `time.monotonic`."""
+    def wait_readable(self, descriptor: int, deadline: float) -> bool:
+        """Returns whether bytes arrive or the connection ends before `deadline`, a time of `time.monotonic`."""
         poll = select.poll()  # unlike `select.select`, it takes descriptors above 1023
         poll.register(descriptor, select.POLLIN)
-        return bool(poll.poll(max(until - time.monotonic(), 0) * 1000))
+        return bool(poll.poll(max(deadline - time.monotonic(), 0) * 1000))
 
     def connect(self, host: str, port: int, seconds: float) -> socket.socket:
         """Opens a TCP connection. The timeout applies to each of the host's addresses. Raises OSError."""
         return socket.create_connection((host, port), seconds)
 
-    def result(self, future: Future[T]) -> T:
+    def wait_for_result(self, future: Future[T]) -> T:
         """Returns the result of the future, or raises its exception."""
         return future.result()
 
@@ -41,7 +41,7 @@ class Waits:
 
 
 class _PerThread(threading.local):
-    waits = Waits()
+    waits = BlockingWaits()
 
 
 thread = _PerThread()

@@ -4,8 +4,8 @@ import contextlib
 import functools
 from collections.abc import Callable
 
-from addresses import point
-from plc import Plc, S7Settings, subject
+from addresses import parse_point
+from plc import Plc, S7Settings, plc_name
 from readymade.machine import link_to, run_machines
 from readymade.machine_connection import Unit
 from readymade.machine_list import machines_of
@@ -16,7 +16,7 @@ from readymade.settings import load
 from readymade.tags import addresses_to_read
 from readymade.values import Reading, ValueRefusedError
 from s7_layouts import CountedText
-from tag_list import dialect
+from tag_list import address_parser
 
 
 class S7Connection:
@@ -24,23 +24,23 @@ class S7Connection:
 
     def __init__(self, settings: S7Settings, unit: Unit) -> None:
         self._plc = Plc(settings)
-        self._reader = BlockReader({name: point(text) for name, text in unit.read.items()}, self._plc.max_bytes)
+        self._reader = BlockReader({name: parse_point(text) for name, text in unit.read.items()}, self._plc.max_bytes)
 
-    def read(self, _unit: Unit, _spare: float) -> list[Reading]:
+    def read(self, _unit: Unit, _wait_budget: float) -> list[Reading]:
         return [self._reader.read(self._plc.read_bytes)]
 
     def prepare(self, unit: Unit, name: str, value: object) -> Callable[[], None]:
-        target = point(unit.write[name].address)
-        layout, kept = target.layout, 0
+        target = parse_point(unit.write[name].address)
+        layout, skipped_bytes = target.layout, 0
         data = layout.encode(value)
         # Read first, to check that the PLC responds before anything is written. A string starts with its capacity, which the write must
         # skip.
         if isinstance(layout, CountedText):
-            kept = layout.kept_bytes(self._plc.read_bytes(target.area, target.start, 2 * layout.width), data)
+            skipped_bytes = layout.bytes_to_preserve(self._plc.read_bytes(target.area, target.start, 2 * layout.width), data)
         else:
             with contextlib.suppress(ValueRefusedError):  # an error response also proves that the PLC is reachable
                 self._plc.read_bytes(target.area, target.start, layout.size)
-        return lambda: self._plc.write_bytes(target, kept, data[kept:])
+        return lambda: self._plc.write_bytes(target, skipped_bytes, data[skipped_bytes:])
 
     def expiring(self, deadline: float) -> contextlib.AbstractContextManager[None]:
         return self._plc.expiring(deadline)
@@ -53,9 +53,9 @@ def main() -> None:
     settings, service = load(__file__, S7Settings), Service()
     if "block" in settings and not isinstance(settings.get("read"), str):
         raise SystemExit("'block' has no effect unless 'read' names a tag list; remove it")
-    read = addresses_to_read(settings.get("read", {}), schema_of(__file__), functools.partial(dialect, settings.get("block")))
+    read = addresses_to_read(settings.get("read", {}), schema_of(__file__), functools.partial(address_parser, settings.get("block")))
     machines = machines_of(settings, schema_of(__file__))
-    links = [link_to(name, subject(own), read, own, functools.partial(S7Connection, own)) for name, own in machines.items()]
+    links = [link_to(name, plc_name(machine), read, machine, functools.partial(S7Connection, machine)) for name, machine in machines.items()]
     run_machines(service, settings, links)
 
 

@@ -15,12 +15,12 @@ from snap7.error import S7ConnectionError, S7ProtocolError
 from snap7.logo import Logo
 from snap7.s7protocol import S7Protocol
 
-ANSWER_OVERHEAD = 18  # the part of a response PDU that is not data
+RESPONSE_OVERHEAD_BYTES = 18  # the part of a response PDU that is not data
 MAX_DB = 65_535
 AREAS = {"I": Area.PE, "Q": Area.PA, "M": Area.MK}
 ITEM_ACCEPTED = b"\xff"
 ITEM_REFUSED = re.compile(r"(?:Read|Write) operation failed: (.*)")
-NO_PUT_GET = 0x8104  # error class and code in the header of an answer
+PUT_GET_FORBIDDEN = 0x8104  # error class and code in the header of an answer
 
 
 class S7Settings(MachineSettings):
@@ -35,7 +35,7 @@ class S7Settings(MachineSettings):
     block: NotRequired[int]
 
 
-def subject(settings: S7Settings) -> str:
+def plc_name(settings: S7Settings) -> str:
     """Returns the PLC's name for use in messages."""
     return f"the PLC {settings['host']}:{settings['port']}"
 
@@ -51,26 +51,26 @@ class Plc:
     """An S7 connection, opened on construction. A read reconnects silently if the PLC has closed an idle connection."""
 
     _client: Client
-    _answered: bool
+    _has_read_before: bool
 
     def __init__(self, settings: S7Settings) -> None:
         logging.getLogger("snap7").setLevel(logging.CRITICAL)
         self._settings = settings
         self._connect()
-        self.max_bytes: int = self._client.pdu_length - ANSWER_OVERHEAD
+        self.max_bytes: int = self._client.pdu_length - RESPONSE_OVERHEAD_BYTES
         """The maximum data bytes in one response."""
 
     def read_bytes(self, area: str, start: int, size: int) -> bytes:
         """Reads a range of bytes. Raises ValueRefusedError if any of them does not exist."""
         # Reconnect and retry only if this is not the connection's first read. That also ends the recursion below.
-        answered_before, self._answered = self._answered, True
+        may_retry, self._has_read_before = self._has_read_before, True
         try:
-            return bytes(self._client.read_area(*_area(area), start, size))
+            return bytes(self._client.read_area(*_area_and_block(area), start, size))
         except S7ConnectionError:
-            if not answered_before:
+            if not may_retry:
                 raise
         except S7ProtocolError as error:
-            if error.error_code == NO_PUT_GET:
+            if error.error_code == PUT_GET_FORBIDDEN:
                 raise TryLater(f"refuses to be read: {one_line(error)} (an S7-1200 or S7-1500 must permit PUT/GET)") from None
             raise _refusal(error) from None
         self.close()
@@ -86,7 +86,7 @@ class Plc:
         if isinstance(point.layout, Bit):  # write only this bit, because the PLC may change the others at any time
             start, unit = start * 8 + point.layout.position, WordLen.Bit
         try:
-            self._client.write_area(*_area(point.area), start, bytearray(data), unit)
+            self._client.write_area(*_area_and_block(point.area), start, bytearray(data), unit)
         except S7ProtocolError as error:
             raise _refusal(error) from None
 
@@ -99,14 +99,14 @@ class Plc:
         self._client.disconnect()
 
     def _connect(self) -> None:
-        settings, self._answered = self._settings, False
+        settings, self._has_read_before = self._settings, False
         # snap7's Logo client addresses a PLC by TSAPs (ISO transport endpoints) instead of rack and slot.
         by_tsap = "remoteTsap" in settings
         self._client = Logo() if by_tsap else Client()
         self._client.protocol = _TolerantProtocol()
-        place = (_tsap(settings["localTsap"]), _tsap(settings["remoteTsap"])) if by_tsap else (settings["rack"], settings["slot"])
+        endpoint = (_parse_tsap(settings["localTsap"]), _parse_tsap(settings["remoteTsap"])) if by_tsap else (settings["rack"], settings["slot"])
         try:
-            self._client.connect(settings["host"], place[0], place[1], settings["port"])
+            self._client.connect(settings["host"], endpoint[0], endpoint[1], settings["port"])
         except Exception as error:
             if "TCP connection failed" in str(error):
                 raise
@@ -121,11 +121,11 @@ def _refusal(error: S7ProtocolError) -> Exception:
     return ValueRefusedError(one_line(error)) if error.error_code else error
 
 
-def _tsap(text: str) -> int:
+def _parse_tsap(text: str) -> int:
     return int(text.replace(".", ""), 16)
 
 
-def _area(name: str) -> tuple[Area, int]:
+def _area_and_block(name: str) -> tuple[Area, int]:
     if name in AREAS:
         return AREAS[name], 0
     if int(name[2:]) > MAX_DB:

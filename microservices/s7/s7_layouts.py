@@ -5,7 +5,7 @@ import struct
 from dataclasses import dataclass
 from datetime import datetime
 
-from readymade.values import ValueRefusedError, fitted, shown
+from readymade.values import ValueRefusedError, fit_to_type, format_for_message
 
 _LOCAL_TIME = re.compile(r"(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:\.(\d{1,9}))?", re.ASCII)
 
@@ -14,15 +14,15 @@ _LOCAL_TIME = re.compile(r"(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:\.(\d{1,9}))?
 class BitArray:
     """An array of BOOL, which fills each byte from its lowest bit."""
 
-    first: int
+    first_bit: int
     length: int
 
     @property
     def size(self) -> int:
-        return (self.first + self.length + 7) // 8
+        return (self.first_bit + self.length + 7) // 8
 
     def decode(self, data: bytes) -> object:
-        return [bool(data[at // 8] >> at % 8 & 1) for at in range(self.first, self.first + self.length)]
+        return [bool(data[bit // 8] >> bit % 8 & 1) for bit in range(self.first_bit, self.first_bit + self.length)]
 
     def encode(self, value: object) -> bytes:
         raise ValueRefusedError("an array can only be read")
@@ -52,14 +52,14 @@ class CountedText:
     def encode(self, value: object) -> bytes:
         """Encodes a string, without padding after the last character."""
         try:
-            characters = fitted(value, "s").encode(self._encoding)
+            characters = fit_to_type(value, "s").encode(self._encoding)
         except UnicodeEncodeError:
             characters = None
         if characters is None or len(characters) > self.capacity * self.width:
             raise ValueRefusedError(f"it takes at most {self.capacity} characters of {'Latin-1' if self.width == 1 else 'UTF-16'}")
         return self.capacity.to_bytes(self.width) + (len(characters) // self.width).to_bytes(self.width) + characters
 
-    def kept_bytes(self, header: bytes, encoded: bytes) -> int:
+    def bytes_to_preserve(self, header: bytes, encoded: bytes) -> int:
         """Returns how many leading bytes a write must preserve, given the PLC's current header.
 
         Raises ValueRefusedError if the text is too long.
@@ -94,11 +94,13 @@ class Dtl:
 
     def decode(self, data: bytes) -> object:
         year, month, day, _, hour, minute, second, nanos = struct.unpack(">H6BI", data)
-        return _text("DTL", [year, month, day, hour, minute, second], nanos)
+        return _format_timestamp("DTL", [year, month, day, hour, minute, second], nanos)
 
     def encode(self, value: object) -> bytes:
-        at, nanos = _parsed(value, range(1970, 2262))
-        return struct.pack(">H6BI", at.year, at.month, at.day, _weekday(at), at.hour, at.minute, at.second, nanos)
+        timestamp, nanos = _parse_timestamp(value, range(1970, 2262))
+        return struct.pack(
+            ">H6BI", timestamp.year, timestamp.month, timestamp.day, _weekday(timestamp), timestamp.hour, timestamp.minute, timestamp.second, nanos
+        )
 
 
 class DateAndTime:
@@ -110,17 +112,17 @@ class DateAndTime:
         digits = data.hex()
         if not digits.isdecimal():
             raise ValueRefusedError("its bytes are not a valid DATE_AND_TIME")
-        year, *rest = (int(digits[at : at + 2]) for at in range(0, 12, 2))
-        return _text("DATE_AND_TIME", [year + (1900 if year >= 90 else 2000), *rest], int(digits[12:15]) * 10**6)
+        year, *rest = (int(digits[offset : offset + 2]) for offset in range(0, 12, 2))
+        return _format_timestamp("DATE_AND_TIME", [year + (1900 if year >= 90 else 2000), *rest], int(digits[12:15]) * 10**6)
 
     def encode(self, value: object) -> bytes:
-        at, nanos = _parsed(value, range(1990, 2090))
+        timestamp, nanos = _parse_timestamp(value, range(1990, 2090))
         if nanos % 10**6:
-            raise ValueRefusedError(f"{shown(value)} is finer than the milliseconds of a DATE_AND_TIME")
-        return bytes.fromhex(f"{at:%y%m%d%H%M%S}{nanos // 10**6:03}{_weekday(at)}")
+            raise ValueRefusedError(f"{format_for_message(value)} is finer than the milliseconds of a DATE_AND_TIME")
+        return bytes.fromhex(f"{timestamp:%y%m%d%H%M%S}{nanos // 10**6:03}{_weekday(timestamp)}")
 
 
-def _text(kind: str, fields: list[int], nanos: int) -> str:
+def _format_timestamp(type_name: str, fields: list[int], nanos: int) -> str:
     """Formats a timestamp as ISO 8601 without an offset, because the PLC does not report its time zone."""
     year, month, day, hour, minute, second = fields
     try:
@@ -129,21 +131,21 @@ def _text(kind: str, fields: list[int], nanos: int) -> str:
             return f"{datetime(year, month, day, hour, minute, second).isoformat()}.{fraction}"
     except ValueError:
         pass
-    raise ValueRefusedError(f"its bytes are not a valid {kind}")
+    raise ValueRefusedError(f"its bytes are not a valid {type_name}")
 
 
-def _parsed(value: object, years: range) -> tuple[datetime, int]:
+def _parse_timestamp(value: object, years: range) -> tuple[datetime, int]:
     """Parses a local timestamp into whole seconds and nanoseconds."""
-    found = _LOCAL_TIME.fullmatch(fitted(value, "s"))
+    match = _LOCAL_TIME.fullmatch(fit_to_type(value, "s"))
     try:
-        if found and (at := datetime.fromisoformat(f"{found[1]}T{found[2]}")).year in years:
-            return at, int((found[3] or "").ljust(9, "0"))
+        if match and (timestamp := datetime.fromisoformat(f"{match[1]}T{match[2]}")).year in years:
+            return timestamp, int((match[3] or "").ljust(9, "0"))
     except ValueError:
         pass
     raise ValueRefusedError(
-        f"{shown(value)} is not a time from {years[0]} to {years[-1]} in the form 2026-03-02T08:15:00.250, without Z or an offset"
+        f"{format_for_message(value)} is not a time from {years[0]} to {years[-1]} in the form 2026-03-02T08:15:00.250, without Z or an offset"
     )
 
 
-def _weekday(at: datetime) -> int:
-    return at.isoweekday() % 7 + 1  # Sunday is 1
+def _weekday(timestamp: datetime) -> int:
+    return timestamp.isoweekday() % 7 + 1  # Sunday is 1

@@ -4,10 +4,10 @@ import struct
 import time
 from typing import Any
 
-from readymade.simulation import TICK, press, simulate
+from readymade.simulation import TICK_SECONDS, press_values, simulate
 from snap7 import Server, SrvArea, WordLen
 
-BYTES = 2_000
+AREA_BYTES = 2_000
 
 
 class BitwiseServer(Server):
@@ -26,15 +26,15 @@ class BitwiseServer(Server):
 
 
 def serve(port: int) -> None:
-    server, block = BitwiseServer(log=False), bytearray(BYTES)
+    server, block = BitwiseServer(log=False), bytearray(AREA_BYTES)
     server.register_area(SrvArea.DB, 1, block)
     for area in (SrvArea.PE, SrvArea.PA, SrvArea.MK):
-        server.register_area(area, 0, bytearray(BYTES))
-    struct.pack_into(">If", block, 0, *press())
+        server.register_area(area, 0, bytearray(AREA_BYTES))
+    struct.pack_into(">If", block, 0, *press_values())
     server.start_to("127.0.0.1", port)
     while True:
-        time.sleep(TICK)
-        struct.pack_into(">If", block, 0, *press())
+        time.sleep(TICK_SECONDS)
+        struct.pack_into(">If", block, 0, *press_values())
 
 
 if __name__ == "__main__":

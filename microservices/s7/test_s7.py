@@ -67,6 +67,6 @@ def test_a_bit_is_written_alone_and_a_missing_block_refuses(device, plc, port):
     write = {"on": "DB1.DBX200.3", "off": "DB1.DBX200.0", "speed": "DB1.DBW202 INT 0..1500", "name": "DB1.DBB204 STRING[3]", "absent": "DB2.DBB0"}
     device.start("s7", {"host": "127.0.0.1", "port": port, "write": write, "maxAge": 3600})
     device.put({"absent": 1})
-    assert "refuses 'absent'" in device.dead()[1]
-    device.handled(device.put({"on": True, "off": False, "speed": 1500, "name": "AB"}))
+    assert "refuses 'absent'" in device.take_dead()[1]
+    device.await_handled(device.put({"on": True, "off": False, "speed": 1500, "name": "AB"}))
     assert plc.db_read(1, 200, 9) == bytes.fromhex("8800 05dc 0302414200")

@@ -9,11 +9,11 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from conftest import PATIENCE, Proxy, free_port
+from conftest import WAIT_SECONDS, Proxy, free_port
 from main import S7Connection
 from readymade.machine_connection import Unit
 from readymade.schema import accepts, schema_of
-from readymade.values import ValueRefusedError, writables
+from readymade.values import ValueRefusedError, parse_writables
 
 KEYS = schema_of(__file__)
 LOCAL_PORT, DATA_BLOCK = 1, 5  # constants of snap7.h
@@ -42,7 +42,7 @@ def connected(port, read=None, write=None, **settings):
     """Functions that read and write over the program's connection."""
     for key, addresses in (("read", read), ("write", write)):
         assert all(accepts(KEYS[key]["additionalProperties"], one) for one in (addresses or {}).values())
-    unit = Unit("the PLC", read or {}, writables(write or {}))
+    unit = Unit("the PLC", read or {}, parse_writables(write or {}))
     with contextlib.closing(S7Connection({"host": "127.0.0.1", "port": port, "rack": 0, "slot": 1, **settings}, unit)) as connection:
         yield lambda: connection.read(unit, math.inf)[0].metadata({}), lambda name, value: connection.prepare(unit, name, value)()
 
@@ -117,7 +117,7 @@ def test_tsaps_are_sent_and_a_closed_connection_is_no_failure(plc):
 def test_look_shows_an_address_in_each_type(plc):
     plc.db[1996:2000] = bytes.fromhex("41aa6666")
     command = [Path(__file__).parent.with_name("run"), "--look", "s7", "--host", "127.0.0.1", "--port", str(plc.port), "DB1.DBD1996"]
-    shown = " ".join(subprocess.check_output(command, text=True, timeout=PATIENCE).split())
+    shown = " ".join(subprocess.check_output(command, text=True, timeout=WAIT_SECONDS).split())
     plc.db[1996:2000] = bytes(4)
     assert "real: DB1.DBD1996 REAL # 21.3" in shown and "bit0: DB1.DBX1996.0 # true" in shown and "LREAL" not in shown
 

@@ -4,10 +4,10 @@ import functools
 import re
 
 import pytest
-from addresses import point
+from addresses import parse_point
 from readymade.schema import schema_of
 from readymade.tags import addresses_to_read
-from tag_list import dialect
+from tag_list import address_parser
 
 TABLE = """Name;Path;Data Type;Logical Address;Comment;Hmi Visible
 Start;Default tag table;Bool;%I0.0;"green; left";True
@@ -29,7 +29,7 @@ BLOCK = """\tName\tData type\tOffset\tStart value
 
 def addresses(file, text, block=None):
     file.write_text(text)
-    return addresses_to_read(str(file), schema_of(__file__), functools.partial(dialect, block))
+    return addresses_to_read(str(file), schema_of(__file__), functools.partial(address_parser, block))
 
 
 def test_a_tag_table(tmp_path, caplog):
@@ -85,5 +85,5 @@ def test_an_export_of_kepware(tmp_path, caplog, address, kind, expected):
 
 
 def test_an_array_of_bits_continues_in_the_next_byte():
-    bits = point("DB1.DBX4.6 BOOL[4]")
+    bits = parse_point("DB1.DBX4.6 BOOL[4]")
     assert (bits.start, bits.end, bits.decode(b"\x40\x02")) == (4, 6, [True, False, False, True])

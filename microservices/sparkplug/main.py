@@ -6,8 +6,8 @@ Hosts are the applications that read the metrics and send commands. With the set
 is online.
 
 `Session.advance` sends the birth and death messages that are due, and returns whether data may be published. `connect`, `subscribe`,
-`attend`, `leave` and `received` are callbacks of MqttBridge. `received` must not wait for the broker. It therefore leaves the sending of
-birth and death messages to `attend`, which runs several times a second.
+`run_deferred`, `disconnect` and `handle_message` are callbacks of MqttBridge. `handle_message` must not wait for the broker. It therefore
+leaves the sending of birth and death messages to `run_deferred`, which runs several times a second.
 """
 
 import contextlib
@@ -17,7 +17,7 @@ import logging
 import threading
 
 import aion
-from metrics import Metrics
+from metrics import MetricMapping
 from options import Options
 from paho.mqtt.client import MQTTMessage
 from payload import Metric, decode
@@ -29,10 +29,10 @@ from readymade.mqtt_connection import MAX_WINDOW, Connection, MqttUnreachableErr
 from readymade.retry import TryLater, one_line
 from readymade.service import Service
 from readymade.settings import load
-from session import NAMESPACE, NODE, REBIRTH, Session, Values, now, topic
+from session import NAMESPACE, NODE, REBIRTH, DeviceValues, Session, now_ms, topic
 
 MAX_DEVICES = 1_000  # each device keeps its values in memory, and sends a birth message in every session
-MAX_DEVICE_ID = 256
+MAX_DEVICE_ID_CHARS = 256
 
 log = logging.getLogger("readymade")
 
@@ -44,11 +44,11 @@ class EdgeNode(MqttBridge):
         super().__init__(service, "the MQTT broker")
         self._settings = settings
         # Every Sparkplug broker speaks MQTT 3.1.1.
-        self._link = {"clientId": f"aion-{settings['group']}-{settings['node']}", "version": "3.1.1", **settings}
+        self._mqtt_settings = {"clientId": f"aion-{settings['group']}-{settings['node']}", "version": "3.1.1", **settings}
         self._tls = tls.client_context(settings) if settings["url"].startswith(("mqtts:", "wss:")) else None
-        self._metrics = Metrics(settings["metrics"])
-        self._values: Values = {NODE: {} if "device" in settings else self._metrics.without_values(now())}
-        self._publishing = threading.Lock()
+        self._metrics = MetricMapping(settings["metrics"])
+        self._values: DeviceValues = {NODE: {} if "device" in settings else self._metrics.without_values(now_ms())}
+        self._publish_lock = threading.Lock()
         self._session: Session
         self._senders: dict[str, tuple[str, MachineId | None]] = {}  # the origin of each device's last kanban
         self._state_topic = f"{NAMESPACE}/STATE/{settings['primaryHost']}" if "primaryHost" in settings else ""
@@ -63,17 +63,17 @@ class EdgeNode(MqttBridge):
 
     def deliver(self, batch: Batch) -> None:
         """Publishes the metrics that these kanban change, and returns once the broker has received them."""
-        connection, session = self.connected(), self._session
+        connection, session = self.ensure_connected(), self._session
         if session.connection is not connection:
-            raise connection.lost()
+            raise connection.loss_error()
         while batch:
-            with self._publishing:
+            with self._publish_lock:
                 self._deliver_window(session, batch)
 
     def _deliver_window(self, session: Session, batch: Batch) -> None:
         """Publishes up to `session.window` kanban, and marks them as delivered once the broker has received them."""
         if not session.advance(self._values):
-            raise session.host_offline()
+            raise session.host_offline_error()
         confirmed, sent, refused = (dict(self._values), dict(self._senders)), [], []
         try:
             for work in itertools.islice(batch, session.window):
@@ -104,19 +104,19 @@ class EdgeNode(MqttBridge):
             for device in self._offline_devices(work):
                 self._values.pop(device, None)
                 self._senders.pop(device, None)
-                session.device_death(device)
+                session.publish_death(device)
 
     def _publish(self, session: Session, device: str, metrics: list[Metric], work: aion.Work) -> None:
         if device not in self._values and len(self._values) > MAX_DEVICES:
             raise aion.GiveUp(f"'{device}' would be one more than {MAX_DEVICES} devices; check the setting 'device'")
         self._senders[device] = work.sender, machine_of(work)
         if (current := self._values.get(device)) is None:
-            self._values[device] = self._metrics.without_values(metrics[0].timestamp) | {one.name: one for one in metrics}
+            self._values[device] = self._metrics.without_values(metrics[0].timestamp) | {metric.name: metric for metric in metrics}
             if not session.advance(self._values):  # the device's birth message carries these values
-                raise session.host_offline()
-        elif changed := [one for one in metrics if one.value != current[one.name].value]:
-            self._values[device] = current | {one.name: one for one in changed}
-            session.data(device, changed)
+                raise session.host_offline_error()
+        elif changed := [metric for metric in metrics if metric.value != current[metric.name].value]:
+            self._values[device] = current | {metric.name: metric for metric in changed}
+            session.publish_data(device, changed)
 
     def _offline_devices(self, work: aion.Work) -> list[str]:
         """Returns the devices to which an `offline` kanban applies.
@@ -124,19 +124,23 @@ class EdgeNode(MqttBridge):
         If the kanban lacks the fields that name a device, uses the devices whose last kanban came from the same machine or sender.
         """
         # The fields of the required placeholders in `device`. Group 2 is the question mark of an optional one.
-        names = [found[1] for found in template.PLACEHOLDER.finditer(self._settings["device"]) if not found[2]]
+        names = [match[1] for match in template.PLACEHOLDER.finditer(self._settings["device"]) if not match[2]]
         if all(template.value(f"{{{name}?}}", work) is not None for name in names):
             return [self._device(work)]
-        away = machine_of(work)
-        return [device for device, (sender, one) in self._senders.items() if (one.text() == away.text() if one and away else sender == work.sender)]
+        offline_machine = machine_of(work)
+        return [
+            device
+            for device, (sender, machine) in self._senders.items()
+            if (machine.text() == offline_machine.text() if machine and offline_machine else sender == work.sender)
+        ]
 
     def _device(self, work: aion.Work) -> str:
         if "device" not in self._settings:
             return NODE
         machine = machine_of(work)  # a unit's identity contains a slash, which is not allowed in a device id
         device = template.fill(self._settings["device"], work, lambda text: machine.text(".") if machine and text == machine.text() else text)
-        if not (0 < len(device) <= MAX_DEVICE_ID and device.isprintable()) or set(device) & set("/+#"):
-            raise aion.GiveUp(f"'{one_line(device or ' ')}' is not the id of a device: 1 to {MAX_DEVICE_ID} printable characters without / + #")
+        if not (0 < len(device) <= MAX_DEVICE_ID_CHARS and device.isprintable()) or set(device) & set("/+#"):
+            raise aion.GiveUp(f"'{one_line(device or ' ')}' is not the id of a device: 1 to {MAX_DEVICE_ID_CHARS} printable characters without / + #")
         return device
 
     def connect(self) -> Connection:
@@ -146,40 +150,40 @@ class EdgeNode(MqttBridge):
             self._bd_seq_file.write_text(str(bd_seq))
         self._bd_seq = (bd_seq + 1) % 256
         try:
-            self._session = Session(settings, bd_seq, lambda will: Connection(self._link, self._tls, self.on_message, clean=True, will=will))
+            self._session = Session(settings, bd_seq, lambda will: Connection(self._mqtt_settings, self._tls, self.on_message, clean=True, will=will))
         except MqttUnreachableError:
             self._bd_seq = bd_seq  # bdSeq counts CONNECT packets, and none was sent
             raise
         connection = self._session.connection
-        for topics in filter(None, (topic(settings, "CMD"), topic(settings, "CMD", "+") if "device" in settings else "", self._state_topic)):
-            if connection.subscribe(topics, 1).is_failure:
+        for topic_filter in filter(None, (topic(settings, "CMD"), topic(settings, "CMD", "+") if "device" in settings else "", self._state_topic)):
+            if connection.subscribe(topic_filter, 1).is_failure:
                 connection.close()
-                raise TryLater(f"{connection.broker} refuses the subscription to '{topics}'; check the rights on the broker")
+                raise TryLater(f"{connection.broker} refuses the subscription to '{topic_filter}'; check the rights on the broker")
         connection.round_trip()  # ensures that the primary host's retained state has arrived
         return connection
 
     def subscribe(self, connection: Connection) -> None:
-        if self._state_topic and not self._session.host_online:
+        if self._state_topic and not self._session.is_host_online:
             log.info("the edge node waits for the primary host to say in %s that it is online", self._state_topic)
 
-    def attend(self, connection: Connection) -> None:
-        with self._publishing:
+    def run_deferred(self, connection: Connection) -> None:
+        with self._publish_lock:
             if (session := self._session).connection is connection and not connection.ended.is_set():
                 session.advance(self._values)
 
-    def leave(self, connection: Connection) -> None:
-        with self._publishing:
+    def disconnect(self, connection: Connection) -> None:
+        with self._publish_lock:
             self._session.end()
 
-    def received(self, connection: Connection, message: MQTTMessage) -> None:
+    def handle_message(self, connection: Connection, message: MQTTMessage) -> None:
         connection.acknowledge(message)  # the session is clean, so the broker would not send it again
         try:
             if message.topic == self._state_topic:
                 self._on_host_state(bytes(message.payload))
             else:
                 self._on_command(connection, message)
-        except (ValueError, RecursionError) as fault:
-            log.warning("a message in %s is ignored: %s", one_line(message.topic), one_line(fault))
+        except (ValueError, RecursionError) as error:
+            log.warning("a message in %s is ignored: %s", one_line(message.topic), one_line(error))
 
     def _on_host_state(self, payload: bytes) -> None:
         match json.loads(payload) if payload.lstrip().startswith(b"{") else None:
@@ -187,7 +191,7 @@ class EdgeNode(MqttBridge):
                 # An older timestamp belongs to the delayed will of a session that the host has since replaced.
                 if timestamp >= self._host_online_since:
                     self._host_online_since = timestamp if online else self._host_online_since
-                    self._session.host_is(online)
+                    self._session.set_host_online(online)
             case _:
                 raise ValueError("it is not JSON with 'online' and 'timestamp', as Sparkplug 3.0 demands")
 
@@ -195,19 +199,19 @@ class EdgeNode(MqttBridge):
         if message.retain:
             raise ValueError("it is a retained command, which every new session would repeat")
         try:
-            written = decode(bytes(message.payload))
-        except ValueError as fault:
-            raise ValueError(f"it is not a Sparkplug B payload, as {fault}") from None
+            metrics = decode(bytes(message.payload))
+        except ValueError as error:
+            raise ValueError(f"it is not a Sparkplug B payload, as {error}") from None
         # The topic is NAMESPACE/group/verb/node/device. A command for the node has no device, which gives NODE, the empty string.
         device = "".join(message.topic.split("/")[4:])
-        if device == NODE and any(one.name == REBIRTH and one.value == 1 for one in written):
+        if device == NODE and any(metric.name == REBIRTH and metric.value == 1 for metric in metrics):
             self._session.request_rebirth()
-        if not (written := [one for one in written if device != NODE or one.name != REBIRTH]):
+        if not (metrics := [metric for metric in metrics if device != NODE or metric.name != REBIRTH]):
             return
         if not self._values.get(device):
             raise ValueError("the device is not online" if device else "the metrics belong to the devices")
         origin = {"sparkplug": {"device": device} if device else {}}
-        self.begin(json.dumps(self._metrics.of_command(written)).encode(), origin, "command")
+        self.begin_flow(json.dumps(self._metrics.of_command(metrics)).encode(), origin, "command")
 
 
 def main() -> None:

@@ -7,7 +7,7 @@ a machine's values, so it may contain none of the metrics.
 from collections import Counter
 
 import aion
-from datatypes import Value, commanded, fitted
+from datatypes import Value, fit_command_value, fit_to_type
 from options import MetricSettings
 from payload import CommandMetric, Metric
 from readymade import template
@@ -15,61 +15,61 @@ from readymade.retry import one_line
 from session import REBIRTH
 
 
-class Metrics:
+class MetricMapping:
     """The declared metrics. Exits if two of them have the same name."""
 
     def __init__(self, declared: list[MetricSettings]) -> None:
-        self._declared = {one["name"]: one for one in declared}
-        self._fields = {one["name"]: one.get("field", one["name"]) for one in declared}
-        names = Counter(name.lower() for name in ["bdSeq", REBIRTH, *(one["name"] for one in declared)])
+        self._declared = {declaration["name"]: declaration for declaration in declared}
+        self._fields = {declaration["name"]: declaration.get("field", declaration["name"]) for declaration in declared}
+        names = Counter(name.lower() for name in ["bdSeq", REBIRTH, *(declaration["name"] for declaration in declared)])
         if duplicates := [name for name, count in names.items() if count > 1]:
             raise SystemExit(f"these names in 'metrics' occur twice, or are Sparkplug's own: {', '.join(duplicates)}")
 
     def without_values(self, timestamp: int) -> dict[str, Metric]:
         """Returns all metrics with null values, as in a birth message before the first kanban."""
-        return {name: Metric(name, one["type"], None, timestamp) for name, one in self._declared.items()}
+        return {name: Metric(name, declaration["type"], None, timestamp) for name, declaration in self._declared.items()}
 
     def of_offline(self, work: aion.Work) -> list[Metric]:
         """Returns null metrics for the fields that an `offline` kanban contains, or for all fields if it contains none."""
         metrics, metadata = self.without_values(_timestamp(work)), work.kanban.metadata
-        named = [metrics[name] for name, field in self._fields.items() if field in metadata or field.partition(".")[0] in metadata]
-        return named or list(metrics.values())
+        mentioned = [metrics[name] for name, field in self._fields.items() if field in metadata or field.partition(".")[0] in metadata]
+        return mentioned or list(metrics.values())
 
     def of_kanban(self, work: aion.Work) -> list[Metric]:
         """Returns the metrics whose fields the kanban contains.
 
         Raises GiveUp if a value does not fit its type, or if there are no metrics and the kanban is not a partial reading.
         """
-        timestamp, metrics, faults = _timestamp(work), [], []
-        for name, one in self._declared.items():
+        timestamp, metrics, errors = _timestamp(work), [], []
+        for name, declaration in self._declared.items():
             try:
                 field = template.value(f"{{{self._fields[name]}}}", work)
             except aion.GiveUp:
                 continue  # the field is missing, so the metric keeps its value
             try:
-                metrics.append(Metric(name, one["type"], fitted(one["type"], field), timestamp))
+                metrics.append(Metric(name, declaration["type"], fit_to_type(declaration["type"], field), timestamp))
             except ValueError as expected:
-                faults.append(f"its field '{self._fields[name]}' is not {expected}")
-        if faults:
-            raise aion.GiveUp("; ".join(faults))
+                errors.append(f"its field '{self._fields[name]}' is not {expected}")
+        if errors:
+            raise aion.GiveUp("; ".join(errors))
         if not metrics and not template.value("{machine.partial?}", work):
             raise aion.GiveUp(f"the metadata has no field of 'metrics': {one_line(', '.join(self._fields.values()))}")
         return metrics
 
-    def of_command(self, written: list[CommandMetric]) -> dict[str, Value]:
+    def of_command(self, command_metrics: list[CommandMetric]) -> dict[str, Value]:
         """Converts a command to kanban fields. Raises ValueError with all errors, so that a command is never partly executed."""
-        fields, faults = {}, []
-        for name, sent_as, value in written:
-            one = self._declared.get(name)
-            if one is None or not one["writable"]:
-                faults.append(f"'{name}' is not a metric with 'writable: yes'")
+        fields, errors = {}, []
+        for name, declared_type, value in command_metrics:
+            declaration = self._declared.get(name)
+            if declaration is None or not declaration["writable"]:
+                errors.append(f"'{name}' is not a metric with 'writable: yes'")
                 continue
             try:
-                fields[self._fields[name]] = commanded(one["type"], sent_as, value)
+                fields[self._fields[name]] = fit_command_value(declaration["type"], declared_type, value)
             except ValueError as expected:
-                faults.append(f"the value for '{name}' is not {expected}")
-        if faults:
-            raise ValueError("; ".join(faults))
+                errors.append(f"the value for '{name}' is not {expected}")
+        if errors:
+            raise ValueError("; ".join(errors))
         return fields
 
 

@@ -5,7 +5,7 @@ import subprocess
 
 import pytest
 from conftest import npm_package
-from datatypes import commanded, fitted
+from datatypes import fit_command_value, fit_to_type
 from payload import Metric, decode, encode
 
 # JSON has texts for the integers of 64 bits.
@@ -36,16 +36,20 @@ def test_tahu_reads_each_type(tahu):
 def test_a_command_of_tahu_keeps_the_value_that_the_operator_has_entered(tahu):
     values = [*VALUES, ("Float", 21.3), ("Float", -0.001), ("UInt32", 2**32 - 1)]
     written = decode(bytes.fromhex(tahu([{"name": "m", "type": type, "value": value} for type, value in values])))
-    assert [(one.type, commanded(one.type, one.type, one.value)) for one in written] == values
+    assert [(one.type, fit_command_value(one.type, one.type, one.value)) for one in written] == values
 
 
 def test_a_command_of_another_type_keeps_its_value_or_is_refused(tahu):
     sent = [("Float", 21.3), ("Int32", -5), ("Int32", 65_530)]
     single, negative, large = decode(bytes.fromhex(tahu([{"name": "m", "type": type, "value": value} for type, value in sent])))
-    assert (commanded("Double", *single[1:]), commanded("Int64", *negative[1:]), commanded("Double", *negative[1:])) == (21.3, -5, -5)
+    assert (fit_command_value("Double", *single[1:]), fit_command_value("Int64", *negative[1:]), fit_command_value("Double", *negative[1:])) == (
+        21.3,
+        -5,
+        -5,
+    )
     for type, one in (("UInt32", negative), ("Int16", large), ("Int16", single)):
         with pytest.raises(ValueError, match="a whole number"):
-            commanded(type, *one[1:])
+            fit_command_value(type, *one[1:])
 
 
 def test_a_null_that_carries_a_zero_is_no_zero():
@@ -54,6 +58,6 @@ def test_a_null_that_carries_a_zero_is_no_zero():
 
 @pytest.mark.parametrize(("type", "kept"), [("Float", 2**24), ("Double", 2**53)])
 def test_a_whole_number_is_not_rounded(type, kept):
-    assert fitted(type, kept) == kept
+    assert fit_to_type(type, kept) == kept
     with pytest.raises(ValueError, match="choose the type Int64"):
-        fitted(type, kept + 1)
+        fit_to_type(type, kept + 1)

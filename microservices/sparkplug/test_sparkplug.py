@@ -8,7 +8,7 @@ import time
 from types import SimpleNamespace
 
 import pytest
-from conftest import PATIENCE, Proxy, free_port, installed, listens, server
+from conftest import WAIT_SECONDS, Proxy, free_port, is_listening, require_program, server
 from google.protobuf import descriptor_pb2, descriptor_pool, message_factory
 from paho.mqtt import client as paho
 from tests.contract import Contract, Counterpart
@@ -60,11 +60,11 @@ class Host:
         self.client.connect("127.0.0.1", port)
         self.client.subscribe([(f"spBv1.0/plant/{kind}{verb}/line/#", 1) for kind in "ND" for verb in ("BIRTH", "DATA", "DEATH")])
         self.client.loop_start()
-        self._got.get(timeout=PATIENCE)
+        self._got.get(timeout=WAIT_SECONDS)
 
     def next(self):
         """The next message, after the checks."""
-        message = self._got.get(timeout=PATIENCE)
+        message = self._got.get(timeout=WAIT_SECONDS)
         payload, (_, _, verb, _, *device) = Payload.FromString(message.payload), message.topic.split("/")
         values, device = {metric.name: value_of(metric) for metric in payload.metrics}, "".join(device)
         assert payload.timestamp and all(metric.timestamp for metric in payload.metrics) and message.qos == (verb == "NDEATH")
@@ -104,14 +104,14 @@ class Host:
         self.publish("STATE/scada", json.dumps({"online": online, "timestamp": timestamp}), retain=True)
 
     def publish(self, topic, payload, retain=False):
-        self.client.publish(f"spBv1.0/{topic}", payload, 1, retain).wait_for_publish(PATIENCE)
+        self.client.publish(f"spBv1.0/{topic}", payload, 1, retain).wait_for_publish(WAIT_SECONDS)
 
 
 @pytest.fixture
 def host(tmp_path):
     port = free_port()
     (tmp_path / "conf").write_text(f"user {getpass.getuser()}\nallow_anonymous true\nset_tcp_nodelay true\nlistener {port} 127.0.0.1\n")
-    with server([installed("mosquitto", "mosquitto"), "-c", tmp_path / "conf"], lambda: listens(port)), Proxy(port) as proxy:
+    with server([require_program("mosquitto", "mosquitto"), "-c", tmp_path / "conf"], lambda: is_listening(port)), Proxy(port) as proxy:
         made = Host(port, proxy)
         yield made
         made.client.disconnect()
@@ -160,7 +160,7 @@ def test_a_value_that_has_waited_keeps_its_time_also_in_a_birth(device, host, st
     start({"name": "n"}, {"name": "m"})
     host.expect("NBIRTH")
     assert [host.expect("NDATA").metrics[name].timestamp for name in "mn"] == [1000, 2000]
-    device.handled(device.put({"n": 1}))
+    device.await_handled(device.put({"n": 1}))
     host.proxy.cut()
     while (message := host.next()).verb != "NBIRTH":
         pass
@@ -199,7 +199,7 @@ def test_each_type_arrives_and_what_does_not_fit_goes_to_dead(device, host, star
     device.put(plain | {"Int8": -128, "Int16": 300, "Int32": -1, "Int64": -2, "DateTime": "1970-01-01T01:00:01+01:00"})
     data = host.expect("NDATA", plain | {"Int8": 2**32 - 128, "Int16": 300, "Int32": 2**32 - 1, "Int64": 2**64 - 2, "DateTime": 1000})
     assert data.metrics["UInt32"].HasField("int") and data.metrics["DateTime"].HasField("long") and data.metrics["Float"].HasField("float")
-    dead = dict(device.dead() for _ in range(2))
+    dead = dict(device.take_dead() for _ in range(2))
     assert dead[bad].count("its field") == 7 and "'Int8' is not a whole number from -128 to 127" in dead[bad]
     assert "no field of 'metrics'" in dead[strange]
 
@@ -230,7 +230,7 @@ def test_a_device_is_born_with_its_first_kanban_and_dies_by_the_key_offline(devi
     host.expect("DBIRTH", {"n": 2, "m": None}, "p2")
     host.expect("DDATA", {"n": 3}, "p1")
     host.expect("DDEATH", {}, "p2")
-    assert device.dead()[0] == bad
+    assert device.take_dead()[0] == bad
     host.command({"name": REBIRTH, "bool": True})
     host.expect("NBIRTH", birth(0))
     host.expect("DBIRTH", {"n": 3, "m": None}, "p1")
@@ -272,7 +272,7 @@ def test_the_nodes_own_metrics_become_null_with_their_machine(device, host, star
 def test_kanban_wait_while_the_primary_host_is_offline(device, host, start):
     device.put({"n": 1})
     start(primaryHost="scada")
-    device.reports_outage("'scada' is offline")
+    device.await_outage_report("'scada' is offline")
     since = time.time_ns() // 1_000_000
     host.state(True, since)
     host.expect("NBIRTH", birth(0, n=None))
@@ -280,8 +280,8 @@ def test_kanban_wait_while_the_primary_host_is_offline(device, host, start):
 
     host.state(False, since - 1)  # the late will of an earlier session
     host.publish("STATE/scada", "OFFLINE")
-    device.logs("is ignored")
-    device.handled(device.put({"n": 2}))
+    device.await_log("is ignored")
+    device.await_handled(device.put({"n": 2}))
     host.expect("NDATA", {"n": 2})
 
     host.state(False, since)

@@ -11,12 +11,12 @@ from readymade import numerals, template
 from readymade.retry import one_line
 
 # A double represents every integer up to this value exactly.
-EXACT_IN_DOUBLE = 2**53
+MAX_EXACT_INT = 2**53
 INT64 = range(-(2**63), 2**63)
 _NUMBER = re.compile(r"[-+]?(?:\d{1,999}\.?\d{0,999}|\.\d{1,999})(?:[eE][-+]?\d{1,3})?", re.ASCII)
 _ISO_TIME = re.compile(r"\d{4}-\d\d-\d\d[T ]\d")
 # The format in which AION itself writes timestamps.
-_OWN_TIME = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z")
+_AION_TIMESTAMP = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z")
 # Finds an offset or a zone name after a time, as in `08:15+09:00` or `08:15 JST`. AM and PM do not count.
 _ZONE = re.compile(r":\d\d(?:[.,]\d+)? ?(?:[AP]M ?)?(?![AP]M)[-+A-Z]", re.IGNORECASE)
 
@@ -62,14 +62,14 @@ def kind_for(value: object) -> Kind:
         return Kind.UNTYPED
     if isinstance(value, bool):
         return Kind.BOOLEAN
-    if isinstance(value, int) and abs(value) > EXACT_IN_DOUBLE:
+    if isinstance(value, int) and abs(value) > MAX_EXACT_INT:
         return Kind.DECIMAL if value in INT64 else Kind.TEXT
     if isinstance(value, int | float) or value in ("Infinity", "-Infinity"):
         return Kind.DOUBLE  # 20 may be followed by 20.5
-    return Kind.TIME if isinstance(value, datetime) or (isinstance(value, str) and _OWN_TIME.fullmatch(value)) else Kind.TEXT
+    return Kind.TIME if isinstance(value, datetime) or (isinstance(value, str) and _AION_TIMESTAMP.fullmatch(value)) else Kind.TEXT
 
 
-def fitted(value: object, column: Column) -> object:
+def fit_value(value: object, column: Column) -> object:
     """Converts a value so that the database either stores it exactly or rejects it. Raises LossyValueError if it would be changed silently."""
     kind = column.kind
     # Fast path: nearly all of a plant's values are plain text, floats or booleans.
@@ -86,29 +86,29 @@ def fitted(value: object, column: Column) -> object:
         return float(text)
     if kind in (Kind.DECIMAL, Kind.SINGLE, Kind.DOUBLE, Kind.INTEGER_OR_DOUBLE) and _NUMBER.fullmatch(text.strip()):
         # The leading zeros of 007 are significant, so it does not fit a numeric column.
-        number = None if re.fullmatch(r"0\d+", text.strip()) else _number(Decimal(text), isinstance(value, float), column)
+        number = None if re.fullmatch(r"0\d+", text.strip()) else _fit_number(Decimal(text), isinstance(value, float), column)
         if number is None:
             raise LossyValueError(f"{one_line(text)} does not fit the column '{column.name}' ({column.type}), which would change it")
         return number
-    if kind in (Kind.TIME, Kind.DAY) and (moment := zoned(text)):
+    if kind in (Kind.TIME, Kind.DAY) and (moment := parse_with_zone(text)):
         return moment.date() if kind is Kind.DAY else moment.astimezone(UTC).replace(tzinfo=None)
     if kind in (Kind.TIME, Kind.CLOCK) and _ZONE.search(text):
         raise LossyValueError(f"{one_line(text)} does not fit the column '{column.name}' ({column.type}), which would drop its zone")
     return text
 
 
-def all_fitted(values: Sequence[object], column: Column) -> Sequence[object]:
-    """Applies `fitted` to each value. As a fast path, columns of only floats or only text are checked in bulk."""
+def fit_values(values: Sequence[object], column: Column) -> Sequence[object]:
+    """Applies `fit_value` to each value. As a fast path, columns of only floats or only text are checked in bulk."""
     types = set(map(type, values)) - {type(None)}
     if not types or (types == {float} and column.kind is Kind.DOUBLE and column.scale is None):
         return values
     # Text with a lone surrogate (half of a character) takes the slow path, which rejects it.
-    if types == {str} and column.kind is Kind.TEXT and not template.half_character("".join(map(str, set(values)))):
+    if types == {str} and column.kind is Kind.TEXT and not template.lone_surrogate_error("".join(map(str, set(values)))):
         return values
-    return [fitted(value, column) for value in values]
+    return [fit_value(value, column) for value in values]
 
 
-def zoned(text: str) -> datetime | None:
+def parse_with_zone(text: str) -> datetime | None:
     """Parses an ISO 8601 timestamp with Z or an offset. Returns None for any other text."""
     try:
         moment = datetime.fromisoformat(text) if _ISO_TIME.match(text) else None
@@ -118,17 +118,17 @@ def zoned(text: str) -> datetime | None:
         return None
 
 
-def _number(number: Decimal, was_float: bool, column: Column) -> int | float | Decimal | None:
+def _fit_number(number: Decimal, was_float: bool, column: Column) -> int | float | Decimal | None:
     """Converts a number for the column, or returns None if the column would lose digits."""
     if column.scale is not None:
         if (rounded := numerals.at_scale(number, column.scale, was_float)) is None:
             return None
         number = rounded
-    whole, nearest = number == int(number), float(number)
+    is_whole, nearest = number == int(number), float(number)
     if column.kind is Kind.DECIMAL:
-        return int(number) if whole else number
-    if column.kind is Kind.INTEGER_OR_DOUBLE and whole and int(number) in INT64:
+        return int(number) if is_whole else number
+    if column.kind is Kind.INTEGER_OR_DOUBLE and is_whole and int(number) in INT64:
         return int(number)
     if column.kind is Kind.SINGLE:
-        return numerals.as_single(number, was_float)
-    return nearest if was_float or (numerals.same_digits(number, nearest) and abs(number) <= EXACT_IN_DOUBLE) else None
+        return numerals.as_float32(number, was_float)
+    return nearest if was_float or (numerals.has_same_digits(number, nearest) and abs(number) <= MAX_EXACT_INT) else None

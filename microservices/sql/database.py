@@ -8,11 +8,11 @@ from itertools import chain, repeat
 from typing import Any, ClassVar, NamedTuple
 
 from columns import Column, Kind
-from readymade.retry import TIMEOUT, one_line
+from readymade.retry import TIMEOUT_SECONDS, one_line
 
 MAX_ROWS = 10_000  # per result; more would hardly fit into a kanban
-CREATED = "aion_created_"  # name prefix of the constraint that marks a table as created by AION, which may then alter it
-STATEMENT_LIMIT = TIMEOUT - 5  # the database cancels a statement before the connection times out
+CREATED_PREFIX = "aion_created_"  # name prefix of the constraint that marks a table as created by AION, which may then alter it
+STATEMENT_TIMEOUT_SECONDS = TIMEOUT_SECONDS - 5  # the database cancels a statement before the connection times out
 
 
 class Fault(Enum):
@@ -43,7 +43,7 @@ RowReader = Callable[[list[str], Sequence[Any]], None]
 """Receives the column names and one row."""
 
 
-class Result(NamedTuple):
+class QueryResult(NamedTuple):
     names: list[str]
     rows: Sequence[Sequence[Any]]
 
@@ -55,32 +55,32 @@ class Cells(NamedTuple):
     """The number of rows of each kanban."""
     shared: Sequence[Sequence[object]]
     """The first columns, with one value for each kanban."""
-    own: Sequence[Sequence[object]]
+    per_row: Sequence[Sequence[object]]
     """The remaining columns, with one value for each row."""
 
     def columns(self) -> list[Sequence[object]]:
         """Returns the values of each column, without repeating the shared ones."""
-        return [*self.shared, *self.own]
+        return [*self.shared, *self.per_row]
 
     def rows(self) -> Iterator[tuple[Any, ...]]:
         """Returns whole rows."""
-        return zip(*(chain.from_iterable(map(repeat, values, self.counts)) for values in self.shared), *self.own, strict=True)
+        return zip(*(chain.from_iterable(map(repeat, values, self.counts)) for values in self.shared), *self.per_row, strict=True)
 
 
-class Layout(NamedTuple):
+class TableLayout(NamedTuple):
     """The structure of a table as it exists in the database."""
 
     path: tuple[str, ...]
     """The table's name, preceded by its schema if it has one."""
     columns: list[Column]
     constraints: frozenset[str] = frozenset()
-    atomic: bool = True
+    is_atomic: bool = True
     """Whether a failed statement is rolled back completely."""
 
     def column(self, name: str) -> Column | None:
         """Returns the column with this name, or else one whose name differs only in case."""
-        similar = [one for one in self.columns if one.name.lower() == name.lower()]
-        return min(similar, key=lambda one: one.name != name, default=None)
+        similar = [column for column in self.columns if column.name.lower() == name.lower()]
+        return min(similar, key=lambda column: column.name != name, default=None)
 
 
 class Database(ABC):
@@ -91,21 +91,21 @@ class Database(ABC):
     types: ClassVar[dict[Kind, str]]
     """Column types of a table that AION creates. `{}` is the column's name."""
     # The type of a text column that is part of the primary key.
-    text_in_key = "TEXT"
+    key_text_type = "TEXT"
     # The start of a statement that alters a table. MariaDB adds a prefix that lifts the time limit.
-    alter = "ALTER TABLE"
-    retype = ""
+    alter_table = "ALTER TABLE"
+    retype_clause = ""
     """The ALTER TABLE clause that changes the type of an all-null column. Empty if columns don't need a type."""
-    quoted = r"""'[^']*'|"[^"]*"|`[^`]*`"""
+    quoted_pattern = r"""'[^']*'|"[^"]*"|`[^`]*`"""
     """A regular expression that matches a quoted string or identifier."""
-    has_times = True
+    has_timestamps = True
     _connection: Any = None
 
     def connect(self) -> bool:
         """Connects if necessary. Returns whether a new connection was opened."""
         if self._connection is not None:
             return False
-        with self._judged():
+        with self._translating_errors():
             self._connection = self._open()
         return True
 
@@ -132,24 +132,24 @@ class Database(ABC):
                 self.run("ROLLBACK")
             raise
 
-    def run(self, statement: str, values: Sequence[object] = ()) -> Result:
+    def run(self, statement: str, values: Sequence[object] = ()) -> QueryResult:
         """Runs a statement and returns its result. More than MAX_ROWS rows are an error."""
         rows: list[Sequence[Any]] = []
 
-        def keep(_: list[str], row: Sequence[Any]) -> None:
+        def collect(_: list[str], row: Sequence[Any]) -> None:
             if len(rows) == MAX_ROWS:
                 raise RowLimitError
             rows.append(row)
 
         try:
-            return Result(self.stream(statement, values, keep), rows)
+            return QueryResult(self.stream(statement, values, collect), rows)
         except RowLimitError:
             raise DatabaseError(Fault.VALUES, f"the result has more than {MAX_ROWS} rows; narrow the query, or give it a LIMIT") from None
 
     def stream(self, statement: str, values: Sequence[object], read: RowReader) -> list[str]:
         """Passes each row to `read` without buffering, and returns the column names. On RowLimitError, closes the connection and re-raises."""
         try:
-            with self._judged():
+            with self._translating_errors():
                 return self._run(statement, values, read)
         except RowLimitError:
             self.close()  # discards the unread rows
@@ -159,15 +159,15 @@ class Database(ABC):
         """Quotes the names and joins them with dots."""
         return ".".join(self.quote + name.replace(self.quote, self.quote * 2) + self.quote for name in path)
 
-    def escaped(self, text: str) -> str:
+    def escape(self, text: str) -> str:
         """Escapes a user's statement, so that the driver mistakes nothing in it for a parameter."""
         return text
 
-    def replacing(self, key: Sequence[str], columns: Sequence[str]) -> str:
+    def upsert_clause(self, key: Sequence[str], columns: Sequence[str]) -> str:
         """Returns the upsert clause of an INSERT for this key. The names must already be quoted."""
         return f"ON CONFLICT ({', '.join(key)}) DO UPDATE SET {', '.join(f'{name} = excluded.{name}' for name in columns)}"
 
-    def can_replace(self, layout: Layout, key: Sequence[str]) -> bool:
+    def can_upsert(self, layout: TableLayout, key: Sequence[str]) -> bool:
         """Returns False if the key has no unique index and the database would not report that itself."""
         return True
 
@@ -185,7 +185,7 @@ class Database(ABC):
     def add_provisional(self, table: str, columns: Sequence[str]) -> None:
         """Like `create_provisional`, but adds missing placeholder columns to a table that AION created."""
 
-    def drop_provisional_column(self, layout: Layout, column: Column) -> bool:
+    def drop_provisional_column(self, layout: TableLayout, column: Column) -> bool:
         """Drops a placeholder column so that it can be added with a type. Returns whether it was dropped."""
         return False
 
@@ -194,7 +194,7 @@ class Database(ABC):
         """Returns the marker for a statement's parameter. Parameters are numbered from 1."""
 
     @abstractmethod
-    def layout(self, path: Sequence[str]) -> Layout | None:
+    def layout(self, path: Sequence[str]) -> TableLayout | None:
         """Returns the layout of the table with this name, or else of one whose name differs only in case."""
 
     @abstractmethod
@@ -207,14 +207,14 @@ class Database(ABC):
     def _run(self, statement: str, values: Sequence[object], read: RowReader) -> list[str]: ...
 
     @abstractmethod
-    def _judge(self, error: Exception) -> DatabaseError: ...
+    def _classify_error(self, error: Exception) -> DatabaseError: ...
 
     @contextlib.contextmanager
-    def _judged(self) -> Iterator[None]:
-        """Converts a driver's exceptions to DatabaseError. Each subclass classifies them in `_judge`."""
+    def _translating_errors(self) -> Iterator[None]:
+        """Converts a driver's exceptions to DatabaseError. Each subclass classifies them in `_classify_error`."""
         try:
             yield
         except (DatabaseError, RowLimitError):
             raise
         except Exception as error:  # noqa: BLE001
-            raise self._judge(error) from None
+            raise self._classify_error(error) from None

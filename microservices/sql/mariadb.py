@@ -6,21 +6,21 @@ from typing import Any, ClassVar
 
 import pymysql
 from columns import Kind
-from database import STATEMENT_LIMIT, DatabaseError, Fault, Layout, RowReader
-from readymade.retry import TIMEOUT
-from server import IDLE_LIMIT, Server
+from database import STATEMENT_TIMEOUT_SECONDS, DatabaseError, Fault, RowReader, TableLayout
+from readymade.retry import TIMEOUT_SECONDS
+from server import IDLE_TIMEOUT_SECONDS, DatabaseServer
 from settings import SqlSettings
 
 # Use strict mode, or the server truncates strings and stores 0 for invalid numbers. Use UTC, like the stored times. Only MariaDB executes
 # the part in the `M!` comment.
-SESSION = (
+INIT_SESSION = (
     "SET sql_mode = CONCAT(@@sql_mode, ',STRICT_ALL_TABLES'), time_zone = '+00:00'"
-    f" /*M!100300 , idle_transaction_timeout = {IDLE_LIMIT}, max_statement_time = {STATEMENT_LIMIT} */"
+    f" /*M!100300 , idle_transaction_timeout = {IDLE_TIMEOUT_SECONDS}, max_statement_time = {STATEMENT_TIMEOUT_SECONDS} */"
 )
 SEVERAL_ROWS = 1242  # error code: a scalar subquery returned several rows
 
 
-class Mariadb(Server):
+class Mariadb(DatabaseServer):
     quote = "`"
     types: ClassVar = {
         Kind.DOUBLE: "DOUBLE",
@@ -30,10 +30,10 @@ class Mariadb(Server):
         Kind.TEXT: "MEDIUMTEXT CHARACTER SET utf8mb4",
     }
     # Four such columns fit into one index. The collation is binary, so that a1 and A1 are different keys.
-    text_in_key = "VARCHAR(191) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin"
-    quoted = r"""'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|`[^`]*`"""
-    alter = "/*M!100300 SET STATEMENT max_statement_time = 0 FOR */ ALTER TABLE"  # ALTER rewrites the table, which may take long
-    retype = "MODIFY {} {}"
+    key_text_type = "VARCHAR(191) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin"
+    quoted_pattern = r"""'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|`[^`]*`"""
+    alter_table = "/*M!100300 SET STATEMENT max_statement_time = 0 FOR */ ALTER TABLE"  # ALTER rewrites the table, which may take long
+    retype_clause = "MODIFY {} {}"
     kinds: ClassVar = {
         **dict.fromkeys(("tinyint", "smallint", "mediumint", "int", "bigint", "decimal"), Kind.DECIMAL),
         **dict.fromkeys(("char", "varchar", "tinytext", "text", "mediumtext", "longtext", "enum", "set"), Kind.TEXT),
@@ -50,30 +50,30 @@ class Mariadb(Server):
     def parameter(self, number: int) -> str:
         return "%s"
 
-    def escaped(self, text: str) -> str:
+    def escape(self, text: str) -> str:
         return text.replace("%", "%%")
 
-    def layout(self, path: Sequence[str]) -> Layout | None:
-        found = super().layout(path)
+    def layout(self, path: Sequence[str]) -> TableLayout | None:
+        layout = super().layout(path)
         engines = "SELECT transactions FROM information_schema.tables JOIN information_schema.engines USING (engine)"
         # MyISAM and Aria keep the first rows of a statement that fails.
-        return found and found._replace(atomic=("YES",) in self.run(f"{engines} WHERE table_schema = %s AND table_name = %s", found.path).rows)
+        return layout and layout._replace(is_atomic=("YES",) in self.run(f"{engines} WHERE table_schema = %s AND table_name = %s", layout.path).rows)
 
-    def replacing(self, key: Sequence[str], columns: Sequence[str]) -> str:
+    def upsert_clause(self, key: Sequence[str], columns: Sequence[str]) -> str:
         # ON DUPLICATE KEY also matches a row through any other unique index. In that case, the guard runs a subquery that returns two
         # rows, which fails with SEVERAL_ROWS instead of overwriting the wrong row.
-        same = " AND ".join(f"{name} <=> VALUES({name})" for name in key)
-        guard = f"{key[0]} = IF({same}, {key[0]}, (SELECT {key[0]} UNION ALL SELECT {key[0]}))"
+        same_key = " AND ".join(f"{name} <=> VALUES({name})" for name in key)
+        guard = f"{key[0]} = IF({same_key}, {key[0]}, (SELECT {key[0]} UNION ALL SELECT {key[0]}))"
         return f"ON DUPLICATE KEY UPDATE {', '.join([guard, *(f'{name} = VALUES({name})' for name in columns if name not in key)])}"
 
-    def can_replace(self, layout: Layout, key: Sequence[str]) -> bool:
-        listed = "SELECT index_name, column_name FROM information_schema.statistics WHERE table_schema = %s AND table_name = %s AND non_unique = 0"
-        parts = self.run(listed, layout.path).rows
-        return any({column for index, column in parts if index == one} == set(key) for one, _ in parts)
+    def can_upsert(self, layout: TableLayout, key: Sequence[str]) -> bool:
+        query = "SELECT index_name, column_name FROM information_schema.statistics WHERE table_schema = %s AND table_name = %s AND non_unique = 0"
+        parts = self.run(query, layout.path).rows
+        return any({column for index, column in parts if index == index_name} == set(key) for index_name, _ in parts)
 
     def _open(self) -> Any:
-        limits = {"connect_timeout": TIMEOUT, "read_timeout": TIMEOUT, "write_timeout": TIMEOUT}
-        return pymysql.connect(**self._login, **limits, ssl=self._tls, ssl_disabled=not self._tls, autocommit=False, init_command=SESSION)
+        limits = {"connect_timeout": TIMEOUT_SECONDS, "read_timeout": TIMEOUT_SECONDS, "write_timeout": TIMEOUT_SECONDS}
+        return pymysql.connect(**self._login, **limits, ssl=self._tls, ssl_disabled=not self._tls, autocommit=False, init_command=INIT_SESSION)
 
     def _begin(self) -> None:
         """Does nothing, because without autocommit the first statement starts a transaction."""
@@ -96,12 +96,12 @@ class Mariadb(Server):
     def _schemas(self) -> list[str]:
         return [str(self._login["database"])]
 
-    def _judge(self, error: Exception) -> DatabaseError:
+    def _classify_error(self, error: Exception) -> DatabaseError:
         code, text = error.args if len(error.args) == 2 else (0, "")
         if code == SEVERAL_ROWS:
             return DatabaseError(Fault.VALUES, "a row with another key has the same value in a unique column, or a subquery gives several rows")
         # Besides the standard SQLSTATE classes: 1265 data truncated, 1644 signalled by a trigger, and MySQL's 1366 incorrect value and
         # 3819 CHECK.
-        values = (getattr(error, "sqlstate", None) or "").startswith(("22", "23")) or code in (1265, 1366, 1644, 3819)
+        is_value_error = (getattr(error, "sqlstate", None) or "").startswith(("22", "23")) or code in (1265, 1366, 1644, 3819)
         # 1048 means that a column can't be null.
-        return DatabaseError(Fault.NULL if code == 1048 else Fault.VALUES if values else Fault.OTHER, text or error)
+        return DatabaseError(Fault.NULL if code == 1048 else Fault.VALUES if is_value_error else Fault.OTHER, text or error)

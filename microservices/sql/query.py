@@ -19,12 +19,12 @@ _IN_QUOTES = re.compile(r"\{[^\W\d][\w.]*\??\}|\{\$\w+\}")  # placeholders; othe
 class Query:
     """A user's SQL statement. Kanban values are passed only as bound parameters."""
 
-    def __init__(self, database: Database, written: str) -> None:
+    def __init__(self, database: Database, query: str) -> None:
         """Exits if a placeholder is inside quotes."""
         self._database = database
         self._placeholders: list[str] = []
-        parts = re.compile(rf"(?P<quoted>{database.quoted})|--[^\n]*|/\*.*?\*/|(?P<value>{template.PLACEHOLDER.pattern})", re.DOTALL)
-        self._statement = parts.sub(self._replace_placeholder, database.escaped(written))
+        parts = re.compile(rf"(?P<quoted>{database.quoted_pattern})|--[^\n]*|/\*.*?\*/|(?P<value>{template.PLACEHOLDER.pattern})", re.DOTALL)
+        self._statement = parts.sub(self._replace_placeholder, database.escape(query))
 
     def run(self, work: aion.Work) -> None:
         """Runs the query and forwards the kanban. Commits only if the rows fit into a kanban."""
@@ -34,7 +34,7 @@ class Query:
             database.connect()
             with database.transaction():
                 names, found = database.run(self._statement, values)
-                rows = [named(names, row) for row in found]
+                rows = [row_to_fields(names, row) for row in found]
                 work.finish({**kanban.metadata, "rows": rows}, success=True, files=kanban.file_list, data_path=kanban.data_path)
         except aion.Refused as refusal:
             raise aion.GiveUp(f"the rows do not fit into a kanban ({refusal}); narrow the query, or give it a LIMIT") from None
@@ -55,7 +55,7 @@ class Query:
             database.close()
 
     def _values(self, work: aion.Work) -> list[object]:
-        return [self._bound(template.value(one, work)) for one in self._placeholders]
+        return [self._to_parameter(template.value(placeholder, work)) for placeholder in self._placeholders]
 
     def _replace_placeholder(self, part: re.Match[str]) -> str:
         """Replaces a placeholder with a parameter marker and records it. Leaves quoted text and comments unchanged."""
@@ -63,30 +63,30 @@ class Query:
             raise SystemExit(f"{inner[0]} is in quotes in 'query'; write it without them, and join it to a text with || or CONCAT")
         if not part["value"]:
             return part[0]
-        self._placeholders.append(part["value"].replace(self._database.escaped("%"), "%"))
+        self._placeholders.append(part["value"].replace(self._database.escape("%"), "%"))
         return self._database.parameter(len(self._placeholders))
 
-    def _bound(self, value: object) -> object:
+    def _to_parameter(self, value: object) -> object:
         if value is None or isinstance(value, int | float):
             return value
         text = template.as_text(value)
         # Convert to UTC, because a server drops the offset when comparing with a timestamp that has no zone.
-        moment = columns.zoned(text) if self._database.has_times else None
-        return plain(moment) if moment and moment.utcoffset() else text
+        moment = columns.parse_with_zone(text) if self._database.has_timestamps else None
+        return to_json(moment) if moment and moment.utcoffset() else text
 
 
-def named(names: list[str], row: Sequence[object]) -> dict[str, object]:
+def row_to_fields(names: list[str], row: Sequence[object]) -> dict[str, object]:
     """Converts a row to kanban fields. Raises TryLater if two columns have the same name."""
-    values = dict(zip(names, map(plain, row), strict=True))
+    values = dict(zip(names, map(to_json, row), strict=True))
     if len(values) < len(names):
         raise TryLater(f"two columns of 'query' have the name '{max(names, key=names.count)}'; give one another with AS")
     return values
 
 
-def plain(value: object) -> object:
+def to_json(value: object) -> object:
     """Converts a database value to a JSON value."""
     if isinstance(value, Decimal):
-        return plain(float(value)) if not value.is_finite() else int(value) if value == int(value) else numerals.float_or_text(f"{value:f}")
+        return to_json(float(value)) if not value.is_finite() else int(value) if value == int(value) else numerals.float_or_text(f"{value:f}")
     if isinstance(value, float) and not math.isfinite(value):
         return None if math.isnan(value) else "Infinity" if value > 0 else "-Infinity"
     if isinstance(value, datetime):
@@ -99,5 +99,5 @@ def plain(value: object) -> object:
     if isinstance(value, bytes):
         return base64.b64encode(value).decode()
     if isinstance(value, list | tuple):
-        return [plain(one) for one in value]
+        return [to_json(item) for item in value]
     return value if value is None or isinstance(value, str | int | float | dict) else str(value)

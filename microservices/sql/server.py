@@ -6,32 +6,32 @@ from typing import ClassVar
 from urllib.parse import unquote, urlsplit
 
 from columns import Column, Kind
-from database import Database, Layout
+from database import Database, TableLayout
 from readymade import tls
 from settings import SqlSettings
 
-IDLE_LIMIT = 60  # after this time, the server aborts a disconnected client's transaction and releases its locks
+IDLE_TIMEOUT_SECONDS = 60  # after this time, the server aborts a disconnected client's transaction and releases its locks
 
 
-class Server(Database):
+class DatabaseServer(Database):
     """A database that is reached over the network."""
 
     kinds: ClassVar[dict[str, Kind]]
     """The kind for each `data_type` in information_schema."""
 
-    def __init__(self, settings: SqlSettings, port: int) -> None:
+    def __init__(self, settings: SqlSettings, default_port: int) -> None:
         url = urlsplit(settings["url"])
         self.name = f"the database {url.netloc}{url.path}"
         self._tls = tls.client_context(settings) if settings["tls"] or "ca" in settings else None
         self._login = {
             "host": url.hostname,
-            "port": url.port or port,
+            "port": url.port or default_port,
             "database": unquote(url.path[1:]),
             "user": settings["username"],
             "password": settings.get("password", "").encode(),
         }
 
-    def layout(self, path: Sequence[str]) -> Layout | None:
+    def layout(self, path: Sequence[str]) -> TableLayout | None:
         first, second = self.parameter(1), self.parameter(2)
         for schema in path[:-1] or self._schemas():
             found = self.run(
@@ -40,12 +40,12 @@ class Server(Database):
                 (schema, path[-1]),
             ).rows
             if found:
-                exact = min({(row[0], row[1]) for row in found}, key=lambda one: (one != (schema, path[-1]), one))
+                best_match = min({(row[0], row[1]) for row in found}, key=lambda candidate: (candidate != (schema, path[-1]), candidate))
                 columns = [
-                    Column(name, self.kinds.get(kind, Kind.OTHER), kind, scale) for *table, name, kind, scale in found if tuple(table) == exact
+                    Column(name, self.kinds.get(kind, Kind.OTHER), kind, scale) for *table, name, kind, scale in found if tuple(table) == best_match
                 ]
-                listed = f"SELECT constraint_name FROM information_schema.table_constraints WHERE table_schema = {first} AND table_name = {second}"
-                return Layout(exact, columns, frozenset(row[0] for row in self.run(listed, exact).rows))
+                query = f"SELECT constraint_name FROM information_schema.table_constraints WHERE table_schema = {first} AND table_name = {second}"
+                return TableLayout(best_match, columns, frozenset(row[0] for row in self.run(query, best_match).rows))
         return None
 
     def _same_name(self, column: str, parameter: str) -> str:

@@ -16,126 +16,128 @@ import aion
 import columns
 import per_tag
 from columns import Column, Kind, LossyValueError
-from database import Cells, Database, DatabaseError, Fault, Layout
-from definition import ID, TIME, Definition, Row
+from database import Cells, Database, DatabaseError, Fault, TableLayout
+from definition import ID_COLUMN, TIME_COLUMN, Row, TableDefinition
 from readymade import template
 from readymade.batches import Batch
-from readymade.retry import FIRST_PAUSE, TryLater
+from readymade.retry import FIRST_PAUSE_SECONDS, TryLater
 from settings import SqlSettings
 
 WHOLE_METADATA = {"metadata": "{$metadata}"}
-LAYOUT_AGE = 60.0  # after this time, the table's layout is read again, in case it was altered
+MAX_LAYOUT_AGE_SECONDS = 60.0  # after this time, the table's layout is read again, in case it was altered
 MAX_PARAMETERS = 30_000  # per statement; SQLite allows 32,766
 MAX_CHARACTERS = 500_000  # text per statement, limited for slow links and MariaDB's max_allowed_packet
 
 
-class _Rows(NamedTuple):
+class _KanbanRows(NamedTuple):
     """The rows of one kanban: the cells that all share, and the additional cells of each row."""
 
     shared: Row
-    each: Sequence[tuple[object, ...]]
+    per_row: Sequence[tuple[object, ...]]
 
 
-class Table:
+class TableWriter:
     """Writes kanban to one table. Values are passed only as parameters or COPY data, and names come only from the settings."""
 
     def __init__(self, database: Database, settings: SqlSettings) -> None:
         self._database = database
         self._name = settings["table"]
         # The columns that `perTag` adds, with sample values that determine their types.
-        self._tag_sample = per_tag.SAMPLE if settings.get("perTag") else {}
-        within_kanban = [per_tag.TAG] if self._tag_sample else []
-        self._key = list(dict.fromkeys([*settings["key"], *within_kanban])) if "key" in settings else []
+        self._tag_sample = per_tag.SAMPLE_ROW if settings.get("perTag") else {}
+        row_key_columns = [per_tag.TAG] if self._tag_sample else []
+        self._key = list(dict.fromkeys([*settings["key"], *row_key_columns])) if "key" in settings else []
         self._templates = settings.get("columns") or WHOLE_METADATA
-        self._not_tags = per_tag.not_tags(self._templates.values())
-        self._definition = Definition(database, self._name, self._key, within_kanban)
-        self._layout = Layout((), [])
+        self._non_tag_fields = per_tag.non_tag_fields(self._templates.values())
+        self._definition = TableDefinition(database, self._name, self._key, row_key_columns)
+        self._layout = TableLayout((), [])
         self._columns: dict[str, Column] = {}
         """The columns to write, keyed by their names in the settings."""
-        self._read_at = 0.0
+        self._layout_read_at = 0.0
         self._parameter_lists: dict[int, list[str]] = {}
 
-    def announce(self) -> None:
+    def create_placeholder(self) -> None:
         """Creates a placeholder table, so that queries work before the first row. Ignores errors, which the first write will report."""
         for _ in range(3):  # several microservices may create one file at the same moment
             with contextlib.suppress(DatabaseError):
-                self._database.create_provisional(self._name, list(dict.fromkeys([ID, TIME, *self._templates, *self._tag_sample])))
+                self._database.create_provisional(self._name, list(dict.fromkeys([ID_COLUMN, TIME_COLUMN, *self._templates, *self._tag_sample])))
                 break
-            time.sleep(FIRST_PAUSE)
+            time.sleep(FIRST_PAUSE_SECONDS)
         self._database.close()
 
     def write(self, batch: Batch) -> None:
         """Writes the batch, and returns once the rows are committed."""
         rows = dict(batch.prepared(self._rows))
         # With `perTag`, a kanban without tags has no rows.
-        for unchanged in [work for work, own in rows.items() if not own.each]:
-            batch.delivered(unchanged)
-            del rows[unchanged]
+        for without_rows in [work for work, kanban_rows in rows.items() if not kanban_rows.per_row]:
+            batch.delivered(without_rows)
+            del rows[without_rows]
         if not rows:
             return
         try:
             # Use the cached layout, unless it is old or `connect` has opened a new connection.
-            cells = None if self._database.connect() or time.monotonic() - self._read_at > LAYOUT_AGE else self._fit_to_cached(rows)
+            cells = (
+                None if self._database.connect() or time.monotonic() - self._layout_read_at > MAX_LAYOUT_AGE_SECONDS else self._fit_to_cached(rows)
+            )
             if cells is None:
-                self._read_layout([{**one.shared, **self._tag_sample} for one in rows.values()])
+                self._read_layout([{**of_kanban.shared, **self._tag_sample} for of_kanban in rows.values()])
                 # Check each kanban separately, and dead-letter those that don't fit.
-                rows = {work: rows[work] for work, _ in batch.prepared(lambda work: self._fitted({work: rows[work]}))}
+                rows = {work: rows[work] for work, _ in batch.prepared(lambda work: self._fit({work: rows[work]}))}
             # A table that cannot roll back a failed statement gets one kanban at a time.
-            if self._layout.atomic:
+            if self._layout.is_atomic:
                 self._commit(batch, rows, cells)
             else:
-                for work, own in rows.items():
-                    self._commit(batch, {work: own})
+                for work, kanban_rows in rows.items():
+                    self._commit(batch, {work: kanban_rows})
         except DatabaseError as error:
             self._database.close()  # makes the next attempt read the layout again, in case the table was fixed
             reason = f"'key' needs a unique index on exactly {', '.join(self._key)}; create one" if error.fault is Fault.NO_KEY else error
             raise TryLater(f"{self._database.name} takes no row for '{self._name}': {reason}") from None
 
-    def _rows(self, work: aion.Work) -> _Rows:
+    def _rows(self, work: aion.Work) -> _KanbanRows:
         row = {column: template.value(text, work) for column, text in self._templates.items()}
         for column in self._key:
             if column in row and columns.kind_for(row[column]) is Kind.UNTYPED:
                 raise aion.GiveUp(f"its row for '{self._name}' has no value for '{column}', which is a part of 'key'")
-        return _Rows(row, per_tag.cells(template.value("{$metadata}", work), self._not_tags) if self._tag_sample else [()])
+        return _KanbanRows(row, per_tag.cells(template.value("{$metadata}", work), self._non_tag_fields) if self._tag_sample else [()])
 
     def _read_layout(self, rows: Sequence[Row]) -> None:
-        self._layout, self._read_at = self._definition.layout_for(rows), time.monotonic()
-        named = {name.lower() for name in self._templates}
-        own = {name: found for name in (ID, TIME) if name not in named and (found := self._layout.column(name))}
+        self._layout, self._layout_read_at = self._definition.layout_for(rows), time.monotonic()
+        configured = {name.lower() for name in self._templates}
+        built_in = {name: column for name in (ID_COLUMN, TIME_COLUMN) if name not in configured and (column := self._layout.column(name))}
         # Keep a missing column in the statement, so that the database reports it with its own error message.
-        self._columns = own | {name: self._layout.column(name) or Column(name) for name in (*self._templates, *self._tag_sample)}
+        self._columns = built_in | {name: self._layout.column(name) or Column(name) for name in (*self._templates, *self._tag_sample)}
 
-    def _fit_to_cached(self, rows: Mapping[aion.Work, _Rows]) -> Cells | None:
+    def _fit_to_cached(self, rows: Mapping[aion.Work, _KanbanRows]) -> Cells | None:
         """Fits the rows to the cached layout, or returns None if any does not fit. Only a freshly read layout may dead-letter a kanban."""
         try:
-            cells = self._fitted(rows)
+            cells = self._fit(rows)
         except aion.GiveUp:
             return None
         # The first value for an untyped column does not fit either, because the column must get its type first.
         untyped = (values for column, values in zip(self._columns.values(), cells.columns(), strict=True) if column.kind is Kind.UNTYPED)
-        return None if self._database.retype and any(value is not None for value in chain.from_iterable(untyped)) else cells
+        return None if self._database.retype_clause and any(value is not None for value in chain.from_iterable(untyped)) else cells
 
-    def _fitted(self, rows: Mapping[aion.Work, _Rows]) -> Cells:
+    def _fit(self, rows: Mapping[aion.Work, _KanbanRows]) -> Cells:
         """Returns the checked cells, in the order of the columns."""
-        shared = [{ID: work.id, TIME: template.flow_start(work), **own.shared} for work, own in rows.items()]
-        tags = zip(*chain.from_iterable(own.each for own in rows.values()), strict=True)
+        shared = [{ID_COLUMN: work.id, TIME_COLUMN: template.flow_start(work), **kanban_rows.shared} for work, kanban_rows in rows.items()]
+        tags = zip(*chain.from_iterable(kanban_rows.per_row for kanban_rows in rows.values()), strict=True)
         try:
             return Cells(
-                [len(own.each) for own in rows.values()],
-                [columns.all_fitted([one[name] for one in shared], column) for name, column in self._columns.items() if name in shared[0]],
-                [columns.all_fitted(values, self._columns[name]) for name, values in zip(self._tag_sample, tags, strict=True)],
+                [len(kanban_rows.per_row) for kanban_rows in rows.values()],
+                [columns.fit_values([row[name] for row in shared], column) for name, column in self._columns.items() if name in shared[0]],
+                [columns.fit_values(values, self._columns[name]) for name, values in zip(self._tag_sample, tags, strict=True)],
             )
         except LossyValueError as error:
             raise self._refusal(error) from None
 
-    def _commit(self, batch: Batch, rows: dict[aion.Work, _Rows], fitted: Cells | None = None) -> None:
+    def _commit(self, batch: Batch, rows: dict[aion.Work, _KanbanRows], fitted: Cells | None = None) -> None:
         """Stores the rows, and marks their kanban as delivered.
 
         A rejection may be a duplicate key, because an earlier attempt stored some of these kanban. In that case, retries without them.
         Otherwise raises GiveUp.
         """
         while rows:
-            cells, fitted = fitted or self._fitted(rows), None
+            cells, fitted = fitted or self._fit(rows), None
             try:
                 if self._key or not self._database.bulk_load(self._layout.path, [column.name for column in self._columns.values()], cells):
                     self._insert(list(cells.rows()))
@@ -145,7 +147,7 @@ class Table:
                 # fault.
                 if not (error.fault is Fault.VALUES or (error.fault is Fault.NULL and any(None in values for values in cells.columns()))):
                     raise
-                if not (stored := self._stored_before(list(rows))):
+                if not (stored := self._already_stored(list(rows))):
                     raise self._refusal(error) from None
             for work in stored:
                 batch.delivered(work)
@@ -154,16 +156,16 @@ class Table:
     def _insert(self, rows: list[tuple[object, ...]]) -> None:
         database = self._database
         names = [database.identifier(column.name) for column in self._columns.values()]
-        replacing = ""
+        upsert = ""
         if self._key:
-            places = [list(self._columns).index(name) for name in self._key]
-            replacing = database.replacing([names[place] for place in places], names)
+            positions = [list(self._columns).index(name) for name in self._key]
+            upsert = database.upsert_clause([names[position] for position in positions], names)
             # Keep only the last row per key, because PostgreSQL can update a row only once per statement.
-            rows = list({tuple(row[place] for place in places): row for row in rows}.values())
+            rows = list({tuple(row[position] for position in positions): row for row in rows}.values())
         with database.transaction():
             for values in _chunks(list(chain.from_iterable(rows)), len(names)):
                 lists = self._parameters(len(values) // len(names), len(names))
-                statement = f"INSERT INTO {database.identifier(*self._layout.path)} ({', '.join(names)}) VALUES {lists} {replacing}"
+                statement = f"INSERT INTO {database.identifier(*self._layout.path)} ({', '.join(names)}) VALUES {lists} {upsert}"
                 database.run(statement, values)
 
     def _parameters(self, rows: int, width: int) -> str:
@@ -173,21 +175,21 @@ class Table:
             lists.append(f"({', '.join(self._database.parameter(row * width + n + 1) for n in range(width))})")
         return ", ".join(lists[:rows])
 
-    def _stored_before(self, works: list[aion.Work]) -> list[aion.Work]:
+    def _already_stored(self, works: list[aion.Work]) -> list[aion.Work]:
         """Returns the kanban that already have a row, from an earlier attempt whose response was lost."""
         database = self._database
-        if ID not in self._columns:
+        if ID_COLUMN not in self._columns:
             return []
-        id, parameters = database.identifier(self._columns[ID].name), ", ".join(database.parameter(n + 1) for n in range(len(works)))
+        id, parameters = database.identifier(self._columns[ID_COLUMN].name), ", ".join(database.parameter(n + 1) for n in range(len(works)))
         try:
             with database.transaction():
                 statement = f"SELECT DISTINCT {id} FROM {database.identifier(*self._layout.path)} WHERE {id} IN ({parameters})"
-                found = {str(row[0]).rstrip() for row in database.run(statement, [work.id for work in works]).rows}
+                stored_ids = {str(row[0]).rstrip() for row in database.run(statement, [work.id for work in works]).rows}
         except DatabaseError as error:
             if error.fault is Fault.VALUES:  # the column can't hold such an id
                 return []
             raise
-        return [work for work in works if work.id in found]
+        return [work for work in works if work.id in stored_ids]
 
     def _refusal(self, cause: Exception) -> aion.GiveUp:
         return aion.GiveUp(f"{self._database.name} refuses its row for '{self._name}': {cause}")

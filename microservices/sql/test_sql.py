@@ -21,11 +21,11 @@ import pg8000.native
 import pytest
 from aion import ids
 from aion.testing import hand
-from conftest import Proxy, every, free_port, installed, listens, server, until
+from conftest import Proxy, every_nth, free_port, is_listening, require_program, server, until
 from query import Query
 from readymade.batches import Batch
 from readymade.retry import TryLater
-from table import Table
+from table import TableWriter
 from tests import databases
 from tests.contract import FIELDS, Contract, Counterpart
 from tests.databases import PASSWORD, USER, server_folder
@@ -63,21 +63,21 @@ def test_it_creates_the_table_text_stays_text_and_a_wrong_value_goes_to_dead(dev
     first = device.put({"t": 20, "note": text} | rest, id=ids.first_id(1_000_000_000_123_000))
     wrong = device.put({"t": "warm"} | rest)
     last = device.put({"t": 20.5} | rest)
-    device.handled(last)
+    device.await_handled(last)
     rows = database.run("SELECT kanban_id, 温度, note, ok, more, kanban_time, at FROM $TABLE ORDER BY kanban_time")
     assert [row[:5] for row in rows] == [(first, 20, text, True, '{"a":[1]}'), (last, 20.5, None, True, '{"a":[1]}')]
     assert rows[0][5] == rows[0][6] and ":40.123" in str(rows[0][5]) and str(rows[0][5]).startswith("2001-09-0")
-    id, reason = device.dead()
+    id, reason = device.take_dead()
     assert id == wrong and "refuses its row" in reason
 
 
 def test_a_column_that_begins_with_null_gets_the_type_of_its_first_value(device, database):
     settings = database.settings | {"columns": {"n": "{n}", "温度": "{t?}", "note": "{note?}"}}
     device.start("sql", settings)
-    device.handled(device.put({"n": 1}))
+    device.await_handled(device.put({"n": 1}))
     device.stop()
     device.start("sql", settings)
-    device.handled([device.put({"n": 2, "t": 100, "note": "007"}), device.put({"n": 3, "t": 20.5})][-1])
+    device.await_handled([device.put({"n": 2, "t": 100, "note": "007"}), device.put({"n": 3, "t": 20.5})][-1])
     assert database.run("SELECT 温度, note FROM $TABLE ORDER BY n") == [(None, None), (100, "007"), (20.5, None)]
 
 
@@ -85,16 +85,16 @@ def test_kanban_wait_while_the_table_has_other_columns(device, database):
     database.run("CREATE TABLE $TABLE (needed INTEGER NOT NULL, kanban_id VARCHAR(99) UNIQUE)")
     device.start("sql", database.settings | {"columns": {"amount": "{n?}"}})
     first, null, repeated = device.put({"n": 1}), device.put({}), device.put({"n": 2})
-    device.logs("amount")
+    device.await_log("amount")
     database.run("ALTER TABLE $TABLE ADD COLUMN amount INTEGER NOT NULL DEFAULT 0")
-    device.logs("needed")
+    device.await_log("needed")
     database.run("ALTER TABLE $TABLE DROP COLUMN needed")
-    device.handled(repeated)
+    device.await_handled(repeated)
     device.stop()
     device.start("sql", database.settings | {"columns": {"amount": "{n?}"}})
-    device.handled(device.put({"n": 2}, id=repeated))
+    device.await_handled(device.put({"n": 2}, id=repeated))
     assert database.run("SELECT kanban_id, amount FROM $TABLE ORDER BY amount") == [(first, 1), (repeated, 2)]
-    assert device.dead()[0] == null and device.count("dead") == 0
+    assert device.take_dead()[0] == null and device.count("dead") == 0
 
 
 @servers
@@ -113,11 +113,11 @@ class TestContract(Contract):
 @servers
 def test_a_commit_whose_answer_is_lost_repeats_no_row(device, database):
     database.run("CREATE TABLE $TABLE (place SERIAL, kanban_id VARCHAR(99) UNIQUE, metadata TEXT)")
-    commit, seen = every(2, b"COMMIT"), []
+    commit, seen = every_nth(2, b"COMMIT"), []
     database.proxy.cut_after = lambda data: seen.append(data) or (b"marker" in b"".join(seen[-3:]) and commit(data))
     device.start("sql", database.settings)
     for first in range(0, 20, 10):
-        device.handled([device.put({"marker": n}) for n in range(first, first + 10)][-1])
+        device.await_handled([device.put({"marker": n}) for n in range(first, first + 10)][-1])
     assert [json.loads(row[0])["marker"] for row in database.run("SELECT metadata FROM $TABLE ORDER BY place")] == list(range(20))
     assert database.proxy.cuts and device.count("dead") == 0
 
@@ -127,10 +127,10 @@ def test_an_unknown_certificate_and_a_wrong_password_keep_the_kanban(device, dat
     id, trusting = device.put({}), database.settings | {"ca": certificate[0].read_text()}
     for settings, words in ((database.settings | {"tls": True}, "certificate verify failed"), (trusting | {"password": "x"}, "for user")):
         device.start("sql", settings)
-        device.logs(words)
+        device.await_log(words)
         device.stop()
     device.start("sql", trusting)
-    device.handled(id)
+    device.await_handled(id)
     assert database.run("SELECT kanban_id FROM $TABLE") == [(id,)]
 
 
@@ -139,11 +139,11 @@ def test_a_backlog_goes_in_few_transactions_and_a_bad_kanban_to_dead_alone(devic
     database.run("CREATE TABLE $TABLE (place SERIAL, kanban_id TEXT, n INTEGER CHECK (n != 77), made BIGINT DEFAULT txid_current())")
     sent = [device.put({"n": n}) for n in range(200)]
     device.start("sql", database.settings | {"columns": {"n": "{n}"}})
-    device.handled(sent[-1])
+    device.await_handled(sent[-1])
     rows = database.run("SELECT kanban_id, made FROM $TABLE ORDER BY place")
     assert [row[0] for row in rows] == sent[:77] + sent[78:]
     assert len({row[1] for row in rows}) < 100
-    assert device.dead()[0] == sent[77] and device.count("dead") == 0
+    assert device.take_dead()[0] == sent[77] and device.count("dead") == 0
 
 
 @pytest.mark.parametrize("database", ["postgresql"], indirect=True)
@@ -151,7 +151,7 @@ def test_a_stop_during_a_transaction_neither_loses_nor_repeats_a_row(device, dat
     database.run("CREATE TABLE $TABLE (place SERIAL, n INTEGER)")
     settings = database.settings | {"columns": {"n": "{n}"}}
     device.start("sql", settings)
-    device.handled(device.put({"n": 0}))
+    device.await_handled(device.put({"n": 0}))
     database.run("BEGIN; LOCK TABLE $TABLE")
     for n in range(1, 20):
         device.put({"n": n})
@@ -160,7 +160,7 @@ def test_a_stop_during_a_transaction_neither_loses_nor_repeats_a_row(device, dat
     database.run("COMMIT")
     assert device.process.wait() == 0
     device.start("sql", settings)
-    device.handled(device.put({"n": 20}))
+    device.await_handled(device.put({"n": 20}))
     assert database.run("SELECT n FROM $TABLE ORDER BY place") == [(n,) for n in range(21)]
 
 
@@ -169,13 +169,13 @@ def test_a_stop_during_a_transaction_neither_loses_nor_repeats_a_row(device, dat
 
 @pytest.fixture
 def opened(database, tmp_path):
-    """Makes a Table or a Query with further settings."""
+    """Makes a TableWriter or a Query with further settings."""
     made = []
 
     def make(**more):
         settings = {"username": "aion", "tls": False} | database.settings | more
         made.append(main.database_of(settings, tmp_path))
-        return Query(made[-1], more["query"].replace("$TABLE", settings["table"])) if "query" in more else Table(made[-1], settings)
+        return Query(made[-1], more["query"].replace("$TABLE", settings["table"])) if "query" in more else TableWriter(made[-1], settings)
 
     yield make
     for one in made:
@@ -235,12 +235,12 @@ def test_with_a_key_each_tag_keeps_its_latest_row(database, opened):
 def test_the_rows_of_a_repeated_kanban_count_once(device, database):
     settings = database.settings | {"perTag": True, "columns": {"plc": "{plc}"}}
     device.start("sql", settings)
-    device.handled(first := device.put({"plc": "p1", "a": 1, "b": 2}))
+    device.await_handled(first := device.put({"plc": "p1", "a": 1, "b": 2}))
     device.stop()
     device.put({"plc": "p1", "a": 1, "b": 2}, id=first)
     last = device.put({"plc": "p1", "a": 3})
     device.start("sql", settings)
-    device.handled(last)
+    device.await_handled(last)
     assert database.run("SELECT tag, value FROM $TABLE ORDER BY value") == [("a", 1), ("b", 2), ("a", 3)] and device.count("dead") == 0
 
 
@@ -321,7 +321,7 @@ def test_a_table_without_transactions_gets_no_row_twice(device, database):
     database.run("CREATE TABLE $TABLE (n TINYINT) ENGINE = MyISAM")
     last = [device.put({"n": n}) for n in (1, 2, 3, 4, 999, 5)][-1]
     device.start("sql", database.settings | {"columns": {"n": "{n}"}})
-    device.handled(last)
+    device.await_handled(last)
     assert database.run("SELECT n FROM $TABLE") == [(1,), (2,), (3,), (4,), (5,)]
 
 
@@ -343,10 +343,10 @@ def test_several_microservices_fill_their_columns_of_one_row(database, opened):
     press, gauge, packer = (
         opened(key=["serial"], columns={name: f"{{{name}?}}" for name in ("serial", *own)}) for own in (["kn"], ["mm", "fault"], ["box"])
     )
-    press.announce()
-    gauge.announce()
+    press.create_placeholder()
+    gauge.create_placeholder()
     assert write(press, {"serial": "001", "kn": 12.5}) == [""]
-    packer.announce()
+    packer.create_placeholder()
     if database.kind == "sqlite":
         assert database.run("SELECT kn, mm, box FROM $TABLE") == [(12.5, None, None)]
         database.run("CREATE INDEX boxes ON $TABLE (box)")
@@ -410,7 +410,7 @@ def test_a_lookup_shows_the_first_rows_and_downloads_all_or_none(opened, tmp_pat
     table = look_up(query, tmp_path, "table")
     assert (len(table["rows"]), table["more"]) == (200, True)
     assert sorted(int(n) for [n] in look_up(query, tmp_path, "csv")[1:]) == list(range(102_400))
-    monkeypatch.setattr(lookup, "FILE_BYTES", 10_000)
+    monkeypatch.setattr(lookup, "MAX_FILE_BYTES", 10_000)
     assert "ask for fewer rows" in look_up(query, tmp_path, "csv")["error"]
     assert len(list(tmp_path.glob("received/*"))) == 1
 
@@ -458,7 +458,7 @@ def test_behind_pgbouncer_rows_reach_their_table_and_no_setting_stays(postgresql
         (folder / "pool.ini").write_text("\n".join(["[databases]", f"postgres = host=127.0.0.1 port={postgresql[1]}", "[pgbouncer]", *pool.split()]))
         for file in ("users", "pool.ini"):
             (folder / file).chmod(0o644)
-        with server([installed("pgbouncer", "pgbouncer"), "pool.ini"], lambda: listens(port), cwd=folder, **USER):
+        with server([require_program("pgbouncer", "pgbouncer"), "pool.ini"], lambda: is_listening(port), cwd=folder, **USER):
             others = [pg8000.native.Connection("aion", "127.0.0.1", "postgres", port, ssl_context=False) for _ in range(2)]
 
             def timeouts():
@@ -478,7 +478,7 @@ def test_behind_pgbouncer_rows_reach_their_table_and_no_setting_stays(postgresql
 def test_rows_go_after_their_age(device, database):
     device.start("sql", database.settings | {"columns": {"n": "{n}"}, "keep": "10s"})
     for n, hours in enumerate((-48, 1, -1)):
-        device.handled(device.put({"n": n}, id=ids.first_id(int((time.time() + hours * 3600) * 1e6))))
+        device.await_handled(device.put({"n": n}, id=ids.first_id(int((time.time() + hours * 3600) * 1e6))))
     until(lambda: database.run("SELECT n FROM $TABLE") == [(1,)])
 
 
@@ -499,10 +499,10 @@ def test_a_foreign_key_holds(database, opened):
 @pytest.mark.parametrize("database", ["sqlite"], indirect=True)
 def test_a_query_finds_a_table_before_its_first_row_which_still_decides_the_types(opened):
     table, query = opened(columns={"n": "{n}"}, key=["n"]), opened(query="select count(n) as n from $TABLE")
-    table.announce()
+    table.create_placeholder()
     assert hand(query.run).outputs[0].metadata["rows"] == [{"n": 0}]
     assert write(table, {"n": 1}) == [""] and "the column 'n' takes only numbers" in write(table, {"n": "warm"})[0]
-    table.announce()
+    table.create_placeholder()
     assert hand(query.run).outputs[0].metadata["rows"] == [{"n": 1}]
 
 

@@ -77,7 +77,7 @@ class Contract:
     def test_cuts_lose_nothing_and_keep_order_and_ids(self, device, counterpart):
         proxy, packets, sent = counterpart.proxy, [], {}
         # In turn, a packet is lost on its way, and the answer to one is lost.
-        proxy.lose = lambda data: len(data) > LONG and (packets.append(1) or len(packets) % 10 == 0)
+        proxy.drop_when = lambda data: len(data) > LONG and (packets.append(1) or len(packets) % 10 == 0)
         proxy.cut_after = lambda data: len(data) > LONG and len(packets) % 10 == 5
         device.start(counterpart.name, counterpart.settings)
         while proxy.cuts < CUTS:
@@ -91,13 +91,13 @@ class Contract:
         sent = put_all(device, map(reading, range(10)))
         with counterpart.proxy.refusing():
             device.start(counterpart.name, counterpart.settings)
-            device.reports_outage("127.0.0.1")  # after a second, and so after several attempts
+            device.await_outage_report("127.0.0.1")  # after a second, and so after several attempts
             device.kill()
             assert len(warnings(device)) == 1
             device.start(counterpart.name, counterpart.settings)
             until(lambda: len(warnings(device)) == 2, "the sentence of the second process")
         assert_delivered(counterpart, sent)
-        device.logs("works again")
+        device.await_log("works again")
         assert len(set(warnings(device))) == 1 and device.count("dead") == 0
 
     def test_restarts_during_an_outage_keep_the_order(self, device, counterpart):
@@ -123,7 +123,7 @@ class Contract:
         sent |= put_all(device, readings[4:])
         device.start(counterpart.name, counterpart.settings)
         assert_delivered(counterpart, sent)
-        reasons = dict(device.dead() for _ in bad)
+        reasons = dict(device.take_dead() for _ in bad)
         assert all(words in reasons[id] for id, words in bad.items()) and device.count("dead") == 0
 
 

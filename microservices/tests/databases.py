@@ -12,7 +12,7 @@ import pg8000.dbapi
 import pg8000.native
 import pymysql
 import pytest
-from conftest import free_port, installed, listens, server
+from conftest import free_port, is_listening, require_program, server
 
 PASSWORD = 'sé"same'
 # Neither server runs as root.
@@ -30,7 +30,7 @@ def server_folder(certificate):
 
 @pytest.fixture(scope="module")
 def postgresql(certificate):
-    programs = Path(installed("initdb", "postgresql", *sorted(Path("/usr/lib/postgresql").glob("*/bin"), reverse=True))).parent
+    programs = Path(require_program("initdb", "postgresql", *sorted(Path("/usr/lib/postgresql").glob("*/bin"), reverse=True))).parent
     port = free_port()
     with server_folder(certificate) as folder:
         (folder / "password").write_text(PASSWORD)
@@ -51,16 +51,16 @@ def postgresql(certificate):
 
 @pytest.fixture(scope="module")
 def mariadb(certificate):
-    program, port = installed("mariadbd", "mariadb-server"), free_port()
+    program, port = require_program("mariadbd", "mariadb-server"), free_port()
     with server_folder(certificate) as folder:
         # Not strict, as old servers are.
         options = ["--no-defaults", f"--datadir={folder}/data", "--innodb-log-file-size=4M", "--innodb-flush-log-at-trx-commit=0", "--sql-mode="]
-        subprocess.run([installed("mariadb-install-db", "mariadb-server"), *options, "--skip-test-db"], check=True, capture_output=True, **USER)
+        subprocess.run([require_program("mariadb-install-db", "mariadb-server"), *options, "--skip-test-db"], check=True, capture_output=True, **USER)
         (folder / "init").write_text(
             f"SET NAMES utf8mb4;\nCREATE DATABASE plant;\nGRANT ALL ON plant.* TO aion@'127.0.0.1' IDENTIFIED BY '{PASSWORD}';\n"
         )
         (folder / "init").chmod(0o644)
         options += [f"--port={port}", "--bind-address=127.0.0.1", f"--socket={folder}/socket", f"--init-file={folder}/init", "--skip-name-resolve"]
-        with server([program, *options, f"--ssl-cert={folder}/cert.pem", f"--ssl-key={folder}/key.pem"], lambda: listens(port), **USER):
+        with server([program, *options, f"--ssl-cert={folder}/cert.pem", f"--ssl-key={folder}/key.pem"], lambda: is_listening(port), **USER):
             connection = pymysql.connect(host="127.0.0.1", port=port, user="aion", password=PASSWORD.encode(), database="plant", autocommit=True)
             yield connection, port, "mariadb://127.0.0.1:{}/plant"

@@ -44,30 +44,30 @@ class MachineContract:
     def test_cuts_repeat_no_write_keep_the_order_and_lose_none_silently(self, device, machine):
         proxy, seen = machine.proxy, []
         # In turn, a write gets through, is lost on its way, and its answer is lost.
-        proxy.lose = lambda data: (found := MARKED.search(data)) and (seen.append(found[1][0]) or seen[-1] % 3 == 1)
+        proxy.drop_when = lambda data: (found := MARKED.search(data)) and (seen.append(found[1][0]) or seen[-1] % 3 == 1)
         proxy.cut_after = lambda data: MARKED.search(data) and seen[-1] % 3 == 2
         sent = [device.put({"whole": marked(n)}) for n in range(CUTS + 1)]
         start(device, machine, reads=False)
-        device.handled(sent[-1])
+        device.await_handled(sent[-1])
         assert seen == list(range(len(sent))) and machine.stored()["whole"] == marked(CUTS)
         for wanted in (id for n, id in enumerate(sent) if n % 3):
-            id, reason = device.dead()
+            id, reason = device.take_dead()
             assert id == wanted and "may have been written" in reason
         assert device.count("dead") == 0
 
     def test_a_write_that_meets_a_pulled_cable_never_arrives_later(self, device, machine):
         requests, repeating = [], []
-        machine.proxy.lose = requests.append
+        machine.proxy.drop_when = requests.append
         start(device, machine, reads=False)
         for n in range(2):
             requests.clear()
-            device.handled(device.put({"whole": marked(n)}))
+            device.await_handled(device.put({"whole": marked(n)}))
         before_write = next(place for place, data in enumerate(requests) if MARKED.search(data))
         requests.clear()
         machine.proxy.before_answer = lambda client: len(requests) == before_write and not repeating and repeating.append(unplug(client))
         device.put({"whole": marked(1)}, ids.first_id(int((time.time() - 3597) * 1e6)))
         until(lambda: repeating and repeating[0](), "the write")
-        assert "may have been written" in device.dead()[1]
+        assert "may have been written" in device.take_dead()[1]
         assert not repeating[0]()
 
     def test_an_older_flow_does_not_overwrite_a_newer_one(self, device, machine):
@@ -76,7 +76,7 @@ class MachineContract:
         device.put({"whole": 3, "fraction": 0.5}, older[0])
         device.put({"whole": 2, "fraction": 1.5}, older[1])
         start(device, machine, reads=False)
-        id, reason = device.dead()
+        id, reason = device.take_dead()
         assert id == older[1] and "began later" in reason and machine.stored() == {"text": "", "whole": 3, "fraction": 0.5}
 
     def test_an_outage_is_one_sentence_and_one_kanban_and_a_write_outlasts_it(self, device, machine, monkeypatch):
@@ -88,10 +88,10 @@ class MachineContract:
             offline = device.take()
             assert offline["connectionKey"] == "offline" and offline["metadata"]["whole"] is None
             waiting = device.put({"whole": 7})
-            device.reports_outage("127.0.0.1")
-        device.handled(waiting)
+            device.await_outage_report("127.0.0.1")
+        device.await_handled(waiting)
         assert device.take_where(lambda values: values["whole"] != 0)["whole"] == 7  # and not a second `offline`
-        device.logs("works again")
+        device.await_log("works again")
         assert machine.stored()["whole"] == 7 and device.count("dead") == 0
         assert len(warnings(device)) == len(set(warnings(device)))
 
@@ -122,11 +122,11 @@ class MachineContract:
         unnamed, _, passing = (device.put({"whole": n, "machine": {"name": name}}) for n, name in enumerate((None, "away", "Süd/1"), 5))
         start(device, machine._replace(settings=settings | {"machines": str(tmp_path / "plant.csv")}))
         assert device.take_where(lambda values: "offline" in values["machine"])["machine"]["name"] == "away"
-        device.handled(passing)
-        assert device.dead() == (unnamed, "nothing was written: its 'machine.name' must name one of these machines: away, Süd/1")
+        device.await_handled(passing)
+        assert device.take_dead() == (unnamed, "nothing was written: its 'machine.name' must name one of these machines: away, Süd/1")
         device.put({"whole": 8, "machine": {"name": "Süd/1"}})
         assert device.take_where(lambda values: values["whole"] == 8)["machine"]["name"] == "Süd/1"
-        device.reports_outage("away")
+        device.await_outage_report("away")
         device.stop()
         assert machine.stored()["whole"] == 8 and device.count("dead") == 0
 
@@ -144,7 +144,7 @@ class MachineContract:
         device.put({"fraction": 0.75})
         assert reading() == ({"fraction": 0.75}, True)
         with machine.proxy.refusing():
-            device.reports_outage("127.0.0.1")
+            device.await_outage_report("127.0.0.1")
         full = ({"text": "on", "whole": 0, "fraction": 0.75}, False)
         assert reading() == full
         device.stop()
@@ -158,9 +158,9 @@ class MachineContract:
             before, fields = machine.stored(), {"text": text, "whole": whole, "fraction": fraction}
             sent = device.put(fields)
             if text == HALF_EMOJI or (machine.only_latin_1 and max(text) > "\xff"):
-                id, reason = device.dead()
+                id, reason = device.take_dead()
                 assert id == sent and "nothing was written" in reason and "'text'" in reason and machine.stored() == before
             else:
-                device.handled(sent)
+                device.await_handled(sent)
                 assert machine.stored() == fields
                 device.take_where(lambda values, fields=fields: fields.items() <= values.items())

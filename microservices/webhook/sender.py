@@ -43,20 +43,20 @@ class Sender:
         headers |= {name: header_value(text, work) for name, text in settings.get("headers", {}).items()}
         with self._client.request(settings["method"], url, headers, body) as response:
             if settings["answer"]:
-                self._pass_on(work, response)
+                self._forward_response(work, response)
 
-    def _pass_on(self, work: aion.Work, response: http.client.HTTPResponse) -> None:
+    def _forward_response(self, work: aion.Work, response: http.client.HTTPResponse) -> None:
         try:
-            answer = response.read(content.MAX_BODY + 1)
-            if len(answer) > content.MAX_BODY:
-                raise content.RejectedRequestError(f"it has more than {content.MAX_BODY} bytes")
+            answer = response.read(content.MAX_BODY_BYTES + 1)
+            if len(answer) > content.MAX_BODY_BYTES:
+                raise content.RejectedRequestError(f"it has more than {content.MAX_BODY_BYTES} bytes")
             # `length` is the number of announced bytes that have not arrived.
             if response.length:
                 raise http.client.IncompleteRead(answer, response.length)
-            answer = content.unpacked(answer, response.headers)
-            work.finish(incoming.from_content(work.here, content.read(answer, response.headers), answer, {"webhook": {"status": response.status}}))
-        except (content.RejectedRequestError, OSError, http.client.HTTPException) as fault:
+            answer = content.decompress(answer, response.headers)
+            work.finish(incoming.from_content(work.here, content.parse(answer, response.headers), answer, {"webhook": {"status": response.status}}))
+        except (content.RejectedRequestError, OSError, http.client.HTTPException) as error:
             # Don't retry POST and PATCH, which would take effect twice. The other methods are idempotent.
-            if isinstance(fault, content.RejectedRequestError) or self._settings["method"] in ("POST", "PATCH"):
-                raise aion.GiveUp(f"{self._client.host} took the request, but its answer can't be passed on: {one_line(fault)}") from None
+            if isinstance(error, content.RejectedRequestError) or self._settings["method"] in ("POST", "PATCH"):
+                raise aion.GiveUp(f"{self._client.host} took the request, but its answer can't be passed on: {one_line(error)}") from None
             raise

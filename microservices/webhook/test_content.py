@@ -4,14 +4,14 @@ import gzip
 from email.parser import HeaderParser
 
 import pytest
-from content import MAX_BODY, RejectedRequestError, read, unpacked
+from content import MAX_BODY_BYTES, RejectedRequestError, decompress, parse
 
 FORM, JSON, PARTS = "application/x-www-form-urlencoded", "application/json", 'multipart/form-data; boundary="b.1"'
 
 
 def content(kind, body, coding=None):
     headers = HeaderParser().parsestr((f"Content-Type: {kind}\n" if kind else "") + (f"Content-Encoding: {coding}\n" if coding else ""))
-    return read(unpacked(body, headers), headers)
+    return parse(decompress(body, headers), headers)
 
 
 def parts(*named):
@@ -97,7 +97,7 @@ def test_a_file_keeps_its_bytes_and_names_no_folder(head, name):
         (JSON, b"{}", "br", 415, "use gzip"),
         (JSON, b"{}", "gzip", 400, "is not gzip"),
         (JSON, gzip.compress(b"{}")[:-4], "gzip", 400, "is not gzip"),
-        (JSON, gzip.compress(bytes(MAX_BODY + 1), 1), "gzip", 413, "unpacked"),
+        (JSON, gzip.compress(bytes(MAX_BODY_BYTES + 1), 1), "gzip", 413, "unpacked"),
     ],
     ids=lambda value: "" if isinstance(value, bytes) else None,
 )

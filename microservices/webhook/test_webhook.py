@@ -18,7 +18,7 @@ from urllib.parse import urlsplit
 import aion
 import pytest
 from aion.testing import hand_over
-from conftest import PATIENCE, Proxy, free_port, installed, until
+from conftest import WAIT_SECONDS, Proxy, free_port, require_program, until
 from readymade import incoming, template
 from tests.contract import FIELDS, Contract, Counterpart, SourceContract
 from tests.token_endpoint import token_endpoint
@@ -62,7 +62,7 @@ class TestContract(Contract):
 def test_a_kanban_waits_beyond_five_attempts_with_growing_pauses_and_one_sentence(device, site):
     site.answers = [503] * 5 + [200, 429, 200, 302, 404, 401]
     device.start("webhook", {"url": site.url + "/hidden-path"})
-    device.handled([device.put({"n": n}) for n in range(3)][-1])
+    device.await_handled([device.put({"n": n}) for n in range(3)][-1])
     requests = site.requests
     assert [request.body["n"] for request in requests if request.status == 200] == [0, 1, 2]
     assert requests[5].at - requests[4].at >= 1.6 and requests[7].at - requests[6].at >= 1
@@ -75,14 +75,14 @@ def test_order_is_kept_when_rabbitmq_takes_back_the_kanban_that_waits(device, si
     rabbit = urlsplit(device.url)
     with Proxy(rabbit.port, rabbit.hostname) as proxy:
         device.start("webhook", {"url": site.url}, device.url.replace(f"{rabbit.hostname}:{rabbit.port}", f"127.0.0.1:{proxy.port}"))
-        device.handled(device.put({"n": 0}))
+        device.await_handled(device.put({"n": 0}))
         site.otherwise = 503
         last = [device.put({"n": n}) for n in range(1, 10)][-1]
-        device.logs("answers 503")
+        device.await_log("answers 503")
         proxy.cut()
-        device.logs("receive: all is well again")
+        device.await_log("receive: all is well again")
         site.otherwise = 200
-        device.handled(last)
+        device.await_handled(last)
     assert [request.body["n"] for request in site.requests if request.status == 200] == list(range(10))
 
 
@@ -98,7 +98,7 @@ def test_a_field_stays_in_its_place_and_what_is_refused_goes_to_dead(device, sit
     assert (request.path, request.body) == (f"/%C3%A4/{encoded}?q={encoded}", {"text": 'To a/b?c&d=e#"\r\n', "n": 2})
     assert (request.headers["Authorization"], request.headers["X-Plant"], request.headers["X-Evil"]) == ("Bearer sesame", guid, None)
     assert request.headers["X-To"] == '<a/b?c&d=e#"%0D%0A>'
-    dead = dict(device.dead() for _ in range(3))
+    dead = dict(device.take_dead() for _ in range(3))
     assert "422 Unprocessable" in dead[invalid] and '"said"' in dead[invalid] and "404" in dead[unknown] and "another path" in dead[climbing]
 
 
@@ -108,7 +108,7 @@ def test_an_answer_is_read_as_its_headers_say_and_a_bad_one_repeats_no_request(d
     device.start("webhook", {"url": site.url, "answer": True})
     sent = [device.put({"n": n}) for n in range(3)]
     assert device.take()["metadata"] == {"part": "部品", "webhook": {"status": 200}}
-    dead = dict(device.dead() for _ in range(2))
+    dead = dict(device.take_dead() for _ in range(2))
     assert "took the request" in dead[sent[0]] and "is not gzip" in dead[sent[1]] and len(site.requests) == 3
 
 
@@ -125,14 +125,14 @@ def test_a_token_of_oauth_is_kept_until_the_server_refuses_it(device, site, cert
     site.answers = [200, 200, 401]
     with token_endpoint(certificate, ["first", "second"], basic) as endpoint:
         device.start("webhook", {"url": site.url} | endpoint.settings)
-        device.handled([device.put({"n": n}) for n in range(3)][-1])
+        device.await_handled([device.put({"n": n}) for n in range(3)][-1])
     assert [request.headers["Authorization"] for request in site.requests] == ["Bearer first"] * 3 + ["Bearer second"]
     assert not any("scope" in form for form in endpoint.granted)
 
 
 def test_a_secret_that_is_no_url_ends_it_with_a_sentence(device):
     device.start("webhook", {"url": "sesame"})
-    assert device.process.wait(PATIENCE) == 1
+    assert device.process.wait(WAIT_SECONDS) == 1
     assert "'url' is not a URL" in device.log and "sesame" not in device.log
 
 
@@ -140,11 +140,11 @@ def listening(device, context=None, **settings):
     """Starts it, and returns a function that calls it."""
     port = free_port()
     device.start("webhook", {"listen": port, **settings})
-    device.logs("listens on")
+    device.await_log("listens on")
 
     def post(body, path="/", **headers):
         kind, options = (http.client.HTTPSConnection, {"context": context}) if context else (http.client.HTTPConnection, {})
-        connection = kind("127.0.0.1", port, timeout=PATIENCE, **options)
+        connection = kind("127.0.0.1", port, timeout=WAIT_SECONDS, **options)
         connection.request("POST", path, body, {name.replace("_", "-"): value for name, value in headers.items()})
         with connection.getresponse() as response:
             return response.status
@@ -174,11 +174,11 @@ def test_each_accepted_request_is_in_rabbitmq(device):
 def test_what_curl_sends_arrives_whole(device, tmp_path):
     port, picture = free_port(), bytes(range(256)) * 9 + b"\r\n--\r\n"
     device.start("webhook", {"listen": port})
-    device.logs("listens on")
+    device.await_log("listens on")
     (tmp_path / "写真.jpg").write_bytes(picture)
 
     def curl(path, *arguments, body=None):
-        command = [installed("curl", "curl"), "--noproxy", "*", "-so/dev/null", "-w%{http_code}", f"127.0.0.1:{port}{path}", *arguments]
+        command = [require_program("curl", "curl"), "--noproxy", "*", "-so/dev/null", "-w%{http_code}", f"127.0.0.1:{port}{path}", *arguments]
         return int(subprocess.run(command, input=body, cwd=tmp_path, capture_output=True, check=True).stdout)
 
     assert curl("/", "-d", '{"press": "p7",}') == curl("/?unit=%B0C", "-d", "a=1") == 400
@@ -218,7 +218,7 @@ def test_web_pages_and_bad_bodies_begin_no_flow(device):
     assert post(b"", Content_Length="many") == 400
     assert device.count("out") == 0
     device.put({})
-    assert "only begins flows" in device.dead()[1]
+    assert "only begins flows" in device.take_dead()[1]
 
 
 def test_over_https_only_callers_with_the_token_begin_a_flow(device, certificate):

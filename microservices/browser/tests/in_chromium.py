@@ -15,13 +15,13 @@ from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from types import SimpleNamespace
 
 import pytest
-from conftest import PATIENCE, Proxy, installed, until
+from conftest import WAIT_SECONDS, Proxy, require_program, until
 from playwright.sync_api import expect, sync_playwright
 from test_browser import payload_file, put_frame, start
 from test_webrtc import ORANGE, bind, next_frame, next_pitch, picture
 
 TONE = 440  # Hz
-expect.set_options(timeout=PATIENCE * 1000)
+expect.set_options(timeout=WAIT_SECONDS * 1000)
 
 
 @pytest.fixture(scope="module")
@@ -33,7 +33,7 @@ def chromium(tmp_path_factory):
     flags = ["--use-fake-device-for-media-stream", f"--use-file-for-fake-audio-capture={tone}", "--host-resolver-rules=MAP desk.test 127.0.0.1"]
     flags.append("--disable-features=WebRtcHideLocalIpsWithMdns")  # it would announce names to the whole network
     with sync_playwright() as playwright:
-        yield playwright.chromium.launch(executable_path=os.environ.get("CHROMIUM") or installed("chromium", "chromium"), args=flags)
+        yield playwright.chromium.launch(executable_path=os.environ.get("CHROMIUM") or require_program("chromium", "chromium"), args=flags)
 
 
 @pytest.fixture
@@ -126,7 +126,7 @@ def test_a_page_of_another_origin_sends_a_tone_with_its_pitch(device, phone, own
         <script>AionCamera.send({{onStatus: (sentence) => (document.querySelector("p").textContent = sentence)}})</script>""")
     visit(phone, f"http://127.0.0.1:{own_page.port}/", "'origins'")
     visit(phone, f"http://localhost:{own_page.port}/", "is sending")
-    device.logs("sends by WebRTC")
+    device.await_log("sends by WebRTC")
     device.channel.queue_purge("sounds")
     # A busy machine leaves gaps in some.
     until(lambda: abs(next_pitch(device) - TONE) <= 4, "the tone")
@@ -170,7 +170,7 @@ def test_live_video_has_each_frames_own_metadata_by_webrtc_and_goes_on_when_udp_
     def shows(way, frames):
         """Whether that many in a row came this way, each with its own metadata. Bursts put several under way at once."""
         for red in (20 + 30 * (next(shades) % 8) for _ in range(3)):
-            device.handled(put_frame(device, picture((red, *ORANGE[1:])), red=red)[0])
+            device.await_handled(put_frame(device, picture((red, *ORANGE[1:])), red=red)[0])
         return page.evaluate("shown")[-frames:] == [[way, True]] * frames
 
     with contextlib.closing(Firewall(phone, port)) as firewall:
@@ -190,7 +190,7 @@ def test_a_page_posts_messages_and_a_page_without_the_script_uses_a_data_channel
     assert page.evaluate("[early, sender.post({ button: 'größer' }), sender.post('x'.repeat(300_000))]") == [False, True, False]
     assert device.take("messages")["metadata"]["button"] == "größer"
     page.evaluate("sender()")
-    device.logs("has stopped sending")
+    device.await_log("has stopped sending")
     page.evaluate("""async () => {
         const peer = (window.peer = new RTCPeerConnection());
         const channel = peer.createDataChannel("buttons");
