@@ -54,8 +54,8 @@ public final class AionApi {
      * Creates a client without connecting.
      *
      * @param addresses the base URLs of AION's services
-     * @param tokenSupplier supplies the API token; called only for requests that need it, which may include reads from another
-     *     machine
+     * @param tokenSupplier supplies the API token on demand. Modifying requests always need the token. A read may need
+     *     it too, for example when aionctl runs on another machine
      * @param timeoutMillis the connect and read timeout
      */
     public AionApi(ApiAddresses addresses, Supplier<String> tokenSupplier, int timeoutMillis) {

@@ -99,8 +99,8 @@ public final class Backup {
         Optional<URI> redisUrl = device.ownServerUrl("redis");
         Optional<URI> logStoreUrl = device.ownServerUrl("mongodb").filter(_ -> withLog);
         Map<String, Path> parts = new LinkedHashMap<>();
-        // Add the parts in the home last. For the systemd service, a restore merges the services folder into the home's
-        // config folder. Both folders may have a services.yml. The one in the home is in effect, so it must be
+        // Add the parts inside AION_HOME last. For the systemd service, a restore merges the services folder into
+        // AION_HOME/config. Both folders may have a services.yml. The copy in AION_HOME is in effect, so it must be
         // extracted last.
         BackupParts.select(device, omissions::add).stream()
                 .filter(this::isIncluded)

@@ -24,8 +24,8 @@ final class BackupParts {
     static final String REPLACED_MARKER = ".before-restore-";
 
     /**
-     * The entries of the home that are not backed up as a whole. Every other entry that is not hidden is backed up, so
-     * that a folder that a later AION adds is included automatically.
+     * The entries of AION's home folder that are not backed up as a whole. All other entries, except hidden ones, are
+     * backed up. Folders that later versions of AION add are therefore included automatically.
      */
     private static final Set<String> SKIPPED_ENTRIES = Set.of(
             "Data",

@@ -79,8 +79,8 @@ record ServicesFileRevisions(DeviceFolders device) {
     }
 
     /**
-     * Returns the paths of one version of the archive folder in the program store, where a master keeps the files for
-     * its workers. These are the version's manifest, its folder and each archive.
+     * Returns the paths that belong to one version of the archive folder in the program store: the version's manifest,
+     * its folder and each archive. The program store is where a master keeps the files for its workers.
      */
     private List<Path> storedCopies(String versionId) throws IOException {
         Path programs = device.home().resolve("programs");

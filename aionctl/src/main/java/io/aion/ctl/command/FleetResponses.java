@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 /**
  * The responses of a master and all its workers to one request. The master queries the workers in parallel.
  *
- * @param responses the responses, each with the fields {@code device}, {@code status} and {@code body}. The master's comes
- *     first. Empty if there are no workers
+ * @param responses the responses, each with the fields {@code device}, {@code status} and {@code body}. The master's
+ *     response comes first. Empty if there are no workers
  * @param failureReason the reason why the workers could not be queried at all, or an empty string
  */
 public record FleetResponses(List<Json> responses, String failureReason) {

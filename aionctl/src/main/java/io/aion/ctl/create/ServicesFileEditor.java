@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 final class ServicesFileEditor {
 
     /**
-     * The line that starts a microservice together with AION. Without the line, its first kanban would have to wait
-     * minutes for the first-time setup.
+     * The services.yml line that starts a microservice together with AION. Without the line, the microservice's first
+     * kanban would wait minutes for the first-time setup.
      */
     static final String STARTUP_LINE = "  startup: yes";
 

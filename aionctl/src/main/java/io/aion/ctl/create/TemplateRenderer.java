@@ -10,9 +10,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Renders the files of a new microservice. The resource folder {@code new} has a subfolder for each template. In that
- * subfolder, the index file {@code files} lists a source path and a target path per line. A source is in the same
- * subfolder, or in AION's installation.
+ * Renders the files of a new microservice.
+ *
+ * <p>The resource folder {@code new} has a subfolder for each template. Each subfolder has an index file named
+ * {@code files}, with a source path and a target path on each line. A source path is relative to the subfolder, or to
+ * AION's installation folder.
  */
 final class TemplateRenderer {
 

@@ -7,9 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Formats an instance's cycle statistics. A cycle is the period within which the instance must send or handle each
- * kanban, and the goal is the percentage that must be on time. Each {@code cycle} parameter is an entry of
- * {@code cycles} in the live status.
+ * Formats an instance's cycle statistics.
+ *
+ * <p>A cycle is the period within which the instance must send or handle each kanban. The goal is the percentage of
+ * cycles that must be on time. Each {@code cycle} parameter is an entry of the list {@code cycles} in the live status.
  */
 public final class CycleText {
 

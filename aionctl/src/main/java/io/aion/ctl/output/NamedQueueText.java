@@ -28,8 +28,8 @@ public final class NamedQueueText {
     }
 
     /**
-     * Returns the queues that have a writer or reader in services.yml. Omits "bridges", the helper queues through which
-     * AION logs the messages of a microservice with {@code traced: yes}.
+     * Returns the queues that have a writer or reader in services.yml. Omits queues in the state "bridge". AION uses
+     * those helper queues to log the messages of a microservice with {@code traced: yes}.
      */
     public static List<Json> filter(Json queues) {
         return queues.items().stream()

@@ -7,8 +7,11 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Formats the response of {@code GET /api/rollout}. A roll-out gives a change to the workers in steps. It compares the
- * changed workers' metrics ("now") with their own earlier values ("before") and with unchanged workers ("others").
+ * Formats the response of {@code GET /api/rollout}.
+ *
+ * <p>A roll-out deploys a change to the workers in steps. Each compared metric has three values. "now" is the current
+ * value on the changed workers, and "before" is their value before the change. "others" is the value on the unchanged
+ * workers.
  */
 public final class RolloutText {
 
@@ -49,6 +52,7 @@ public final class RolloutText {
             lines.add("");
             lines.addAll(metricTable.lines(width));
         }
+        // "away" lists the unreachable workers, and "held" the workers that are pinned to their revision.
         if (!rollout.items("away").isEmpty()) {
             lines.addAll(List.of("", Table.printable("Away, and not compared: " + joinNames(rollout.at("away")))));
         }
@@ -62,6 +66,7 @@ public final class RolloutText {
     /** Returns advice for a roll-out that was reverted. */
     public static List<String> advice(Json rollout) {
         List<String> lines = new ArrayList<>();
+        // "givenUp" is keyed by the names of the devices that have dead-lettered kanban.
         if (rollout.at("givenUp") instanceof Json.Obj devices) {
             devices.fields().keySet().stream()
                     .limit(MAX_NAMES_SHOWN)

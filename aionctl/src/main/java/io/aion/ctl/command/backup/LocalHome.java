@@ -26,8 +26,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * AION's home folder ({@code AION_HOME}) on this machine. Commands leave notices (texts for AION to publish) and audit
- * entries there as files, which works while AION is stopped.
+ * AION's home folder ({@code AION_HOME}) on this machine.
+ *
+ * <p>Commands write notices and audit entries to this folder as files, so that they can do so even while AION is
+ * stopped. A notice is a text for AION to publish.
  */
 record LocalHome(Path root) {
 

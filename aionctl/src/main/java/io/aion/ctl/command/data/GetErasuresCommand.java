@@ -22,6 +22,8 @@ public final class GetErasuresCommand extends ShowCommand {
 
     @Override
     protected List<String> formatLines(Json response, int width) {
+        // Per erasure: "asked" and "done" are the times of request and completion, "what" describes the selected data,
+        // "gone" has the erased amounts, and "waits" lists the reasons why some data remains.
         Table table = new Table("ASKED", "WHAT", "DONE", "GONE", "NOT YET");
         for (Json erasure : response.items("erasures")) {
             table.addRow(

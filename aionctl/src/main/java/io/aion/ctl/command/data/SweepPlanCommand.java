@@ -34,6 +34,7 @@ public final class SweepPlanCommand extends ShowCommand {
         }
         // In a header, ">" right-aligns the column.
         Table table = new Table("", "FILES>", "SIZE>", "RULE", "WHY", "SUCH AS");
+        // "goes" is true if a sweep would delete the files of the group.
         for (Json fileGroup : response.items("files")) {
             table.addRow(
                     fileGroup.at("goes").isTrue() ? "go" : "stay",

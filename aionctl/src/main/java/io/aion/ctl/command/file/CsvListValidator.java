@@ -29,8 +29,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Validates the CSV lists that a {@code services.yml} refers to: machines, tags (the values to read from a machine) and
- * alarm limits.
+ * Validates the CSV lists of machines, tags and alarm limits that a {@code services.yml} refers to. A tag is a value to
+ * read from a machine.
  */
 final class CsvListValidator {
 

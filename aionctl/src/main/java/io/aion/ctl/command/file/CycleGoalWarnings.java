@@ -16,8 +16,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Warns about each {@code cycle} in a services.yml whose goal this device has never met. A cycle is the period within
- * which a microservice must send or handle each kanban, and its goal is the percentage that must be on time.
+ * Warns if a services.yml sets a timing goal that this device has never met.
+ *
+ * <p>The setting {@code cycle} is the period within which a microservice must send or handle each kanban. The cycle's
+ * goal is the percentage of kanban that must be on time.
  */
 final class CycleGoalWarnings {
 

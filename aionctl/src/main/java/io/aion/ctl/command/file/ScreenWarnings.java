@@ -14,9 +14,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Warns about screens (generated dashboards) that can't show all machines. There are two causes. The machines may need
- * more curves (time-series charts) than AION keeps. Or an entry for a single machine may refer to a microservice that
- * reads several machines.
+ * Warns about generated dashboards ("screens") that can't show all machines.
+ *
+ * <p>There are two causes. The machines may need more time-series charts ("curves") than AION keeps. Or a dashboard
+ * entry for a single machine may refer to a microservice that reads several machines.
  *
  * @param folder the folder with the machine lists, to which a connector's "machines" setting may refer
  */

@@ -20,8 +20,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /**
- * Lists the other devices: those configured in services.yml, and those that have joined (paired with this device).
- * Merges the data of two AION services: the service broker, and send-anything, which transfers kanban between devices.
+ * Lists the other devices: those configured in services.yml, and those that have joined this device.
+ *
+ * <p>The list merges data from two AION services: the service broker and send-anything. The service send-anything
+ * transfers kanban between devices.
  */
 @Command(
         name = "devices",
@@ -188,8 +190,8 @@ public final class GetDevicesCommand extends ShowCommand {
     }
 
     /**
-     * Returns the notes on a device: its health alert, why it lacks its configuration, and whether it is this device's
-     * master.
+     * Returns the notes on a device: its health alert, the reason why it lacks its configuration, and whether it is the
+     * master of the local device.
      */
     private static Stream<String> notes(Json device) {
         String name = device.text("name");

@@ -108,6 +108,7 @@ public final class GetTransfersCommand extends ShowCommand {
     /** Formats the progress, rounded down so that only a complete transfer shows 100 %. */
     private static String progress(Json transfer) {
         double bytes = transfer.at("bytes").number(0);
+        // "done" is the number of bytes transferred so far.
         return bytes == 0 ? "-" : (long) (100 * transfer.at("done").number(0) / bytes) + " %";
     }
 
@@ -116,6 +117,7 @@ public final class GetTransfersCommand extends ShowCommand {
     }
 
     private static String timeLeft(Json transfer) {
+        // "left" is the remaining time in seconds.
         return transfer.at("left").isNull()
                 ? ""
                 : TimeText.duration(

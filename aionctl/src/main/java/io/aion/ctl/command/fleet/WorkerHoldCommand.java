@@ -9,8 +9,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /**
- * Holds a worker, which pins it to its current revision, or releases it. The subcommand's name is the last segment of
- * the request path.
+ * Base class for the commands {@code hold} and {@code release}. A held worker is pinned to its current revision. The
+ * subcommand's name is the last segment of the request path.
  */
 @Command
 public abstract class WorkerHoldCommand extends AionCommand {

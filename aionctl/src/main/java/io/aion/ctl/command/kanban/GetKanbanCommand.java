@@ -177,6 +177,7 @@ public final class GetKanbanCommand extends ShowCommand {
                     kanban.text("service"),
                     kanban.text("number"),
                     RouteText.format(kanban),
+                    // "entered" and "left" are the times at which the microservice started and finished its work.
                     TimeText.millis(TimeText.millisBetween(kanban.text("entered"), kanban.text("left"))),
                     kanban.text("flow"),
                     kanban.text("id"),
@@ -189,8 +190,8 @@ public final class GetKanbanCommand extends ShowCommand {
     }
 
     /**
-     * Returns the time at which the kanban was sent. A plain AMQP message has no such time, so returns the time at
-     * which it was logged.
+     * Returns the time at which the kanban was sent. A plain AMQP message has no send time. For such a message, returns
+     * the time at which it was logged (the field {@code at}).
      */
     private static String sentTime(Json kanban) {
         return kanban.text(kanban.at("sent").isNull() ? "at" : "sent");

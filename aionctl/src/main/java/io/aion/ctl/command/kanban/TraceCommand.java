@@ -40,8 +40,8 @@ public final class TraceCommand extends ShowCommand {
     private final DeviceOption deviceOption = new DeviceOption();
 
     /**
-     * The devices that did not respond to the latest trace of a fleet, or the reason why no worker could be queried.
-     * Used for warnings and errors.
+     * The failures of the latest fleet-wide trace, for warnings and errors. Holds either the devices that did not
+     * respond, or the reason why no worker could be queried.
      */
     private FleetResponses fleetResponses = FleetResponses.NONE;
 

@@ -17,8 +17,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /**
- * Lists the microservices and their instances. For an instance with a cycle (a period within which it must send or
- * handle each kanban), also shows the percentage that was on time.
+ * Lists the microservices and their instances.
+ *
+ * <p>An instance may have a cycle: a period within which it must send or handle each kanban. The list then also shows
+ * the percentage of kanban that were on time.
  */
 @Command(
         name = "services",

@@ -6,9 +6,10 @@ import io.aion.ctl.json.Json;
 import java.util.List;
 
 /**
- * Merges the cycle statistics from status-kanban into the service broker's description of a microservice. A cycle is
- * the fixed interval in which an instance must send or handle each kanban, and the statistics say how often it was on
- * time.
+ * Merges the cycle statistics from status-kanban into the service broker's description of a microservice.
+ *
+ * <p>A cycle is the period within which an instance must send or handle each kanban. The statistics say how often the
+ * instance was on time.
  */
 final class InstanceCycles {
 

@@ -76,8 +76,8 @@ public final class ReplayCommand extends AionCommand {
         Set<String> servicesToRun = Set.copyOf(route.intermediates());
         Instant from = timeRange.from(env());
         Instant to = timeRange.endInLog(env(), api);
-        // The lookback is the time that the rules' windows cover. Start two lookbacks early: the first window must be
-        // complete, and a counter needs the value before that window.
+        // The lookback is the period that the rules' time windows cover. Start two lookbacks early. One lookback fills
+        // the first window. The other supplies the previous value that a counter needs for that window.
         Duration lookback = targets.stream()
                 .map(name -> wiring.lookback(name, servicesToRun))
                 .max(Duration::compareTo)

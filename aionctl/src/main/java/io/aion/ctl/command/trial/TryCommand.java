@@ -206,8 +206,8 @@ public final class TryCommand extends AionCommand {
         Set<String> editedServices = new HashSet<>();
         newWiring.services().forEach((name, service) -> {
             boolean hasInput = service.hasQueue() && !newWiring.senders(name).isEmpty();
-            // --all and --recording force every rule, and every connector that has input and whose settings refer to
-            // kanban fields. Only --all forces a user's program that has input.
+            // --all and --recording both force every rule. They also force a connector if it has input and its settings
+            // refer to kanban fields. A user's program with input is forced only by --all.
             if (service.isRule()
                             || (hasInput
                                     && !Placeholders.of(newWiring, name)

@@ -18,8 +18,8 @@ import java.util.TreeSet;
  * Detects parts of the pipeline that a test did not exercise. If such a gap makes an expectation always true, the test
  * fails. Other gaps cause a warning.
  *
- * <p>Gaps arise because a test runs only some microservices ({@code servicesToRun}). For example, connectors with side effects
- * never run. The test's {@code answers} can replace them with stubs.
+ * <p>Gaps arise because a test runs only the microservices in {@code servicesToRun}. For example, connectors with side
+ * effects never run. A test can replace them with stubs, which it lists under {@code answers}.
  */
 final class CoverageGaps {
 

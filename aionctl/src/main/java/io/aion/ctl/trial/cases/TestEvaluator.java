@@ -54,7 +54,7 @@ public final class TestEvaluator implements Pipeline.Observer {
     private final CoverageGaps gaps;
     private final LateRowDetector lateRowDetector;
     private final Map<String, Arrivals> receivedByService = new LinkedHashMap<>();
-    /** The dead-lettered and unrouted kanban. AION calls both "parked". */
+    /** The dead-lettered and unrouted kanban. {@link #onParked} receives both kinds. */
     private final Map<String, Arrivals> deadLettersByService = new LinkedHashMap<>();
 
     private final Map<String, Placeholders> placeholders = new HashMap<>();

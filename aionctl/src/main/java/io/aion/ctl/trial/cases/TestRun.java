@@ -29,12 +29,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one test of {@code services.test.yml} in simulated time. A rule runs unless the test supplies its output. A
- * user's program runs only if an expectation depends on it.
+ * Runs one test of {@code services.test.yml} in simulated time.
  *
- * <p>A rule is a processing step built into AION. A test's {@code given} steps send kanban (messages), wait, or play a
- * recording. {@code expect} lists the kanban that each microservice must receive, and {@code dead} those that it must
- * dead-letter. {@code answers} replaces a microservice with a stub.
+ * <p>A test's {@code given} steps send kanban, wait, or play a recording. {@code expect} lists the kanban that each
+ * microservice must receive, and {@code dead} lists the kanban that it must dead-letter. {@code answers} replaces a
+ * microservice with a stub.
+ *
+ * <p>Rules are processing steps built into AION. A rule runs unless the test supplies its output. A user's program runs
+ * only if an expectation depends on it.
  */
 public final class TestRun {
 

@@ -8,12 +8,12 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
- * The result of a dry run, which feeds recorded kanban (messages) through a changed pipeline and compares the outputs
- * with the recorded ones. To dead-letter a kanban means to move it to the dead-letter queue.
+ * The result of a dry run. A dry run feeds recorded kanban through a changed pipeline, and compares the outputs with
+ * the recorded outputs.
  *
  * @param executed the microservices that ran, in pipeline order
  * @param observed the microservices that did not run, but have changed or may receive different kanban
- * @param untried the microservices for which the dry run is inconclusive
+ * @param untried the untested microservices, for which the dry run is inconclusive
  */
 public record Findings(List<ExecutedService> executed, List<ObservedService> observed, List<UntriedService> untried) {
 

@@ -25,13 +25,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the {@link Findings} of a dry run, by comparing it with the recording for each microservice in the
- * {@link TrialScope}. For a microservice that runs, the outputs are compared. For an observed microservice, which does not
- * run, only the inputs are compared.
+ * Collects the {@link Findings} of a dry run. A dry run feeds logged kanban, the recording, through a changed
+ * services.yml.
  *
- * <p>A dry run feeds logged kanban, the recording, through a changed services.yml without side effects. Rules are
- * built-in microservices that may keep state; their look-back period is how long an input can influence their outputs.
+ * <p>The collector compares the dry run with the recording for each microservice in the {@link TrialScope}. If a
+ * microservice runs, its outputs are compared. An observed microservice does not run, so only its inputs are compared.
  * A microservice is "untried" if the dry run proves nothing about it.
+ *
+ * <p>Rules are built-in microservices that may keep state. A rule's look-back period is how long an input can influence
+ * its outputs.
  */
 public final class FindingsCollector implements Pipeline.Observer {
 

@@ -16,7 +16,11 @@ public final class FindingsJson {
 
     private FindingsJson() {}
 
-    /** Returns an object with the fields "differs", "ran", "watched" and "untried". */
+    /**
+     * Returns the findings as a JSON object. "differs" says whether the change has any effect. "ran" lists the executed
+     * microservices, "watched" the observed ones, and "untried" those for which the dry run is inconclusive. Within an
+     * entry, "givenUp" lists the dead letters.
+     */
     public static Json of(Findings findings) {
         return Json.NULL
                 .with("differs", new Json.Bool(findings.differs()))

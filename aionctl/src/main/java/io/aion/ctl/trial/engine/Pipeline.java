@@ -13,11 +13,13 @@ import java.util.Set;
 import java.util.function.BiFunction;
 
 /**
- * Routes kanban through selected microservices in memory, as RabbitMQ would. It works in batches: 1,000 kanban pass the
- * first microservice, and then its outputs pass the next one. This bounds memory use and keeps programs busy.
+ * Routes kanban through selected microservices in memory, as RabbitMQ would.
  *
- * <p>Each instance that runs here is a {@link Stage}: a rule (a microservice built into AION), a user's program, or a
- * test's stub. Time is simulated, and advances with the timestamps of the injected kanban.
+ * <p>The pipeline works in batches: 1,000 kanban pass the first microservice, and then its outputs pass the next one.
+ * This bounds memory use and keeps programs busy.
+ *
+ * <p>Each instance that runs here is a {@link Stage}: a built-in rule, a user's program, or a test's stub. Time is
+ * simulated, and advances with the timestamps of the injected kanban.
  */
 public final class Pipeline {
 
@@ -33,7 +35,7 @@ public final class Pipeline {
         /** Called when a microservice that runs here produces an output. */
         default void onOutput(OutputKanban kanban) {}
 
-        /** Called when a kanban would be parked: a microservice rejects it, or no route matches an output's key. */
+        /** Called when a kanban would be dead-lettered: a microservice rejects it, or no route matches its key. */
         void onParked(String service, OutputKanban kanban, String reason);
     }
 

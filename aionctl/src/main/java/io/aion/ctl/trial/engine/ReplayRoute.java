@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The route of a replay, which sends logged kanban (messages) again to chosen live microservices, the targets.
+ * The route of a replay. A replay sends logged kanban again to selected live microservices, called the targets.
  *
  * @param sources the microservices whose recorded outputs are replayed, in pipeline order
  * @param intermediates the rules and programs between sources and targets, which run as separate copies

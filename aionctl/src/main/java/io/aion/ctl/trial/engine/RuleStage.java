@@ -115,8 +115,9 @@ final class RuleStage implements Stage {
     }
 
     /**
-     * Passes outputs to the listener. An output with its input's event time continues that input's flow (a chain of
-     * kanban that derive from each other). Any other output, such as a window's result, starts a new flow.
+     * Passes outputs to the listener. If an output has the same event time as its input, it continues the input's flow.
+     * Any other output, such as a window's result, starts a new flow. A flow is a chain of kanban that derive from each
+     * other.
      */
     private void emit(List<RuleOutput> outputs, @Nullable OutputKanban parent, OutputListener listener) {
         recordWindowEnds();

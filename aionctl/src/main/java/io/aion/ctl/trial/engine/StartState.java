@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A snapshot of the state of a device's rules (built-in microservices such as alarms). A dry run starts from the
- * snapshot, and replays the logged kanban that the snapshot does not include yet.
+ * A snapshot of the state of a device's rules, such as its alarms. A dry run starts from the snapshot, and replays the
+ * logged kanban that the snapshot does not include yet.
  */
 public record StartState(Instant takenAt, Map<Instance, RuleInstanceState> rules) {
 

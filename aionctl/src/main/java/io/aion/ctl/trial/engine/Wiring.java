@@ -34,8 +34,8 @@ import java.util.function.Supplier;
  * The wiring of a services.yml: a graph of which microservice sends to which. It uses the same {@link InstanceRoutes}
  * as the topology on RabbitMQ. A receiver on a device outside this file is named {@code DEVICE/NAME}.
  *
- * <p>Tests and dry runs use the graph to route kanban in memory. They run only selected microservices: rules (built-in
- * microservices that only compute), and programs in a sandbox.
+ * <p>Tests and dry runs use the graph to route kanban in memory. They run only selected rules and sandboxed programs. A
+ * rule is a built-in microservice that only computes.
  */
 public final class Wiring {
 
