@@ -20,9 +20,11 @@ public final class ProgramChanges {
     private ProgramChanges() {}
 
     /**
-     * Returns whether a file of the program was modified after the given time. Checks the program's folders (for a
-     * built-in connector, the files that its settings name), and the scripts that its command names. A command argument
-     * such as {@code detector} refers to a script such as {@code detector.py}.
+     * Returns whether a file of the program was modified after the given time.
+     *
+     * <p>Checks the program's folders, and the scripts that its command names. For example, the argument
+     * {@code detector} names the script {@code detector.py}. For a built-in connector, checks the files that its
+     * settings name instead of the folders.
      */
     public static boolean changedSince(Instant time, Microservice service, Path servicesDir) {
         Stream<File> programPaths = (service.builtInConnector().isPresent()

@@ -67,8 +67,8 @@ public final class ProgramManager implements AutoCloseable {
 
     /**
      * Copies the files of a recorded kanban to protect the originals, and returns a kanban that refers to the copies.
-     * Returns empty if files are missing, or if the kanban has payloads (binary data stored outside it), which are not
-     * recorded.
+     * Returns empty if files are missing, or if the kanban has payloads. Payloads are binary data stored outside the
+     * kanban, and are not recorded.
      */
     public Optional<OutputKanban> withCopiedFiles(OutputKanban kanban, Json entry, Recording recording) {
         if (kanban.kanban().metadata().containsKey(RecordingEntries.PAYLOADS_KEY)) {

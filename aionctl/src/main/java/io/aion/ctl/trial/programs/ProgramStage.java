@@ -43,9 +43,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one instance of a user's program in a test, dry run or replay. Publishes each batch of kanban to the program's
- * queue on a temporary RabbitMQ, and waits until all are answered. AION's client library answers every kanban with
- * outputs, a receipt (handled without output) or a dead letter (docs/clients/amqp.md).
+ * Runs one instance of a user's program in a test, dry run or replay.
+ *
+ * <p>Publishes each batch of kanban to the program's queue on a temporary RabbitMQ, and waits until all are answered.
+ * AION's client library answers every kanban with outputs, a receipt or a dead letter. A receipt means that the kanban
+ * was handled without an output. See docs/clients/amqp.md.
  */
 final class ProgramStage implements Stage {
 
@@ -265,6 +267,7 @@ final class ProgramStage implements Stage {
                             .kanban(),
                     // The receiver "DEVICE/" stands for another device.
                     key.device().isEmpty() ? "" : key.device() + "/",
+                    // "entered" and "left" are the times at which the handler started and returned.
                     Duration.of(trail.left() - trail.entered(), ChronoUnit.MICROS),
                     parent));
         }

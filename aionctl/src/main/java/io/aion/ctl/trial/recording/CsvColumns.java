@@ -19,10 +19,16 @@ import java.util.stream.Stream;
  */
 final class CsvColumns {
 
-    /** These columns are always written. */
+    /**
+     * These columns are always written. "at" is the send time, "number" the instance number, and "key" the connection
+     * key.
+     */
     static final List<String> LEADING_COLUMNS = List.of("at", "service", "number", "key", "flow", "id");
 
-    /** These columns are written only if some kanban has a value for them. */
+    /**
+     * These columns are written only if some kanban has a value for them. "entered" and "left" are the times at which
+     * the handler started and returned.
+     */
     static final List<String> TRAILING_COLUMNS = List.of(
             "toService", "toDevice", "dataPath", "fileList", "priorSuccess", "startAt", "finishAt", "entered", "left");
 

@@ -23,8 +23,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses a CSV recording from {@link CsvWriter} or from a spreadsheet. Only the columns "at" and "service" are
- * required. Lines above the header are skipped.
+ * Parses a CSV recording from {@link CsvWriter} or from a spreadsheet. Only two columns are required: "at" holds the
+ * send time, and "service" the sender. Lines above the header are skipped.
  */
 final class CsvReader {
 

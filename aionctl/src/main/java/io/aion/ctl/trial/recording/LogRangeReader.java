@@ -39,8 +39,8 @@ public final class LogRangeReader implements Recording {
     private final Instant to;
     private volatile Instant readUntil;
     /**
-     * A query parameter that excludes receipts (records that a kanban was handled), which make up most of a log. Empty
-     * if the server does not support it.
+     * A query parameter that excludes receipts, or empty if the server does not support it. A receipt only records that
+     * a kanban was handled. Receipts make up most of a log.
      */
     private volatile String receiptFilter = "&receipts=false";
 
@@ -149,7 +149,7 @@ public final class LogRangeReader implements Recording {
                 Collections.reverse(entries);
                 return Optional.of(entries);
             }
-            // "reached" is how far back in time the search has got.
+            // "reached" is the oldest time that the search has covered so far.
             Duration timeCovered = Duration.between(Instant.parse(page.text("reached")), end);
             // The slice is too large if it would exceed twice the target size, judging by the time that its pages cover
             // so far. It is also too large once four times the target size has been read.

@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The starting point of a dry run or replay over a time span of the log. The state of the rules (built-in microservices
- * such as alarms) is rebuilt from a snapshot and the kanban logged after it.
+ * The starting point of a dry run or replay over a time span of the log. Rules, such as alarms, keep state. That state
+ * is rebuilt from a snapshot and from the kanban logged after the snapshot.
  *
  * @param isStateKnown whether the state can be rebuilt; if not, the rules start empty
  * @param readFrom the time from which to read the log
