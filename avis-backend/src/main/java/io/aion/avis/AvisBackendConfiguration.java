@@ -38,8 +38,8 @@ import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 /**
- * Configures avis-backend, the server of AION's web page and logs, without its API gateway. The single-process build
- * (all-in-one) imports this class, and serves the other services' endpoints itself.
+ * Configures avis-backend, the server of AION's web page and logs. The API gateway is configured separately. The
+ * single-process build, all-in-one, needs no gateway, because it serves the other services' endpoints itself.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(AvisBackendProperties.class)

@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Sends notifications about picks (important log lines) to the targets of their rules: a webhook, or a microservice,
- * which receives a kanban.
+ * Sends notifications about important log lines, called picks. A pick's rule names the targets: a webhook, a
+ * microservice, or both. A microservice receives the notification as a kanban.
  */
 public final class PickNotifier implements AutoCloseable {
 

@@ -26,12 +26,10 @@ public final class PickScheduler implements AutoCloseable {
     private final PickNotifier notifier;
     private final Thread thread = Thread.ofVirtual().name("picks-rounds").unstarted(this::run);
 
-    /**
-     * The values seen in the previous round, or -1 before the first. Only the polling thread uses this field and the
-     * next.
-     */
+    /** The line count in the previous round, or -1 before the first round. Only the polling thread uses it. */
     private long lastLineCount = -1;
 
+    /** The picker's version in the previous round, or -1 before the first round. Only the polling thread uses it. */
     private long lastVersion = -1;
 
     PickScheduler(

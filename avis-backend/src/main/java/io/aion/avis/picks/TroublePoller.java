@@ -12,7 +12,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Polls the health alerts (troubles) of this device, and adds each one once to the list of important log lines (picks).
+ * Polls this device's health alerts, which AION calls troubles. Adds each alert once to the picks, the list of
+ * important log lines.
  */
 final class TroublePoller {
 

@@ -66,7 +66,7 @@ public final class SeriesStore {
     /**
      * Adds a value, if the field is being recorded.
      *
-     * @param at the time in epoch milliseconds; a future time counts as now
+     * @param at the value's timestamp in epoch milliseconds; a future time is replaced with the current time
      */
     public synchronized void add(FieldPath field, long at, double value) {
         TimeSeries timeSeries = seriesByField.get(field);

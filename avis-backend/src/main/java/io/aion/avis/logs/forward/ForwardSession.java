@@ -32,8 +32,8 @@ final class ForwardSession {
     /** A short timeout is enough, because a real sender responds immediately. */
     private static final int HANDSHAKE_TIMEOUT_MILLIS = 10_000;
     /**
-     * Sends four probes, 15 s apart, after an idle minute. They detect a sender that has lost power, and so never
-     * closes its connection.
+     * The TCP keepalive settings: four probes, 15 s apart, after an idle minute. The probes detect a sender that has
+     * lost power, and so never closes its connection.
      */
     private static final Map<SocketOption<Integer>, Integer> KEEPALIVE_OPTIONS = Map.of(
             ExtendedSocketOptions.TCP_KEEPIDLE, 60,
@@ -141,7 +141,7 @@ final class ForwardSession {
     private void flushBatch() throws InterruptedIOException {
         if (!batch.isEmpty()) {
             try {
-                // Null, because these lines have no read position to store.
+                // The position is null, because these lines can't be read from their source again.
                 writer.add(batch, null);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

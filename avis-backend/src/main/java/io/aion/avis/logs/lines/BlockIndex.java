@@ -13,11 +13,11 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * An in-memory index of all stored log blocks, by service. A block is a compressed run of one service's lines, and its
- * id is the sequence number of its first line. The index lets queries skip blocks that can't match. A block takes about
- * 100 bytes in this index, compared with 10 to 20 KiB in the store.
+ * An in-memory index of all stored log blocks, by service. The index lets queries skip blocks that can't match.
  *
- * <p>A block without lines is kept only for its {@link #readPositions() read positions}.
+ * <p>A block holds consecutive, compressed lines of one service. Its id is the sequence number of its first line. A
+ * block takes about 100 bytes in this index, compared with 10 to 20 KiB in the store. A block without lines is kept
+ * only for its {@link #readPositions() read positions}.
  */
 public final class BlockIndex {
 

@@ -22,7 +22,7 @@ public record LogRetention(long maxAgeMillis, long maxBytes) {
     /** The start of 2020. An earlier time means that the clock was not set. */
     private static final long MIN_VALID_EPOCH_MILLIS = 1_577_836_800_000L;
 
-    /** Deleting for size frees an extra 1/32 of the limit. */
+    /** When the size limit is exceeded, an extra 1/32 of the limit is freed. */
     private static final int MARGIN_DIVISOR = 32;
 
     /**

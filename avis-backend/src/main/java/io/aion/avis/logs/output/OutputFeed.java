@@ -48,7 +48,11 @@ public final class OutputFeed implements AutoCloseable {
             Thread.ofVirtual().name("output-feed"),
             this::read);
 
-    /** The request body. Its field "reached" holds the position at which to resume each instance's output. */
+    /**
+     * The request body.
+     *
+     * @param reached the read position of each instance's output, by instance name. Reading resumes there
+     */
     private record ResumeRequest(Map<String, String> reached) {}
 
     public OutputFeed(

@@ -9,8 +9,9 @@ import java.util.List;
  * A chunk of an instance's output, as the service broker sends it.
  *
  * @param instance the instance's name, such as {@code load-watch-001}
- * @param reached the position in the instance's output after this chunk, from which reading can resume
- * @param at the timestamp in epoch milliseconds, or 0 for the current time
+ * @param number the instance number
+ * @param reached the read position after this chunk, from which reading can resume
+ * @param at the timestamp in epoch milliseconds; 0 means the current time
  * @param text one or more complete lines
  */
 record PrintedOutput(String instance, String service, int number, String reached, long at, String text) {

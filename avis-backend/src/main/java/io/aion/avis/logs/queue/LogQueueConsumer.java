@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 
 /**
- * Consumes log messages from a RabbitMQ queue, to which Fluentd publishes in setups made for the original AION (this
- * project's predecessor). Acknowledges each message once it is stored.
+ * Consumes log messages from a RabbitMQ queue, and acknowledges each message once it is stored. Fluentd publishes to
+ * such a queue in setups made for the original AION, this project's predecessor.
  */
 public final class LogQueueConsumer implements AutoCloseable {
 

@@ -65,7 +65,7 @@ public final class LineErasureController {
     }
 
     /**
-     * Returns whether a block (stored consecutive lines of one service) must be searched.
+     * Returns whether a block of stored log lines must be searched.
      *
      * <p>For a time range, the block must belong to the microservice and overlap the range.
      *

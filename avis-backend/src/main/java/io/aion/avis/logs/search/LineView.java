@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A log line in the HTTP API.
  *
  * @param id the id for {@code GET /api/logs/{id}}
+ * @param at the timestamp, in ISO 8601 format
  * @param number the instance number, or 0 if there is none
  * @param stream {@code out} or {@code err}, or empty if unknown
  * @param level {@code error}, {@code warning}, {@code info} or {@code debug}, or empty if the line has no level
@@ -28,7 +29,7 @@ record LineView(String id, String at, String service, int number, String stream,
      * A page of search results, newest first.
      *
      * @param next the value of the parameter {@code page} for older lines, or {@code null} if there are none
-     * @param reached the time back to which the logs were searched, or {@code null} if the search is complete
+     * @param reached the oldest time that the search has covered, or {@code null} if the search is complete
      */
     record Page(
             List<LineView> lines,

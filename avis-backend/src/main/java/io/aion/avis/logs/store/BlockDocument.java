@@ -20,7 +20,7 @@ import org.springframework.data.mongodb.core.mapping.Document;
  * @param from the earliest timestamp of a line
  * @param to the latest timestamp of a line
  * @param worst the most severe level of a line
- * @param reached the position up to which each instance's output is stored
+ * @param reached the read positions, up to which each instance's output is stored
  */
 @Document("logs")
 record BlockDocument(

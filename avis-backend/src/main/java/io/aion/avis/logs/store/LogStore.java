@@ -23,9 +23,11 @@ import org.springframework.data.mongodb.core.mapping.Document;
 import org.springframework.data.mongodb.core.query.Query;
 
 /**
- * Stores blocks (consecutive log lines of one service) in MongoDB: their lines in {@code logs.lines}, and their
- * metadata in {@code logs}. The metadata is written last and commits the block, so a crash leaves no partial block.
- * Separate collections also let startup load the metadata without the lines.
+ * Stores blocks of log lines in MongoDB. A block holds consecutive lines of one service.
+ *
+ * <p>The collection {@code logs.lines} holds the lines, and {@code logs} holds the metadata. The metadata is written
+ * last and commits the block, so a crash leaves no partial block. Separate collections also let startup load the
+ * metadata without the lines.
  */
 public final class LogStore implements AutoCloseable {
 

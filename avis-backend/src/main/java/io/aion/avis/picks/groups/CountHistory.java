@@ -11,12 +11,10 @@ import java.util.TreeMap;
 public final class CountHistory {
 
     private static final long UNIT_MILLIS = 15_000;
-    /**
-     * The constants ending in {@code _UNITS} count units of 15 s. {@link #DAY_UNITS} is 25 hours, so that the whole
-     * last day keeps its 10-minute buckets.
-     */
+    /** Half an hour. Like all constants that end in {@code _UNITS}, it counts units of 15 s. */
     private static final int HALF_HOUR_UNITS = 120;
 
+    /** 25 hours, so that the whole last day keeps its 10-minute buckets. */
     private static final int DAY_UNITS = 6_000;
     private static final int MONTH_UNITS = 172_800;
     private static final int TEN_MINUTES_UNITS = 40;

@@ -5,9 +5,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A group of log messages that share a pattern and differ only in some words. To pick a message is to select it as
- * important. The group then has a {@link Pick}: its entry in the list of important log lines, which summarizes the
- * picked messages. Users can acknowledge, mute, merge and split groups. Times are in epoch milliseconds.
+ * A group of log messages that share a pattern and differ only in some words. Users can acknowledge, mute, merge and
+ * split groups. Times are in epoch milliseconds.
+ *
+ * <p>To pick a message is to select it as important. The group then has a {@link Pick}, which summarizes the picked
+ * messages in the list of important log lines.
  */
 public final class MessageGroup {
 
@@ -43,7 +45,7 @@ public final class MessageGroup {
      * @param shownAs the id of the group into which this one was merged, or its own id
      * @param split the position of the word by which the group was split, or -1 if it is not split
      * @param parts the ids of the subgroups, by their word at that position
-     * @param pace how often the pattern occurs
+     * @param pace the burst counter, which tracks how often the pattern occurs
      * @param since the time of the first occurrence, in epoch milliseconds
      * @param last the time of the last occurrence
      * @param news whether the pattern is new: it first appeared after the initial period in which AION learns a

@@ -9,20 +9,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The details of a group of log messages that was picked as important. A rule is an entry of {@code avis-rules.yml},
- * which picks matching lines and may send a notification about them. This record is stored as JSON.
+ * The details of a group of log messages that was picked as important. This record is stored as JSON.
  *
- * @param numbers the numbers of the instances that logged the messages, in ascending order; empty for senders that are
- *     not microservices
+ * <p>A rule is an entry of {@code avis-rules.yml}. It picks matching lines, and may send a notification about them.
+ *
+ * @param numbers the instance numbers of the senders, in ascending order; empty for senders that are not microservices
  * @param first the time of the first occurrence, in epoch milliseconds
  * @param last the time of the last occurrence
  * @param text the message of the last occurrence
  * @param context the lines around the last occurrence, oldest first
- * @param handOn the names of the rules with a pending notification, separated by line breaks; earlier releases stored a
- *     single name here
- * @param ruledBy the time at which each notifying rule last matched, by rule name
- * @param lines for each rule with a pending notification, the line that it matched, which need not be the group's last
- *     line
+ * @param handOn the pending notifications, as rule names separated by line breaks; earlier releases stored a single
+ *     name here
+ * @param ruledBy the last match time of each rule that sends notifications, by rule name
+ * @param lines the matched line of each pending notification, by rule name. It need not be the group's last line
  */
 public record Pick(
         PickSeverity severity,

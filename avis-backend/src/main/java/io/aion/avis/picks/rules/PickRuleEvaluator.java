@@ -10,9 +10,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evaluates the user's rules for one service, and holds their counters and silence timers. A rule creates a pick (an
- * entry in the list of important log lines) after enough matching lines, or after a time without any. The counters use
- * the wall clock, and the silence timers use the monotonic clock.
+ * Evaluates the user's rules for one service, and holds their counters and silence timers. The counters use the wall
+ * clock, and the silence timers use the monotonic clock.
+ *
+ * <p>A pick is an entry in the list of important log lines. A rule creates a pick after enough matching lines, or after
+ * a time without any.
  */
 public final class PickRuleEvaluator {
 
@@ -65,8 +67,9 @@ public final class PickRuleEvaluator {
     }
 
     /**
-     * The state of a silence timer: how long no matching line has arrived.
+     * The state of a silence timer.
      *
+     * @param millis how long no matching line has arrived
      * @param told whether {@link #checkSilence} has already reported this silence
      */
     public record SilenceTimer(long millis, boolean told) {}

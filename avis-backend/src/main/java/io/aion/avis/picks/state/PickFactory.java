@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Creates picks (entries in the list of important log lines), and truncates their lines for display. */
+/** Creates picks, the entries in the list of important log lines. Truncates their lines for display. */
 final class PickFactory {
 
     /** The number of characters to keep of each line. */

@@ -16,8 +16,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pick (an important log line) in the HTTP API. AION sorts a service's log messages into groups that differ only in
- * some words, and a pick summarizes the important messages of one group. Users can merge and split groups.
+ * An entry in the list of important log lines, called a pick, as the HTTP API returns it. AION sorts a service's log
+ * messages into groups that differ only in some words, and a pick summarizes the important messages of one group. Users
+ * can merge and split groups.
  *
  * @param id the id, which stays the same when the pick recurs
  * @param group the id of its group of similar messages, for merging and splitting; equal to {@code id}
@@ -75,7 +76,11 @@ public record PickView(
         }
     }
 
-    /** A context line of a pick. */
+    /**
+     * A context line of a pick.
+     *
+     * @param marked whether this is the picked line
+     */
     public record Line(String id, String time, String text, boolean marked) {
         static Line of(ContextLine line) {
             return new Line(line.id(), toIsoTime(line.at()), line.text(), line.marked());

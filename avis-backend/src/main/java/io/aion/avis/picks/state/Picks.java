@@ -124,8 +124,8 @@ public final class Picks {
      * Enforces the total limit on groups. Evicts groups without a pick before those with one, and in each set the least
      * recently seen first.
      *
-     * <p>Sorting is expensive, so this method evicts more than the excess: another 1 % to 10 % of the limit. Beyond 1
-     * %, it evicts only groups without a pick.
+     * <p>Sorting is expensive, so this method also frees extra slots: at least 1% of the limit. It frees up to 10% if
+     * that requires evicting only groups without a pick.
      */
     private void evictIfFull() {
         int limit = shared.limits().maxGroups();

@@ -23,12 +23,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the important log messages of one service. Lines are combined into entries, such as a stack trace, and similar
- * entries form a group. An important group gets a "pick": the record that is shown to the user, with the reason.
- * Crashes, silence, bursts and health alerts also cause picks. The user's rules in {@code avis-rules.yml} pick or
- * suppress further lines, and may send notifications.
+ * Finds the important log messages of one service.
  *
- * <p>A line's {@link StoredLine#sequence()} is its sequence number.
+ * <p>Lines are combined into entries, such as a stack trace, and similar entries form a group. An important group gets
+ * a "pick", which is shown to the user with its reason. Crashes, silence, bursts and health alerts also cause picks.
+ *
+ * <p>The user's rules in {@code avis-rules.yml} pick or suppress further lines, and may send notifications.
  */
 final class ServicePicks {
 
@@ -270,6 +270,7 @@ final class ServicePicks {
             return newPick;
         }
         Pick previousPick = group.pick();
+        // ruledBy holds the last match time of each rule that sends notifications.
         Map<String, Long> lastMatchByRule =
                 new HashMap<>(previousPick == null || group.isAcknowledged() ? Map.of() : previousPick.ruledBy());
         lastMatchByRule.values().removeIf(time -> Math.abs(now.epochMillis() - time) > RENOTIFY_GAP_MILLIS);

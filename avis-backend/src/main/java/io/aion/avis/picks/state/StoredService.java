@@ -16,9 +16,10 @@ import java.util.Objects;
  * @param waiting for each output stream, the sequence number at which an unfinished log entry begins, such as a stack
  *     trace that may get more lines
  * @param microservice whether AION runs the service
- * @param pace the number of lines per five minutes, to detect bursts
+ * @param pace the line rate, counted per five minutes to detect bursts
  * @param longestPause the longest gap between two lines, in milliseconds
- * @param ends the time of the last crash of each instance and copy, in epoch milliseconds
+ * @param ends the last crash time of each instance, in epoch milliseconds. Each concurrent copy of an instance has its
+ *     own entry
  * @param lines the line counts, from {@link io.aion.avis.picks.groups.CountHistory#encode()}
  * @param picked the counts of picked lines, in the same format
  * @param lastTime the time of the last line

@@ -3,10 +3,12 @@ package io.aion.avis.signin.access;
 import java.util.regex.Pattern;
 
 /**
- * The endpoints that remote programs could call without a token before AION had sign-in, if {@code server.address} made
- * AION reachable from other machines. The read-only ones stay open until a user or sign-in provider is configured.
+ * The legacy endpoints that remote programs may call without a token.
  *
- * <p>The endpoints for static kanban (messages retained under a topic) always stay open, because their clients can't
+ * <p>Before AION had sign-in, these endpoints needed no token if {@code server.address} made AION reachable from other
+ * machines. The read-only endpoints stay open until a user or sign-in provider is configured.
+ *
+ * <p>Static kanban are messages retained under a topic. Their endpoints always stay open, because their clients can't
  * send a token. Requests through a reverse proxy do not get this exception, because every visitor of the web UI can
  * reach the proxy.
  */
