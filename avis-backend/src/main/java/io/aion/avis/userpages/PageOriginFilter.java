@@ -48,8 +48,8 @@ final class PageOriginFilter extends OncePerRequestFilter {
 
     /**
      * Returns whether a request may come from a user-defined page. Prefers the browser's {@code Sec-Fetch-Site} header,
-     * because a page behind a reverse proxy can't be recognized by its port. With that header, every request from
-     * another origin counts, as long as any page exists.
+     * because a page behind a reverse proxy can't be recognized by its port. That header does not identify the page. If
+     * any page is configured, every cross-origin request is therefore treated as coming from a page.
      */
     private boolean isFromPage(String origin, @Nullable String fetchSite) {
         Set<Integer> pagePorts = pagePortsSupplier.get();

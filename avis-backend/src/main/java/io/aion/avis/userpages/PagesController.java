@@ -36,8 +36,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The HTTP endpoints through which AION's own page inspects the pages of {@code services.yml}. A "thing" is the item,
- * such as a machine, that one tile or row of such a page shows.
+ * The HTTP endpoints through which AION's operator UI inspects the user-defined pages of {@code services.yml}. A
+ * "thing" is the item, such as a machine, that one tile or row of a user-defined page shows.
  */
 @RestController
 public final class PagesController {
@@ -50,7 +50,9 @@ public final class PagesController {
     /**
      * A tile or row whose next value is overdue.
      *
-     * @param at the time of its last value
+     * @param field the kanban field that identifies the tile or row
+     * @param name the value of that field, such as a machine's name
+     * @param at the time of the last value
      */
     record SilentThing(String field, String name, Instant at) {}
 
@@ -62,13 +64,19 @@ public final class PagesController {
      */
     record Plant(String timeZone, List<Machine> machines, List<PageLink> pages) {}
 
-    /** A machine, identified by the value {@code thing} in the field {@code by} of a microservice's kanban. */
+    /**
+     * A machine of the plant.
+     *
+     * @param service the microservice that sends the machine's kanban
+     * @param by the name of the kanban field that identifies the machine
+     * @param thing the machine's name, which is the value of that field
+     */
     record Machine(String service, String by, String thing) {}
 
     /**
      * Where a page is served.
      *
-     * @param host the address of a Kubernetes node, or empty for the host of AION's own page
+     * @param host the address of a Kubernetes node, or empty for the host of the operator UI
      */
     record PageLink(String title, String scheme, String host, int port) {
 
@@ -127,7 +135,7 @@ public final class PagesController {
      *
      * @param thing a machine's name; alarms about other machines are omitted
      * @param from the start, in epoch milliseconds
-     * @param to the end, in epoch milliseconds; now by default
+     * @param to the end, in epoch milliseconds; 0 means the current time
      */
     @GetMapping("/api/pages/alarms")
     AlarmHistory.Part alarms(
@@ -140,7 +148,7 @@ public final class PagesController {
                 .filter(service -> service.has(Trait.RAISES_ALARMS))
                 .map(Microservice::name)
                 .toList();
-        // The last argument allows access to every field, because this endpoint serves AION's own page.
+        // The last argument allows access to every field, because this endpoint serves the operator UI.
         return new AlarmHistory(file, rules, (_, _) -> true)
                 .read(new ServiceCalls(pages.dependencies()), thing, from, to);
     }
@@ -187,7 +195,7 @@ public final class PagesController {
         }
     }
 
-    /** Returns the last {@code span} milliseconds of a field that a page shows as a {@code curve}. */
+    /** Returns the chart data ("curve") of a field for the last {@code span} milliseconds. */
     @GetMapping("/api/curve")
     Curve curve(
             @RequestParam String service,

@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The latest value of a field that a screen shows.
+ * The latest value of a kanban field that a dashboard shows.
  *
  * @param json the value as JSON text, because a browser would round a large integer
  * @param at the kanban's event time, in epoch milliseconds
- * @param pause the interval since the previous value in milliseconds, or 0 for the first value
+ * @param pause the update interval: the milliseconds since the previous value, or 0 for the first value
  */
 public record FieldValue(String json, long at, long pause) {
 
@@ -45,8 +45,8 @@ public record FieldValue(String json, long at, long pause) {
     }
 
     /**
-     * Finds a field in a kanban with the event time {@code at}. Some connectors send only the fields that have changed.
-     * If the field was omitted for that reason, returns the previous value, unless that value is newer than the kanban.
+     * Finds a field in a kanban. Some connectors send only the fields that have changed. If the field was omitted for
+     * that reason, returns the previous value, unless that value is newer than the kanban.
      */
     static Optional<FoundValue> find(
             Map<String, @Nullable Object> metadata, String path, Optional<FieldValue> previous, long at) {
@@ -99,16 +99,16 @@ public record FieldValue(String json, long at, long pause) {
     }
 
     /**
-     * Returns a copy whose {@code pause} is at least 80 % of the previous one. Otherwise a burst from a slow sensor
-     * would make its next normal pause look like an outage.
+     * Returns a copy whose update interval ({@code pause}) is at least 80 % of the previous interval. Otherwise, after
+     * a burst from a slow sensor, its next normal interval would look like an outage.
      */
     FieldValue withSmoothedPause(@Nullable FieldValue previous) {
         return previous == null ? this : new FieldValue(json, at, Math.max(pause, previous.pause * 4 / 5));
     }
 
     /**
-     * Returns whether the value is older than three of its intervals, and older than 5 s. Unlike {@link #isStale}, this
-     * limit has no one-minute cap, so it suits a sensor that sends every five minutes. A first value, whose interval is
+     * Returns whether the value is older than three update intervals, and older than 5 s. Unlike {@link #isStale}, this
+     * check has no one-minute cap, so it suits a sensor that sends every five minutes. A first value, whose interval is
      * unknown, is overdue after a minute.
      */
     public boolean isOverdue(long now) {
@@ -116,7 +116,7 @@ public record FieldValue(String json, long at, long pause) {
     }
 
     /**
-     * Returns whether the value is older than three of its intervals. That limit is clamped to between 5 s and a
+     * Returns whether the value is older than three update intervals. That age limit is at least 5 s and at most a
      * minute.
      */
     public boolean isStale(long now) {

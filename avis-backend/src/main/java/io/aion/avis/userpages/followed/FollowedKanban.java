@@ -34,11 +34,11 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Holds the data that user-defined pages display: recent kanban, each microservice's latest kanban, field values and
- * charts ("curves"). The data comes from the kanban log, and is saved with the log position that it has reached, so
- * that reading resumes there after a crash.
+ * charts ("curves"). The data comes from the kanban log. It is saved together with a {@link LogPosition}, so that
+ * reading resumes there after a crash.
  *
- * <p>All other positions are sequence numbers in the buffer of recent kanban. A browser passes its last position to
- * {@link #since} to get the kanban that follow.
+ * <p>A position of type {@code long} is unrelated to the log. It is a sequence number in the buffer of recent kanban. A
+ * browser passes its last position to {@link #since} to get the kanban that follow.
  */
 public final class FollowedKanban {
 
@@ -239,8 +239,8 @@ public final class FollowedKanban {
     }
 
     /**
-     * Returns the subscribed microservices' kanban after a position. If some of those kanban were evicted, a
-     * microservice without a buffered kanban gets its latest kanban instead.
+     * Returns the subscribed microservices' kanban after a position. The buffer may have evicted some of them. In that
+     * case, adds the latest kanban of each microservice that has no kanban left in the buffer.
      */
     public synchronized Updates since(long position, Set<String> subscribedServices) {
         RecentItems.Slice<ShownKanban> buffered = recent.since(position);

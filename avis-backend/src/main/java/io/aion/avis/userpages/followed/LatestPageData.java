@@ -34,8 +34,10 @@ public final class LatestPageData {
      * The saved state.
      *
      * @param read the log position of the last entry that the state includes
-     * @param hole the gap position, at which a kanban was last dropped
-     * @param things the values of tiles and rows; null if an earlier release wrote the file
+     * @param hole the gap position: the position at which a kanban was last dropped
+     * @param kanban the latest kanban of each microservice
+     * @param values the latest value of each field, by field path
+     * @param things the values of a dashboard's tiles and rows; null if an earlier release wrote the file
      */
     record Stored(
             @Nullable LogPosition read,

@@ -10,8 +10,9 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A kanban in the form that pages receive. It is serialized once for all browsers.
+ * A kanban in the form that user-defined web pages receive. It is serialized once for all browsers.
  *
+ * @param service the microservice that sent the kanban
  * @param finished the send time, in epoch milliseconds
  */
 public record ShownKanban(String service, String json, long finished) {

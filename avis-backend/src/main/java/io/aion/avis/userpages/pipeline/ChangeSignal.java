@@ -14,8 +14,8 @@ public final class ChangeSignal {
     }
 
     /**
-     * Waits until the signal count differs from {@code lastSeenCount}, or the timeout expires. Returns the current count, which
-     * the caller passes to its next call.
+     * Waits until the signal count differs from {@code lastSeenCount}, or the timeout expires. Returns the current
+     * count, which the caller passes to its next call.
      */
     public synchronized long await(long lastSeenCount, Duration timeout) throws InterruptedException {
         Monitors.await(this, timeout, () -> signalCount != lastSeenCount);

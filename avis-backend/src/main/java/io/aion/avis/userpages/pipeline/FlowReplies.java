@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Holds the pending requests of a user's web page, and the latest replies. Each request starts a flow: a kanban
- * (message) and all kanban derived from it. At the limits, the oldest requests and replies are evicted. Not
- * thread-safe.
+ * Holds the pending requests of a user-defined web page, and the latest replies. Each request starts a flow, which
+ * consists of the request's kanban and all kanban derived from it. When a limit is exceeded, the oldest requests or
+ * replies are evicted. Not thread-safe.
  */
 public final class FlowReplies {
 

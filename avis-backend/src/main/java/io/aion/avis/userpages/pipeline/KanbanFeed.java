@@ -25,12 +25,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the kanban log on behalf of all user-defined pages. It stores the data that pages display in
- * {@link FollowedKanban}, and collects the replies to the flows (chains of kanban) that pages have started. Browsers
- * fetch both at their own pace, so they never block the feed.
+ * Reads the kanban log on behalf of all user-defined pages. The feed stores the data that pages display in
+ * {@link FollowedKanban}. It also collects the replies to the flows (chains of kanban) that pages have started.
+ * Browsers fetch the data and the replies at their own pace, so they never block the feed.
  *
  * <p>The feed reads continuously if any page displays data, and otherwise only while a browser needs it. Whenever it
- * skips log entries, it marks a <em>gap</em>, so that the stored kanban are not taken for a complete history.
+ * skips log entries, it marks a <em>gap</em>, so that the stored kanban are not mistaken for a complete history.
  */
 public final class KanbanFeed implements AutoCloseable {
 
@@ -259,8 +259,9 @@ public final class KanbanFeed implements AutoCloseable {
     private final class FeedHandler implements LogHandler {
 
         /**
-         * Where to start reading if there is no saved position. Once the log has been opened, "now" is replaced by a
-         * fixed time. A reconnect then does not skip the kanban that RabbitMQ accepted meanwhile.
+         * Where to start reading if there is no saved position. Once the log has been opened, {@link LogStart.Now} is
+         * replaced by a fixed time. A later reconnect therefore does not skip the kanban that arrived while
+         * disconnected.
          */
         private LogStart initialStart;
         /** Whether the backlog from before the start has been read. */

@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param number the rule's instance number
  * @param state {@code raised}, {@code cleared} but not yet acknowledged, or {@code shelved}
  * @param since the time at which the alarm was raised, in ISO 8601
- * @param by the fields that distinguish the alarm from the other alarms of its rule
+ * @param by the grouping fields and their values, such as a machine's name, which distinguish the alarms of one rule
  * @param seen the acknowledgement, if any
  * @param shelved the temporary suppression, if any
  * @param sender the microservice whose kanban raised the alarm
@@ -46,7 +46,12 @@ public record PlantAlarm(
             .thenComparingInt(alarm -> PRIORITIES.indexOf(alarm.priority))
             .thenComparing(PlantAlarm::since, Comparator.reverseOrder());
 
-    /** An acknowledgement. {@code user} is empty on a page without sign-in. */
+    /**
+     * An operator's acknowledgement of an alarm.
+     *
+     * @param user the user's name, or empty on a page without sign-in
+     * @param at the time of the acknowledgement
+     */
     public record Acknowledgement(String user, Instant at) {}
 
     /** Who has shelved an alarm, until when, and why. */

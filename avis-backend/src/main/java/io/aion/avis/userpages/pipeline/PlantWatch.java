@@ -19,9 +19,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Polls the plant's alarms and the device's health alerts ("troubles") while at least one screen (a generated
- * dashboard) is open. All screens share the results. Each poll of the alarms also wakes the screens, which then fetch
- * the latest values.
+ * Polls the plant's alarms and the device's health alerts ("troubles") while at least one screen is open. A screen is a
+ * dashboard that AION generates. All screens share the results. Each poll of the alarms also wakes the screens, which
+ * then fetch the latest values.
  */
 public final class PlantWatch implements AutoCloseable {
 
@@ -32,9 +32,9 @@ public final class PlantWatch implements AutoCloseable {
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
     /**
-     * The AION services that supply health data. While one of them has an alert itself, the alerts about microservices
-     * may be outdated. Kanban still flow in that case, so outdated alerts must not disable a screen's inputs and
-     * buttons. Each control still reports whether its write arrived.
+     * The AION services that supply health data. While there is an alert about one of these services, the alerts about
+     * microservices may be outdated. Kanban still flow in that case, so outdated alerts must not disable a screen's
+     * inputs and buttons. Each input or button still reports whether its write arrived.
      */
     private static final Set<String> HEALTH_SOURCES = Set.of("service-broker", "send-anything");
 
@@ -46,9 +46,7 @@ public final class PlantWatch implements AutoCloseable {
     private long lastUsedNanos;
     private volatile Optional<List<PlantAlarm>> alarms = Optional.empty();
     private volatile List<DeviceTrouble> troubles = List.of();
-    /**
-     * The reason for each alarm rule that is "blind", by rule name. A blind rule currently can't evaluate its readings.
-     */
+    /** Why each "blind" alarm rule is blind, by rule name. A rule is blind while it can't evaluate its readings. */
     private volatile Map<String, String> blindReasons = Map.of();
 
     private volatile List<JsonNode> coverage = List.of();

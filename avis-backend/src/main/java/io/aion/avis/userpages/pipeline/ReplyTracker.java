@@ -67,9 +67,11 @@ public final class ReplyTracker {
     }
 
     /**
-     * Processes a log record of this flow. The record is a microservice's output or, if {@code entry()} is null, a
-     * receipt stating that the microservice handled a kanban without output. An output without a next microservice is
-     * the reply, if its sender matches {@link #replyService}. The receivers of any other output become expected steps.
+     * Processes a log record of this flow. The record is usually a microservice's output. If {@code entry()} is null,
+     * it is a receipt, which states that the microservice handled a kanban without output.
+     *
+     * <p>An output that has no receivers is the reply, if its sender matches {@link #replyService}. The receivers of
+     * any other output become expected steps.
      */
     FlowOutcome onKanban(LoggedKanban kanban, InstanceRoutes routes) {
         OutputRoutingKey key = kanban.key();

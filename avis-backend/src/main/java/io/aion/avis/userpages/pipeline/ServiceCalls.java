@@ -99,7 +99,10 @@ public final class ServiceCalls {
         return get(STATUS_KANBAN, "/api/board/alarms?all=true");
     }
 
-    /** Queues the action {@code seen}, {@code shelve}, {@code unshelve} or {@code forget} for a rule. */
+    /**
+     * Queues an action for an alarm rule: {@code seen} (acknowledge), {@code shelve} (suppress temporarily),
+     * {@code unshelve}, or {@code forget} (stop tracking a machine).
+     */
     public void sendAlarmAction(String action, JsonNode body) throws InterruptedException {
         callStatusKanban(
                 "POST", "/api/board/alarms/" + action, JsonMapper.shared().writeValueAsBytes(body));

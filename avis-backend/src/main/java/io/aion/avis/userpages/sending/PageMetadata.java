@@ -35,8 +35,8 @@ public final class PageMetadata {
     }
 
     /**
-     * Parses a list of alarm ids. The limit is 1 MiB, so that one request can acknowledge a whole alarm flood. Several
-     * requests could be cut short if the browser disconnects.
+     * Parses a list of alarm ids. The limit is 1 MiB, so that one request can acknowledge a whole alarm flood. If
+     * several requests were needed, a disconnect between them would leave some alarms unacknowledged.
      */
     public static JsonNode parseAlarmIds(InputStream body) throws IOException {
         return readJson(body.readNBytes(1 << 20));

@@ -33,13 +33,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The WebSocket of one browser. Each message from the browser lists all its subscriptions, so reconnecting needs no
- * server state. A dedicated thread sends the {@link PageUpdates} without queuing, so a slow browser blocks only that
- * thread.
+ * The WebSocket of one browser that shows a user-defined page, an entry of {@code pages} in services.yml. The browser
+ * subscribes to data, such as a microservice's kanban or the reply to a kanban that it has sent. Each message from the
+ * browser lists all its subscriptions, so reconnecting needs no server state.
  *
- * <p>The browser shows a user's page, which is defined under {@code pages} in services.yml. It subscribes to data such
- * as a microservice's kanban, or the reply to a kanban that it has sent. The signal {@code pipeline.changes()} wakes
- * the sending thread.
+ * <p>A dedicated thread sends the {@link PageUpdates} without queuing, so a slow browser blocks only that thread. The
+ * signal {@code pipeline.changes()} wakes the thread.
  */
 final class PageSocket extends Endpoint {
 

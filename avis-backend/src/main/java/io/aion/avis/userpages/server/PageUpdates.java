@@ -70,6 +70,7 @@ final class PageUpdates implements AutoCloseable {
     /** The position of the last kanban that was considered for this browser, or 0 before the first update. */
     private long position;
 
+    /** The last {@code round} that the browser sent. The browser changes this number to get its data again. */
     private long round;
     private boolean awaitsReply;
     private String sentShowJson = "";
@@ -207,8 +208,8 @@ final class PageUpdates implements AutoCloseable {
         if (position == 0) {
             long resumePosition = request.path("position").asLong(0);
             position = resumePosition == 0 ? pipeline.followed().position() : Math.abs(resumePosition);
-            // A negative position means that the browser had a gap. The gap remains for each microservice that has no
-            // latest kanban.
+            // A negative position means that the browser may have missed kanban. Keep reporting that gap for each
+            // microservice that has no latest kanban to send.
             services.stream()
                     .filter(service -> resumePosition < 0
                             && pipeline.followed().latestKanban(service).isEmpty())

@@ -27,17 +27,25 @@ import tools.jackson.databind.JsonNode;
 public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<String, String> mayRead) {
 
     /**
-     * One page of alarm events, in no particular order.
+     * One page of results.
      *
-     * @param reached the time back to which the log was searched
+     * @param events the alarm events, in no particular order
+     * @param reached the earliest time that was searched; older events may exist
      * @param oldest the time of the oldest log entry
+     * @param now the server's current time
      */
     public record Part(List<Event> events, long reached, long oldest, long now) {}
 
     /**
      * A state change of an alarm. The events of one alarm have the same {@code service}, {@code by} and {@code since}.
      *
-     * @param state {@code raised}, {@code cleared}, {@code seen} (acknowledged), {@code shelved} or {@code unshelved}
+     * @param service the name of the alarm rule
+     * @param by the key that distinguishes the alarms of one rule, such as a machine's name; may be empty
+     * @param since the time at which the alarm was raised
+     * @param at the time of this state change
+     * @param state {@code raised}, {@code cleared}, {@code seen} (acknowledged), {@code shelved} (temporarily
+     *     suppressed) or {@code unshelved}
+     * @param trend the trend chart that shows the alarm's cause, or null
      */
     public record Event(
             String id,
@@ -52,10 +60,13 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
             @Nullable Evidence trend) {}
 
     /**
-     * Identifies the trend that shows an alarm's cause: a microservice's {@code field}, limited to the machine whose
-     * field {@code by} has the value {@code thing}.
+     * Identifies the trend chart that shows an alarm's cause.
      *
-     * @param raised the time at which the value was measured
+     * @param service the microservice that sent the value
+     * @param field the kanban field that holds the value
+     * @param by the kanban field that identifies the machine
+     * @param thing the machine's name, which is the value of the field {@code by}
+     * @param raised the measurement time of the value that raised the alarm
      * @param value the value that raised the alarm, as JSON text, or empty if it is not a number
      */
     public record Evidence(String service, String field, String by, String thing, long raised, String value) {}
@@ -82,7 +93,7 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
                 response.path("now").asLong());
     }
 
-    /** Converts a logged event. If {@code requestedThing} is not empty, returns empty for an event about another thing. */
+    /** Converts a logged event. Returns empty if a thing is requested and the event is about another thing. */
     private Optional<Event> toEvent(JsonNode logged, String requestedThing) {
         String rule = logged.path("rule").asString();
         JsonNode fields = logged.path("fields");

@@ -18,8 +18,8 @@ import org.springframework.http.HttpStatus;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Provides the current values of one page's {@code show} entries, which define its dashboard in services.yml, and the
- * actions that those entries permit. An entry for tiles or rows is repeated for each "thing", such as a machine.
+ * Provides the current values and the actions of one page's dashboard. The page's {@code show} list in services.yml
+ * defines the dashboard's entries. An entry for tiles or rows is repeated for each "thing", such as a machine.
  */
 public final class PageShow {
 
@@ -113,9 +113,11 @@ public final class PageShow {
     }
 
     /**
-     * Returns the data of a curve that the page shows.
+     * Returns the data of a curve (a time-series chart) that the page shows.
      *
-     * @param by the field of the enclosing tiles or rows; empty, like {@code thing}, for a standalone curve
+     * @param by the field that identifies each enclosing tile or row; empty for a standalone curve
+     * @param thing the name of the tile or row; empty for a standalone curve
+     * @param span the length of the history, in milliseconds
      */
     public Curve history(ShowItem.FieldPath path, String by, String thing, String span) {
         ThingField thingField = new ThingField(path, by);

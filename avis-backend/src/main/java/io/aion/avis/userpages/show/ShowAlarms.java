@@ -21,15 +21,16 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Lists, acknowledges and shelves (temporarily suppresses) the alarms that one page displays. The page's {@code show}
- * setting describes a dashboard, and names the alarm rules (built-in microservices) whose alarms appear on it. A tile
+ * Lists, acknowledges and shelves the alarms that one page displays. Shelving suppresses an alarm temporarily.
+ *
+ * <p>The page's {@code show} setting describes a dashboard, and names the alarm rules whose alarms appear on it. A tile
  * or table row of the dashboard stands for one "thing", such as a machine.
  */
 public final class ShowAlarms {
 
     /**
-     * The maximum number of listed alarms, which is more than fit on a screen. Alarms with a tile or row and alarms
-     * without one are counted separately. A rule that raises an alarm per machine may have thousands.
+     * The maximum number of listed alarms. It is more than fit on a screen, but a rule that raises an alarm per machine
+     * may have thousands. The limit applies twice: to the alarms that belong to a tile or row, and to all others.
      */
     private static final int MAX_LISTED_ALARMS = 50;
 
@@ -108,8 +109,8 @@ public final class ShowAlarms {
     }
 
     /**
-     * Adds the alarms, the health alerts ("troubles") and the coverage (which limits each rule can currently check) to
-     * a dashboard's JSON.
+     * Adds the alarms, the health alerts ({@code troubles}) and the {@code coverage} to a dashboard's JSON. The
+     * coverage tells which limits each rule can currently check.
      *
      * @param thingNames for each alarm that belongs to a tile or row, that tile's or row's name
      */

@@ -48,6 +48,7 @@ final class ShowControls {
     /**
      * The last use of a control.
      *
+     * @param flow the flow id of the kanban that the control sent
      * @param state {@code sent}, and then {@code written}, {@code refused} or {@code unknown}
      * @param at the time of the last state change, in epoch milliseconds
      * @param reason the reason for a refusal
@@ -57,8 +58,8 @@ final class ShowControls {
     /**
      * Identifies a control.
      *
-     * @param thingByField for a control within a tile or row, maps the identifying field to the item (such as a
-     *     machine) that the tile or row shows; otherwise empty
+     * @param thingByField empty for a standalone control. Within a tile or row, it has one entry: the key is the
+     *     identifying field, and the value is the displayed item, such as a machine
      */
     record Control(ShowItem item, Map<String, Thing> thingByField) {
         static Control standalone(ShowItem item) {

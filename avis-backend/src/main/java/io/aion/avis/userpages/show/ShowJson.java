@@ -107,6 +107,7 @@ final class ShowJson {
                 String service = input.field().service();
                 putField(json.put("kind", "input"), input.field(), input.label(), input.unit());
                 InputRange range = InputRange.of(pipeline.feed().servicesFile().microservice(service), input);
+                // "away" means that the microservice is down or can't reach its machine.
                 json.put("text", range.isText())
                         .put("min", range.min())
                         .put("max", range.max())

@@ -140,8 +140,9 @@ public final class ShownThings {
     }
 
     /**
-     * Returns the first of an alarm's {@code by} values, if it is the name of a known thing. A rule may prefix a
-     * machine's name with its connector, as in {@code broker/press1}. That name also matches the thing {@code press1}.
+     * Returns the name of the thing that an alarm is about, or empty if that name is not in {@code knownNames}. The
+     * name is the first value of {@code by}, which holds the alarm's grouping fields. A rule may prefix a machine's
+     * name with its connector, as in {@code broker/press1}. That name also matches the thing {@code press1}.
      */
     static Optional<String> thingNameOf(JsonNode by, Set<String> knownNames) {
         return by.valueStream()
