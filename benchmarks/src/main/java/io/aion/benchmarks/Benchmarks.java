@@ -14,8 +14,8 @@ import org.HdrHistogram.Histogram;
  * The entry point of the Java benchmarks. {@code Benchmarks NAME AMQP_URL [ARGUMENT...]} runs a benchmark, or a helper
  * process for a script in {@code benchmarks}. Results go to standard output.
  *
- * <p>This class itself compares AION's client with the plain ("bare") RabbitMQ client, in throughput and in the latency
- * of a hop, which is one delivery from a sender to a handler. That requires the services of
+ * <p>This class itself compares the throughput and the hop latency of AION's client and the plain ("bare") RabbitMQ
+ * client. A hop is one delivery from a sender to a handler. The comparison requires the services of
  * {@code benchmarks/services.yml}, which {@code scripts/bench} applies.
  */
 public final class Benchmarks {

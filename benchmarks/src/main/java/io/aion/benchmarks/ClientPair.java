@@ -12,7 +12,8 @@ interface ClientPair extends AutoCloseable {
     String name();
 
     /**
-     * Starts receiving. Passes each message's tag, the serial number given to {@link #send}, to the handler on arrival.
+     * Starts receiving, and passes the tag of each arriving message to the handler. The tag is the serial number that
+     * was given to {@link #send}.
      */
     void receive(LongConsumer handler) throws Exception;
 

@@ -11,9 +11,11 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures hop latency, from sending a message until its handler is called, at 100 messages per second while other work
- * is going on. Each line on standard input names the phase that starts now, and an empty line pauses the recording. At
- * the end, prints each phase's hop count, p50 and p99 in milliseconds.
+ * Measures hop latency while other work is going on. A hop lasts from sending a message until its handler is called.
+ * The rate is 100 messages per second.
+ *
+ * <p>Each line on standard input names the phase that starts now, and an empty line pauses the recording. At the end,
+ * prints each phase's hop count, and its p50 and p99 in milliseconds.
  */
 final class HopsUnderLoad {
 

@@ -22,8 +22,9 @@ import java.util.Map;
  * Fills a log store with the data that {@code examples/press} would produce at ten readings per second. Running the
  * real pipeline would take a whole day.
  *
- * <p>Each reading adds five entries: the raw reading, its conversion to bar by the service {@code to-bar}, and a
- * receipt from each of the three rules that follow. A receipt records that a kanban was handled without output.
+ * <p>Each reading adds five entries: the raw reading, its conversion to the pressure unit bar by the service
+ * {@code to-bar}, and a receipt from each of the three rules that follow. A receipt records that a kanban was handled
+ * without output.
  */
 final class PressDay {
 

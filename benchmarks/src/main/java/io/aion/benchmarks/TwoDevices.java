@@ -74,9 +74,9 @@ final class TwoDevices {
     /** Runs the receiver on edge-2 until it is interrupted or killed. */
     static void runReceiver(BrokerAddress broker, Path home, String address, int port)
             throws IOException, InterruptedException {
-        // The arguments after the port: encryption is required, and the limits are 64 connections, 512 queues and 32
-        // MiB unconfirmed. The rest are the greeting timeout, the idle timeout, the number of IDs kept to detect
-        // duplicates, the longest retry delay, and the disk space to keep free.
+        // The arguments after the port, in order: plaintext is not allowed; at most 64 connections, 512 queues and 32
+        // MiB of unconfirmed data; the greeting timeout; the idle timeout; the number of IDs kept to detect duplicates;
+        // the longest retry delay; the disk space to keep free.
         DeviceReceiverSettings settings = new DeviceReceiverSettings(
                 address,
                 port,
