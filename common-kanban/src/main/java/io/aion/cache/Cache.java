@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Cache implements AutoCloseable {
 
-    /** The default time to live. */
+    /** The default time to live (how long a value is kept), one hour. */
     public static final Duration KEEP = Duration.ofHours(1);
 
     /**
-     * The maximum time to live. Kanban payloads share the cache, and live longer by default. A full cache first evicts
-     * the entries that expire soonest, so it evicts these values before fresh payloads.
+     * The maximum time to live. It is shorter than the default lifetime of kanban payloads, which share the cache. A
+     * full cache first evicts the entries that expire soonest, so it evicts users' values before fresh payloads.
      */
     private static final Duration MAX_TTL = Duration.ofHours(12);
 

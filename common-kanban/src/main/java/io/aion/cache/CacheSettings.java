@@ -7,9 +7,9 @@ import java.time.Duration;
  *
  * @param host the Redis host ({@code REDIS_HOST}); empty if there is no cache
  * @param port the Redis port ({@code REDIS_PORT})
- * @param payloadInCache the size in bytes up to which payloads go to the cache instead of a file
+ * @param payloadInCache the size limit for cached payloads, in bytes; larger payloads go to files
  *     ({@code AION_PAYLOAD_IN_CACHE}); 0 to always use files
- * @param payloadKeep how long a payload is kept if no reader frees it ({@code AION_PAYLOAD_KEEP})
+ * @param payloadKeep the time to live of a payload that no reader frees ({@code AION_PAYLOAD_KEEP})
  */
 public record CacheSettings(String host, int port, int payloadInCache, Duration payloadKeep) {
 

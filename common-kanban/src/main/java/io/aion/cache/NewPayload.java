@@ -21,8 +21,8 @@ public final class NewPayload implements Payload {
     }
 
     /**
-     * Returns a copy that is stored in the given place, regardless of size. If that place is the cache and the cache
-     * fails, the payload is not written to a file instead.
+     * Returns a copy that is stored in the given place, regardless of size. If the place is the cache, there is no
+     * fallback to a file when the cache fails.
      */
     public NewPayload in(Place newPlace) {
         return new NewPayload(bytes, newPlace, readers);

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
  * Stores payloads as files named {@code <AION_HOME>/Data/<instance>/payload/<key>}.
  *
  * <p>A payload is the binary attachment of a kanban (message), such as a camera frame. The kanban carries only a
- * {@link PayloadReference}, with the instance that wrote the payload ({@code of}), its key and its number of readers.
+ * {@link PayloadReference}. The reference has the payload's key and its number of readers. Its method {@code of()}
+ * returns the owner, which is the instance that wrote the payload.
  */
 final class PayloadFiles {
 
@@ -141,8 +142,9 @@ final class PayloadFiles {
      */
     void deleteExpired(String instance, Instant now, Duration maxAge) throws IOException {
         List<Path> oldFiles = olderThan(listFiles(folder(instance), ""), now.minus(maxAge));
-        // The system clock may have jumped ahead, so check again with the trusted time, which ignores a recent jump.
-        // Reading that time costs disk I/O, so do it only if a file looks old.
+        // The system clock may have jumped ahead, which would make all files look old. Check again with the "trusted
+        // time", a clock reading that ignores a recent jump. Reading it costs disk I/O, so do that only if a file looks
+        // old.
         if (!oldFiles.isEmpty()) {
             Instant trustedNow = TrustedTimeFiles.trustedTime(dataFolder, folder(instance), now);
             for (Path file : olderThan(oldFiles, trustedNow.minus(maxAge))) {

@@ -132,8 +132,8 @@ final class PayloadMetadata {
 
     /**
      * Rewrites the references after the payloads were copied to files of the given instance. Returns the new
-     * {@value #METADATA_KEY} entry, or an empty map if the kanban has no payloads. Malformed references and unknown fields
-     * stay unchanged.
+     * {@value #METADATA_KEY} entry, or an empty map if the kanban has no payloads. Malformed references and unknown
+     * fields stay unchanged.
      */
     static Map<String, Object> relocateToFiles(String instance, Kanban kanban) {
         Map<?, ?> rawByName = asMap(rawReferences(kanban));

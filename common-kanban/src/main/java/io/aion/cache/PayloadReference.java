@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * The location of a payload, which is binary data stored outside its kanban. The reference travels in the kanban's
  * metadata. Validation ensures that it can name only a payload, and no other cache key or file.
  *
- * @param place cache or file
- * @param of the instance that wrote the payload, {@code <service>_<number>}
- * @param key a UUIDv7
+ * @param place the storage, cache or file; called {@code in} in the metadata
+ * @param of the owner: the instance that wrote the payload, {@code <service>_<number>}
+ * @param key the payload's unique ID, a UUIDv7
  * @param bytes the size in bytes
  * @param readers the number of microservices that must handle the payload before it is deleted
  */

@@ -141,7 +141,8 @@ public final class Payloads implements AutoCloseable {
     /**
      * Returns the payloads to free after a kanban is handled: the received payloads that no output forwards.
      *
-     * @param handedOn the result of {@link #handedOn} for each output
+     * @param received the input kanban
+     * @param handedOn the unparsed payload references of each output, as {@link #handedOn} returns them
      */
     public static List<PayloadReference> unused(Kanban received, List<@Nullable Object> handedOn) {
         Set<String> forwardedIdentities = new HashSet<>();
@@ -150,7 +151,8 @@ public final class Payloads implements AutoCloseable {
     }
 
     /**
-     * Returns the unparsed metadata entry with the payload references that a kanban carries, or null if it has none.
+     * Returns the payload references that a kanban hands on (forwards) to its receiver, as an unparsed metadata entry.
+     * Returns null if the kanban has no payloads.
      */
     public static @Nullable Object handedOn(Kanban output) {
         return PayloadMetadata.rawReferences(output);

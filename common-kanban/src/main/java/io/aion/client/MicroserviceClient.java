@@ -57,9 +57,9 @@ public final class MicroserviceClient implements AutoCloseable {
     private static final ZoneOffset AION_CORE_OFFSET = ZoneOffset.ofHours(9);
 
     /**
-     * How long to collect receipts into one message when kanban arrive every few milliseconds (a short cycle). A
-     * receipt tells the log that a kanban was handled without an output. The delay is a multiple of common cycle times,
-     * so that the message is sent between two kanban.
+     * How long to collect receipts into one message when the microservice has a short cycle, that is, when kanban
+     * arrive every few milliseconds. A receipt tells the log that a kanban was handled without an output. The delay is
+     * a multiple of common cycle times, so that the message is sent between two kanban.
      */
     private static final Duration SHORT_CYCLE_RECEIPT_DELAY = Duration.ofMillis(20);
 
@@ -168,6 +168,7 @@ public final class MicroserviceClient implements AutoCloseable {
         ReceiverSettings settings = ReceiverSettings.of(environment.service(), environment.number())
                 .withScale(environment.scale())
                 .withExchange(environment.exchange())
+                // The folder ".in-hand" holds crash marks: files that record which kanban the handler is working on.
                 .withMarks(environment.dataPath().resolve(".in-hand"));
         ReaderSettings reader =
                 settings.reader().withDeviceName(environment.deviceName()).withFolder(environment.dataPath());

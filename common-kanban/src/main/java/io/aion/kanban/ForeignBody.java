@@ -58,9 +58,9 @@ final class ForeignBody {
     }
 
     /**
-     * Copies a body's top-level members into the metadata. If the body has all {@link #KANBAN_FIELDS}, it is a real kanban,
-     * and only its extra members are copied. Otherwise a member such as {@code startAt} may be the sender's own data,
-     * so all except {@code metadata} are copied.
+     * Copies a body's top-level members into the metadata. If the body has all {@link #KANBAN_FIELDS}, it is a real
+     * kanban, and only its extra members are copied. Otherwise a member such as {@code startAt} may be the sender's own
+     * data, so all members except {@code metadata} are copied.
      */
     static Kanban copyMembersToMetadata(Kanban kanban, Map<String, @Nullable Object> members) {
         Map<String, @Nullable Object> added = new LinkedHashMap<>(members);

@@ -94,7 +94,8 @@ public final class KanbanCodec {
     }
 
     /**
-     * Decodes a body. With {@code exactDecimals}, a JSON number with a fraction or an exponent becomes a {@code BigDecimal}.
+     * Decodes a body. With {@code exactDecimals}, a JSON number with a fraction or an exponent becomes a
+     * {@code BigDecimal}.
      */
     public static DecodedBody decode(
             @Nullable String contentType, byte[] body, KanbanLimits limits, boolean exactDecimals) {

@@ -23,8 +23,8 @@ public record KanbanLimits(int maxBytes, int maxDepth, int maxFiles, int maxValu
 
     /**
      * The limits for kanban that are sent over gRPC. Every receiver applies these limits, because any kanban may come
-     * from gRPC. A gRPC message has at most 4 MiB, as in aion-core, AION's predecessor. JSON escaping can double that
-     * size on RabbitMQ.
+     * from gRPC. A gRPC message has at most 4 MiB, as in aion-core, AION's predecessor. The total limit is 8 MiB,
+     * because the message can double in size when it is converted to JSON for RabbitMQ.
      */
     public static final KanbanLimits GRPC = new KanbanLimits(8 * MIB, 100, 10_000, 200_000, 4 * MIB, 4_096);
 

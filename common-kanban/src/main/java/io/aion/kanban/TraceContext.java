@@ -33,7 +33,8 @@ public record TraceContext(String traceId, String spanId, List<String> parents, 
     }
 
     /**
-     * Returns the context for a kanban's trail (its ID, origin and timing). Ignores a malformed {@code traceparent}.
+     * Returns the context for a kanban's {@link Trail}, which holds its ID, origin and timing. Ignores a malformed
+     * {@code traceparent}.
      */
     public static TraceContext of(Trail trail) {
         List<String> parents = new ArrayList<>(trail.parents().size());

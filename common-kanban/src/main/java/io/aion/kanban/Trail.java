@@ -11,11 +11,11 @@ import java.util.List;
  * @param id the kanban's ID, which stays the same when it is resent
  * @param flow the ID of the flow's first kanban
  * @param parents the IDs of up to {@link #MAX_PARENTS} input kanban; the first determines the flow
- * @param service the microservice that produced it; empty if unknown
+ * @param service the microservice that produced the kanban; empty if unknown
  * @param number the instance number, from 1; 0 if unknown
- * @param sent when it was first published
- * @param entered when the producing handler started; 0 for the first kanban of a flow
- * @param left when that handler returned; 0 for the first kanban of a flow
+ * @param sent the send time: when the kanban was first published
+ * @param entered the start time of the handler that produced the kanban; 0 for the first kanban of a flow
+ * @param left the end time of that handler; 0 for the first kanban of a flow
  * @param traceparent the W3C trace context; empty if absent
  */
 public record Trail(

@@ -15,8 +15,8 @@ import tools.jackson.core.json.JsonFactory;
 
 /**
  * A handler's progress report on its current kanban, for AION's live status display. It is published to the service's
- * output exchange with {@link io.aion.topology.Names#progressKey}. It passes through the RabbitMQ stream that logs all
- * kanban, but is not stored in the log's database.
+ * output exchange with {@link io.aion.topology.Names#progressKey}. The report passes through the RabbitMQ stream that
+ * logs all kanban, but is not stored in the log's database.
  *
  * @param kanban the ID of the kanban being handled, or {@link #OUTAGE}
  * @param flow its flow ID

@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param deviceName the value to set as each kanban's {@code nextDeviceName}; empty leaves it unchanged
  * @param service the microservice to name in dead letters; empty derives it from the queue name
  * @param number the instance number; 0 derives it from the queue name
- * @param remembered the number of recent kanban IDs to keep for dropping duplicates. The default of 10,000 takes about
- *     1 MB, and far exceeds the number of kanban that a sender can resend
- * @param stopWait how long {@code KanbanReader.close()} waits for delivered kanban to be acknowledged
+ * @param remembered the size of the deduplication cache: how many recent kanban IDs to keep. The default of 10,000
+ *     takes about 1 MB, and far exceeds the number of kanban that a sender can resend
+ * @param stopWait the shutdown timeout: how long {@code KanbanReader.close()} waits for delivered kanban to be
+ *     acknowledged
  * @param longestPause the maximum pause between attempts to connect or to consume a missing queue
  * @param limits the size limits beyond which a kanban moves to the dead-letter queue. They exceed a sender's limits,
  *     because a kanban from gRPC may have 4 MiB

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param firstPause the pause before the second attempt, which doubles for each further attempt
  * @param longestPause the maximum pause
  * @param maxOutputs the maximum number of outputs per kanban, which stay in memory until the handler returns
- * @param marks the folder for crash markers. A marker file counts how often the process crashed on one kanban, so that
- *     the receiver can dead-letter that kanban. The handler's state is stored in the sibling folder {@code .state}.
- *     With null, the receiver counts no crashes, and the handler has no state
+ * @param marks the folder for crash marks. A crash mark is a file that counts how often the process crashed on one
+ *     kanban, so that the receiver can dead-letter that kanban. The handler's state is stored in the sibling folder
+ *     {@code .state}. With null, the receiver counts no crashes, and the handler has no state
  * @param reader the settings for consuming the queue
  */
 public record ReceiverSettings(

@@ -16,8 +16,8 @@ import java.time.Duration;
  * @param firstPause the pause before resending a kanban that a full queue has rejected. It grows tenfold with each
  *     retry, so a minute of retries sends 14 copies instead of hundreds
  * @param longestPause the maximum pause between resends, and between attempts to connect
- * @param widenAfter the number of consecutive confirms that restores full speed. After a full queue has rejected a
- *     kanban, the sender sends one kanban at a time until it has this many confirms
+ * @param widenAfter the number of consecutive confirms after which the in-flight limit is restored. After a full queue
+ *     has rejected a kanban, the sender sends one kanban at a time until it has this many confirms
  * @param closeWait how long {@code KanbanSender.close()} waits for confirms
  * @param limits the size limits beyond which a kanban is refused
  */

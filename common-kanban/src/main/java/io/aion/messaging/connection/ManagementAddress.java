@@ -5,8 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
 /**
- * The address of RabbitMQ's management interface: {@code http://user:password@host:port}. User and password may be percent-encoded;
- * a {@code +} stands for itself. The default port is 15672, for {@code https://} 15671. The default user is {@code guest}.
+ * The address of RabbitMQ's management interface: {@code http://user:password@host:port}. User and password may be
+ * percent-encoded; a {@code +} stands for itself. The default port is 15672, or 15671 for {@code https://}. The default
+ * user is {@code guest}.
  *
  * @param url the address
  */

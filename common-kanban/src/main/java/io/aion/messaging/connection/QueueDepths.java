@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * also for a quorum queue that has no leader or does not respond within 250 ms. {@link #read} therefore trusts that
  * result only if it came quickly, on a connection that is not new.
  *
- * <p>Code that stops, moves or deletes something because a queue is empty needs a second check, such as {@link #readWhileConsuming}.
- * Not thread-safe.
+ * <p>Code that stops, moves or deletes something because a queue is empty needs a second check, such as
+ * {@link #readWhileConsuming}. Not thread-safe.
  */
 public final class QueueDepths {
 

@@ -107,6 +107,7 @@ final class DurableState {
             return new Resend(
                     parent,
                     unsentOutputs.outputs().stream().map(this::toHandlerOutput).toList(),
+                    // The handler's start and end times.
                     unsentOutputs.entered(),
                     unsentOutputs.left());
         });
@@ -126,6 +127,7 @@ final class DurableState {
      * is not a timer call.
      */
     void commit(QueueDelivery kanban, HandlerAttempt attempt, long startMicros, long endMicros) throws IOException {
+        // A local delivery does not come from RabbitMQ. Here, it is always a timer call.
         JournalRecord changes = attempt.pendingChanges(kanban.isLocal());
         if (changes == null) {
             return;

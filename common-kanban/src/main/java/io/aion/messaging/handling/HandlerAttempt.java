@@ -34,8 +34,8 @@ final class HandlerAttempt implements Work {
      * running.
      *
      * @param newPayloads the new payloads (binary attachments) to write before sending; null for none
-     * @param payloadReferences the output's unparsed payload references. An input payload that they name is forwarded,
-     *     and must not be freed. Null if the input or the output has no payloads
+     * @param payloadReferences the output's unparsed payload references. If they name a payload of the input, that
+     *     payload is forwarded, and must not be freed. Null if the input or the output has no payloads
      */
     record EncodedOutput(
             PublishTarget target,
@@ -78,6 +78,7 @@ final class HandlerAttempt implements Work {
         this.payloads = payloads;
         this.stateEntries = stateEntries;
         input = delivery.kanban();
+        // handedOn returns a kanban's unparsed payload references, or null if it has none.
         inputHasPayloads = Payloads.handedOn(input) != null;
     }
 

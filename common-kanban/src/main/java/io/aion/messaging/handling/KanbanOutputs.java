@@ -11,8 +11,8 @@ import io.aion.messaging.sending.KanbanSender;
 import java.util.List;
 
 /**
- * Derives the instance number, target and trail (ID, origin and timing) of a handler's output. Uses no clock and no
- * I/O.
+ * Derives the instance number, target and {@link Trail} of a handler's output. The trail holds the output's ID, origin
+ * and timing. Uses no clock and no I/O.
  */
 public final class KanbanOutputs {
 
