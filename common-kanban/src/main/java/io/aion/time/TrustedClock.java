@@ -30,8 +30,8 @@ public final class TrustedClock {
     public static final Instant EARLIEST_PLAUSIBLE = Instant.parse("2026-01-01T00:00:00Z");
 
     /**
-     * Whether to immediately trust a clock that recovers from a reset. Such a clock falls back to before
-     * {@link #EARLIEST_PLAUSIBLE}, and then returns to its former time.
+     * Whether to trust the wall clock immediately when it recovers from a reset. A reset moves the clock to a time
+     * before {@link #EARLIEST_PLAUSIBLE}, and the recovery returns it to its former time.
      */
     private final boolean trustRecovery;
 
@@ -50,6 +50,7 @@ public final class TrustedClock {
     /** The monotonic time from which the untrusted jump is timed. */
     private Instant untrustedSince = Instant.MIN;
 
+    /** The wall-clock time right after the untrusted jump. */
     private Instant wallTimeAtJump = Instant.MIN;
 
     /**
@@ -80,8 +81,9 @@ public final class TrustedClock {
     }
 
     /**
-     * Creates an instance that continues to time a jump from the previous run. A week without power looks like a jump.
-     * Without this carry-over, a device that never runs for 6 hours at a time would never trust its clock again.
+     * Creates an instance that continues the grace period of a jump from the previous run. For example, a week without
+     * power looks like a jump. If each run restarted the grace period, a device that always runs for less than 6 hours
+     * would never trust its clock again.
      *
      * @param pendingJump the previous run's jump; ignored unless the wall clock is within a day of the end of that run
      */
@@ -101,9 +103,11 @@ public final class TrustedClock {
     }
 
     /**
-     * Creates an instance for data that is dated {@link #EARLIEST_PLAUSIBLE} or later. This instance immediately trusts a clock that
-     * was unset and returns to its former time. Do not use it for data that was written while the clock was unset,
-     * because that data would appear decades old. See {@link #TrustedClock(Optional, Optional, Instant)} for the parameters.
+     * Creates an instance for data whose timestamps are all {@link #EARLIEST_PLAUSIBLE} or later. If the wall clock is
+     * reset, for example to 1970, and then returns to its former time, this instance trusts it immediately. Do not use
+     * the instance if data can be written while the clock is reset, because that data would appear decades old.
+     *
+     * <p>See {@link #TrustedClock(Optional, Optional, Instant)} for the parameters.
      */
     public static TrustedClock forPlausibleDates(
             Optional<Instant> lastTrusted, Optional<UntrustedJump> pendingJump, Instant monotonicNow) {

@@ -8,14 +8,14 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Provides a trusted time for deleting old files. A clock that is wrongly far ahead would make all files look old.
- * {@link TrustedClock} detects such a clock only in a long-running program, so this class serves programs that run
- * briefly.
+ * Provides a trusted time for deleting old files. A wall clock that is wrongly far ahead would make all files look old.
+ * Long-running programs detect such a clock with {@link TrustedClock}. Short-lived programs use this class instead.
  *
- * <p>The time comes from the timestamps of two files. AION's service data-sweeper updates the first file every 10
- * minutes. The second is an empty marker file that each cleanup leaves in the folder that it cleans, in case the
- * data-sweeper is not running. The clients in all languages follow the test cases in
- * {@code clients/conformance/ages.json}.
+ * <p>The time comes from the timestamps of two files. AION's data-sweeper service updates the first file every 10
+ * minutes. The second is an empty marker file, which each cleanup leaves in the folder that it cleans. The marker is
+ * the fallback for a device on which the data-sweeper is not running.
+ *
+ * <p>The clients in all languages follow the test cases in {@code clients/conformance/ages.json}.
  */
 public final class TrustedTimeFiles {
 

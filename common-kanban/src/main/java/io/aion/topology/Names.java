@@ -44,15 +44,15 @@ public final class Names {
     public static final String HOLD_QUEUE = BEFORE_PREFIX + "routes";
 
     /**
-     * Marks the {@link #intakeQueue} of a device's queue. The mark cannot occur in a name that {@link #escape} has
-     * encoded.
+     * Marks the {@link #intakeQueue} of an outgoing queue for another device. The mark cannot occur in a name that
+     * {@link #escape} has encoded.
      */
     private static final String INTAKE_MARK = "%next";
 
     private static final String DEFAULT_SUFFIX = ".default";
     /**
-     * With an instance number, this prefix and the next two form keys of three words. A kanban's routing key has two or
-     * four words, so the keys cannot collide.
+     * This prefix and the next two are followed by an instance number, which gives a routing key of three dot-separated
+     * words. A kanban's routing key has two or four words, so the keys cannot collide.
      */
     private static final String RECEIPT_PREFIX = "kanban.receipt.";
 
@@ -131,9 +131,9 @@ public final class Names {
      * Returns the queue that takes new kanban while the given queue has a {@link #spillQueue}:
      * {@code before.a.001.next} for {@code before.a.001}, and {@code device.d%next.a.001} for {@code device.d.a.001}.
      *
-     * <p>These names make a downgrade safe. An older release of AION mistakes such a queue for a {@link #secondQueue}
-     * or for the queue of a removed device, and unbinds it. With any other name, the queue would stay bound, and would
-     * block senders once it is full.
+     * <p>These names make a downgrade safe. An older release of AION never reads an intake queue, so the queue would
+     * fill up and block its senders. With these names, that release treats it as a {@link #secondQueue} or as the queue
+     * of a removed device, and unbinds it.
      */
     public static String intakeQueue(String queue) {
         int deviceNameEnd = (queue + ".").indexOf('.', DEVICE_PREFIX.length());

@@ -32,8 +32,8 @@ public final class DeadHeaders {
     /** The maximum length of the reason, which leaves space for other headers. */
     private static final int MAX_REASON_LENGTH = 4_000;
     /**
-     * The maximum size of a small header. If the headers are too large in total, only the first
-     * {@link #MAX_SMALL_HEADERS} small ones are kept.
+     * The maximum size of a header value that counts as small. If all headers together exceed
+     * {@link #MAX_HEADERS_BYTES}, only the first {@link #MAX_SMALL_HEADERS} small headers are kept.
      */
     private static final int MAX_SMALL_HEADER_BYTES = 255;
 
@@ -44,7 +44,13 @@ public final class DeadHeaders {
 
     private DeadHeaders() {}
 
-    /** Why, where and when a kanban failed. */
+    /**
+     * Why, where and when a kanban failed.
+     *
+     * @param queue the queue from which the kanban came
+     * @param number the instance number of the microservice that failed
+     * @param at the time of the failure
+     */
     public record FailureInfo(String reason, String queue, String service, int number, Instant at) {}
 
     /**
@@ -56,6 +62,7 @@ public final class DeadHeaders {
         return properties
                 .builder()
                 .headers(addTo(properties.getHeaders(), failure))
+                // Delivery mode 2 means persistent.
                 .deliveryMode(2)
                 .userId(null)
                 .expiration(null)

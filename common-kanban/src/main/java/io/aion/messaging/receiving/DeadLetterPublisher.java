@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Publishes failed kanban to the dead-letter queue, and retries until RabbitMQ confirms. Until then, a kanban stays
- * unacknowledged in its queue. Without a given sender, the publisher opens its own connection on first use.
+ * unacknowledged in its queue. If the constructor gets no {@link KanbanSender}, this class opens one on first use.
  */
 final class DeadLetterPublisher {
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A message for the dead-letter queue: the original message, plus headers with the reason. If RabbitMQ rejects the body
- * as too large, the body is moved to a file. Otherwise the original would block its queue.
+ * as too large, the body is moved to a file. Without that move, the failed message could never leave its queue.
  */
 final class DeadMessage {
 

@@ -62,14 +62,15 @@ public final class KanbanReader implements AutoCloseable {
     private final DeadLetterPublisher deadLetters;
     private final ReceiveWindow window;
     private final AtomicBoolean closing = new AtomicBoolean();
-    /** The number of received batches with kanban that the consumer has not seen yet. */
+    /** The number of received batches of readings that have not yet been fully passed to the consumer. */
     private final AtomicInteger pendingBatchCount = new AtomicInteger();
 
     private final ChannelRecovery recovery;
 
     /**
      * Marks a consumer that queues its deliveries for later. The reader does not decode large bodies in advance for
-     * such a consumer: a delivery references its decoded kanban only weakly, and would lose it while waiting.
+     * such a consumer. A delivery holds its decoded kanban in a weak reference, so the kanban could be
+     * garbage-collected before the consumer uses it.
      *
      * <p>{@link Delivery#kanban()} decodes a large body on demand, and may throw {@link BadKanban}. For a large body,
      * {@link Delivery#isForeign()} is always false.
@@ -95,6 +96,7 @@ public final class KanbanReader implements AutoCloseable {
         this.clock = clock;
         instance = instanceOf(queue, settings);
         deadLetters = new DeadLetterPublisher(connection, deadLetterSender, queue, instance, settings, clock);
+        // The setting "remembered" is the number of handled IDs that are kept to detect duplicates.
         window = new ReceiveWindow(settings.remembered());
         Backoff backoff = new Backoff(INITIAL_BACKOFF, settings.longestPause(), 2);
         recovery = ChannelRecovery.start("kanban-reader-" + queue, connection, backoff, new QueueSubscriber());
@@ -115,8 +117,8 @@ public final class KanbanReader implements AutoCloseable {
     /**
      * Starts consuming on a shared connection.
      *
-     * @param deadLetterSender publishes to {@code dead}, and should wait for missing exchanges. With null, the reader opens its
-     *     own sender on demand
+     * @param deadLetterSender publishes to the dead-letter queue. It should have {@code SenderSettings.waitForExchange}
+     *     set. If it is null, the reader opens its own sender on demand
      */
     public static KanbanReader open(
             BrokerConnection connection,
@@ -175,6 +177,7 @@ public final class KanbanReader implements AutoCloseable {
         return new QueueDelivery(
                 new ReceiveWindow(0),
                 deadLetters,
+                // The slot has no delivery tag, is not third-party data, and has an empty JSON object as its body.
                 new WindowSlot(
                         TrailHeaders.messageId(properties), null, isRedelivered, false, () -> new byte[] {'{', '}'}),
                 withLocalAddress(Kanban.empty()),

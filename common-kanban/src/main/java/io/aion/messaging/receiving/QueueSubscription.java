@@ -35,7 +35,10 @@ final class QueueSubscription {
     interface SubscriptionListener {
         void onDelivery(QueueSubscription source, Envelope envelope, AMQP.BasicProperties properties, byte[] body);
 
-        /** Reports how many calls of {@link QueueSubscription#acknowledge} have been written. */
+        /**
+         * Called after acknowledgements are written. The count is the number of {@link QueueSubscription#acknowledge}
+         * calls that the write covered.
+         */
         void onAcksWritten(int count);
 
         /** Called when RabbitMQ has cancelled the consumer because the queue was deleted. */
@@ -56,7 +59,10 @@ final class QueueSubscription {
     private final String queue;
     private final int maxPrefetch;
     private final SubscriptionListener listener;
-    /** The flush as a single {@code Runnable} instance, so that an {@link AckBatch} runs it only once. */
+    /**
+     * The flush as a single {@code Runnable} instance, so that an {@link AckBatch} recognizes repeated requests and
+     * flushes only once.
+     */
     private final Runnable flushTask = this::flush;
     /** Also serves as the lock for the next two fields. */
     private final PendingAcks pendingAcks = new PendingAcks();

@@ -124,9 +124,9 @@ final class ReceiveWindow {
                 return Admission.HANDLED;
             }
             WindowSlot original = unsettledById.get(slot.id);
-            // A message with the ID of an unsettled kanban is normally a duplicate. The exception is a kanban that is
-            // being dead-lettered, because an operator may already have resent it from the dead-letter queue. The
-            // message then counts as a duplicate only if it is that kanban's first redelivery on a new channel.
+            // A message with the ID of an unsettled kanban is normally a duplicate. If that kanban is being
+            // dead-lettered, however, the message may be a copy that an operator has resent, which must be handled as
+            // new. In that case, only the first redelivery on a new channel counts as a duplicate.
             if (original != null
                     && (!original.isDeadLettering || (slot.redelivered && !source.ownsAnyTag(original.tags)))) {
                 duplicateCount++;

@@ -106,10 +106,10 @@ public final class KanbanSender implements AutoCloseable {
     }
 
     /**
-     * Sends a kanban, but waits for room in the window only up to a timeout.
+     * Sends a kanban, but waits only up to a timeout while the window is full.
      *
-     * @param unknownFields the unknown fields of a gRPC message, for {@link TrailHeaders#UNKNOWN_FIELDS}. At most 64 KiB, because
-     *     AMQP carries all headers in one frame
+     * @param unknownFields the unknown fields of a gRPC message, for {@link TrailHeaders#UNKNOWN_FIELDS}. At most 64
+     *     KiB, because AMQP carries all headers in one frame
      * @return empty if the window stayed full, in which case nothing was sent
      */
     public Optional<CompletableFuture<Void>> trySend(
@@ -120,7 +120,7 @@ public final class KanbanSender implements AutoCloseable {
         return Optional.ofNullable(publish(target, () -> properties(trail, unknownFields), body, timeout.toNanos()));
     }
 
-    /** Sends a kanban as a transient message. The send time is set only when the window has room. */
+    /** Sends a kanban as a transient message. The send time is set after any wait for a free slot in the window. */
     TransientMessage sendTransient(PublishTarget target, byte[] body, Trail trail) throws InterruptedException {
         TrailHeaders.checkLengths(trail);
         // A one-element array, so that the lambda can pass out the trail with its send time.
@@ -221,7 +221,8 @@ public final class KanbanSender implements AutoCloseable {
     }
 
     /**
-     * Waits for room in the window, and writes the message. Returns null if there was no room within the timeout.
+     * Waits for a free slot in the window, and writes the message. Returns null if no slot became free within the
+     * timeout.
      *
      * @param properties called after the wait, so that the send time, and thus the measured latency, excludes the wait
      */

@@ -16,14 +16,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs the kanban for microservices with {@code inMemory: yes}. For speed, RabbitMQ neither writes these kanban to disk
- * nor routes them to the kanban log, so this class sends copies there. The copies are collected in a {@link LogBatch}.
- * A batch is sent when it is full, or {@link #LINGER} after the previous batch. The first kanban after an idle period
- * is thus logged immediately.
+ * Sends copies of in-memory kanban to the kanban log. A kanban is in-memory if its receiver has {@code inMemory: yes}.
+ * For speed, RabbitMQ neither writes such a kanban to disk nor routes it to the log.
+ *
+ * <p>The copies are collected in a {@link LogBatch}. A batch is sent when it is full, or {@link #LINGER} after the
+ * previous batch. The first kanban after an idle period is thus logged immediately.
  */
 final class LogBatchSender implements AutoCloseable {
 
-    /** The batching interval, which is too short to notice in the live status. */
+    /** The batching interval. It is short enough that users notice no delay in the live status. */
     static final Duration LINGER = Duration.ofMillis(100);
 
     private static final Logger LOG = LoggerFactory.getLogger(LogBatchSender.class);

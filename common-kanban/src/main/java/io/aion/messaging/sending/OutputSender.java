@@ -23,7 +23,7 @@ public final class OutputSender implements AutoCloseable {
 
     /**
      * The prefetch in in-memory mode. An input is acknowledged only when the log batch with its outputs is confirmed,
-     * so the prefetch must exceed two batches.
+     * so the prefetch must exceed the 200 kanban of two full batches.
      */
     public static final int IN_MEMORY_PREFETCH = 256;
 

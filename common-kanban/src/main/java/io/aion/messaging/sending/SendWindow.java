@@ -78,7 +78,10 @@ final class SendWindow {
         }
     }
 
-    /** Waits for room in the window, and takes the right to write until {@link #release}. Returns null on timeout. */
+    /**
+     * Waits for a free slot in the window, and takes the exclusive right to write until {@link #release}. Returns null
+     * on timeout.
+     */
     @Nullable
     Channel acquire(long timeoutNanos) throws InterruptedException {
         lock.lockInterruptibly();
@@ -245,8 +248,8 @@ final class SendWindow {
             }
             // A rejection shows that RabbitMQ works. Count it as an answer, which resets the reconnect backoff.
             hasAnswer |= isMessageRejected;
-            // A sender that waits for missing exchanges passes "" as the refused exchange, so that all messages are
-            // resent.
+            // If the sender waits for missing exchanges, pass "" instead of the refused exchange. The messages for that
+            // exchange are then resent rather than failed.
             List<OutgoingMessage> completed = isMessageRejected
                     ? unconfirmed.onChannelLostByRejection(CloseReasons.describeRejection(reason))
                     : unconfirmed.onChannelLost(waitForExchange ? "" : refusedExchange, reason);

@@ -11,15 +11,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of the journal, the file that stores a handler's values and timers. A handler call writes a record with its
- * changes and its outputs ({@code unsent}). When RabbitMQ has confirmed the outputs, a second record names the input in
- * {@code sent}. See docs/clients/amqp.md for the format.
+ * One line of the journal, the file that stores a handler's values and timers. Each handler call writes a record with
+ * its changes and its outputs. When RabbitMQ has confirmed the outputs, a second record marks them as sent. See
+ * docs/clients/amqp.md for the format.
  *
  * @param state the changed values as JSON, by name. A null value deletes the entry
  * @param timers the changed timers by name, each as a UUIDv7 that encodes its due time. A null value deletes the timer
- * @param handled the ID of the kanban that caused the changes; may be empty
- * @param unsent the outputs that RabbitMQ has not confirmed
- * @param sent the ID of a kanban whose outputs need not be resent; may be empty
+ * @param handled the ID of the input kanban that caused the changes; may be empty
+ * @param unsent the outputs that RabbitMQ has not yet confirmed, or null
+ * @param sent the ID of an input kanban whose outputs are now confirmed and need not be resent; may be empty
  */
 public record JournalRecord(
         Map<String, @Nullable String> state,

@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The append-only file with an instance's state. An appended record survives a process crash immediately, and a power
- * cut after one second. This class writes through {@code java.io}, because an interrupt would close a
- * {@code FileChannel} in the middle of a record. Not thread-safe.
+ * The append-only file with an instance's state. An appended record is immediately safe from a process crash. It is
+ * safe from a power cut once it is synced to disk, about one second later. This class writes through {@code java.io},
+ * because an interrupt would close a {@code FileChannel} in the middle of a record. Not thread-safe.
  */
 public final class StateJournal {
 
