@@ -10,9 +10,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Translates the rows of an alarm list, as HMI software exports it, into AION's list of limits. An alarm list has one
- * row per alarm, such as "heat, above, 80": a tag (PLC variable), a trigger mode and a limit. A list of limits has the
- * columns {@code low} and {@code high} instead. A row is a map from column key to cell.
+ * Translates the rows of an alarm list, as HMI software exports it, into AION's list of limits.
+ *
+ * <p>An alarm list has one row per alarm. The row names a tag (PLC variable), a trigger mode and a limit, as in "heat,
+ * above, 80". A list of limits has the columns {@code low} and {@code high} instead. In this class, a row is a map from
+ * column key to cell.
  */
 final class AlarmRows {
 
@@ -111,7 +113,7 @@ final class AlarmRows {
         }
         if (limit.isEmpty()) {
             // A row without a limit is a bit alarm. It is raised when the tag differs from 0 or, for an "off" mode,
-            // equals 0. The column "high" holds that 0, as it holds the operand of every = and !=.
+            // equals 0. The operand of an = or != comparison is always stored in the column "high".
             cells.put("high", "0");
             return operator.isEmpty() && !needsLimit && !modeWord.equals("analog")
                     ? Optional.of(RAISED_AT_ZERO_MODES.contains(modeWord) ? Comparison.EQUAL : Comparison.UNEQUAL)
@@ -126,8 +128,8 @@ final class AlarmRows {
         cells.put(
                 namedColumn.orElse(operator.matches("<=?") ? "low" : "high"),
                 number.replaceFirst(UNIT_SUFFIX_REGEX, ""));
-        // If the row has no operator and its mode names no column, the row tests for equality on two conditions. The
-        // mode must be on/off or a priority. If the number comes from the column "limit", it must be 0 or 1.
+        // The fallback for a row that has no operator and whose mode names no column. Such a row tests for equality if
+        // both filters pass: the mode is on/off or a priority, and a number from the column "limit" is 0 or 1.
         Optional<Comparison> equality = Optional.of(Comparison.EQUAL)
                 .filter(_ -> ON_OFF_MODE.matcher(mode).matches() || LimitColumns.PRIORITY_BY_WORD.containsKey(modeWord))
                 .filter(_ -> !cells.containsKey("limit") || number.matches("[01]"));

@@ -31,12 +31,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the CSV file that an {@code alarm} names in {@code limits}. The file is either a list of limits, with low and
- * high columns for each tag (PLC variable), or an alarm list with one row per alarm (see {@link AlarmRows}). An invalid
- * row is skipped and reported as an error.
+ * Parses the CSV file that an {@code alarm} rule names in its setting {@code limits}. An invalid row is skipped and
+ * reported as an error.
  *
- * <p>A row applies to the machine that it names, or else to all machines. It may have two levels: ordinary limits that
- * warn, and more extreme limits that trip. This class maps the headers to column keys, such as "high" or "trip low".
+ * <p>The file has one of two formats. A list of limits has low and high columns for each tag (PLC variable). An alarm
+ * list has one row per alarm; see {@link AlarmRows}. This class maps the headers to column keys, such as "high" or
+ * "trip low".
+ *
+ * <p>A row applies to the machine that it names, or else to all machines. It may have two levels: the warning limits,
+ * and the more extreme trip limits.
  */
 public final class LimitsFile extends ListFile {
 
@@ -127,7 +130,10 @@ public final class LimitsFile extends ListFile {
         return new LimitTable(limitsByMachine, errors().isEmpty());
     }
 
-    /** Returns the line number of the last row, or 0 if that row may be truncated. */
+    /**
+     * Returns the line number of the last row, or 0 if that row may be truncated. {@link #checkTruncation} compares the
+     * next version of the file with this number.
+     */
     public int completeLineCount() {
         return isTruncated ? 0 : lastRowLine;
     }
@@ -149,9 +155,9 @@ public final class LimitsFile extends ListFile {
     /**
      * Warns about each machine and tag that is not among the known names, since its alarm could never be raised.
      *
-     * <p>A path such as {@code motor.heat} is known if one of its segments is. A bit such as {@code faults.3} is known
-     * if the integer that contains it, {@code faults}, is. A machine such as {@code ovens/left} is known if both its
-     * parts are.
+     * <p>A path such as {@code motor.heat} counts as known if one of its segments is known. The bit {@code faults.3}
+     * counts as known if the integer {@code faults} is known. The machine {@code ovens/left} counts as known if both
+     * parts of its name are known.
      */
     public void warnOfUnknownNames(Set<String> knownNames) {
         Set<String> knownFields = knownNames.stream().map(Limit::fieldOf).collect(Collectors.toSet());
@@ -389,7 +395,8 @@ public final class LimitsFile extends ListFile {
                     .referencedTags()
                     .forEach(referencedTag -> lineByName.putIfAbsent(referencedTag.tag(), row.line()));
             Limit existing = limitsOfMachine(row).get(limit.key());
-            // A fault code, such as "= 5", always gets its trigger in its key, so that row order does not matter.
+            // An equality test, such as the fault code "= 5", always gets its trigger in its key. The keys of a tag's
+            // fault codes then do not depend on the order of the rows.
             boolean keepsPlainKey = existing == null && limit.terms().comparison() != Comparison.EQUAL;
             Limit keyedLimit = keepsPlainKey
                     ? limit

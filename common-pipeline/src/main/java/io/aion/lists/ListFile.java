@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 
 /**
  * The base class for the CSV lists that describe a plant's machines, tags (PLC variables) and alarm limits. It detects
- * the encoding, the delimiter and the header line, passes each row to the subclass, and collects errors and warnings.
- * It is as lenient as the connectors' own parser, {@code readymade/tags.py}.
+ * the encoding, the delimiter and the header line. It then passes each row to the subclass, and collects errors and
+ * warnings. It is as lenient as the connectors' own parser, {@code readymade/tags.py}.
  *
  * <p>A column key is the subclass's own name for a column. Several headers may stand for the same key.
  */
@@ -29,8 +29,8 @@ public abstract class ListFile {
     private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]");
     private static final Pattern SURROUNDING_SPACE = Pattern.compile("(?U)^\\s+|\\s+$");
     /**
-     * Matches a Shift JIS kana or common kanji followed by the start of another character, which does not occur in
-     * Western text.
+     * Matches a lead byte of a Shift JIS kana or common kanji that is closely followed by another non-ASCII byte.
+     * Western text rarely contains such a sequence.
      */
     private static final Pattern SHIFT_JIS_BYTES = Pattern.compile("(?s)[\\x81-\\x9F].?[\\x81-\\xFF]");
 

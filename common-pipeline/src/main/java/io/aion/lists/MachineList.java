@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Validates the CSV file that a connector's setting {@code machines} names, which lists the name and address of each
- * machine to read. The connector applies the same rules in {@code readymade/machine_list.py}. Both take the columns
- * from the JSON Schema of the connector's settings.
+ * Validates a CSV file with the name and address of each machine that a connector reads. The connector's setting
+ * {@code machines} names the file.
+ *
+ * <p>The connector applies the same checks in {@code readymade/machine_list.py}. That code and this class both take the
+ * columns from the JSON Schema of the connector's settings.
  */
 public final class MachineList extends ListFile {
 

@@ -18,9 +18,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Derives the value ranges of tags (PLC variables) from their data types, to find alarm limits that can never be
- * violated, such as a high limit of 300 for a BYTE. It covers only unscaled tags that a connector sends directly to the
- * alarm.
+ * Derives the value ranges of tags (PLC variables) from their data types. The ranges reveal alarm limits that can never
+ * be violated, such as a high limit of 300 for a BYTE. Only unscaled tags that a connector sends directly to the alarm
+ * are covered.
  */
 public final class TagRanges extends ListFile {
 
@@ -73,8 +73,8 @@ public final class TagRanges extends ListFile {
     /** Returns the sides of a limit, {@code low} or {@code high}, that no value of its tag can violate. */
     public List<String> unreachableSides(Limit limit) {
         String type = typeByField.getOrDefault(limit.field(), "");
-        // A tag such as "faults bit 3" selects one bit of an integer (a word), and so is false or true. A bit beyond
-        // the width of the word is never set.
+        // A tag such as "faults bit 3" selects one bit of an integer, which PLCs call a word. Its values range from
+        // false to true. A bit beyond the width of the word is never set.
         if (type.isEmpty() && limit.path().word() instanceof TagPath word && isNumber(word.field())) {
             return limit.path().bit() < bitWidth(typeByField.getOrDefault(word.field(), ""))
                     ? limit.unreachableSides(false, true)

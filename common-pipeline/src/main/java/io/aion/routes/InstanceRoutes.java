@@ -16,8 +16,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Computes where kanban go according to a services.yml. A service's {@code nextService} has one entry per connection
- * key, which lists the receivers of the kanban that the service finishes (sends) with that key.
+ * Computes where kanban go according to a services.yml. A service <em>finishes</em> a kanban by sending it as an
+ * output, labelled with a connection key. The service's {@code nextService} has one entry per key, and each entry lists
+ * the receivers.
  *
  * <p>The RabbitMQ topology, the live status and the gRPC gateway all use this class, so that they agree.
  */

@@ -12,13 +12,15 @@ import org.jspecify.annotations.Nullable;
  * A mutable copy of one state entry of an {@code alarm} rule. The keys and phase names are persisted and must not
  * change. Times are in epoch milliseconds.
  *
- * <p>Each series (one value of the field {@code by}, such as a machine) has one main entry that is normal, pending or
- * raised. A series may have two more entries. One is a copy of an alarm that cleared unacknowledged. The other is a
- * copy of a shelved (temporarily suppressed) alarm, called its shelf. As separate entries, the copies are not rewritten
- * by each reading, and a shelf has its own timer.
+ * <p>The rule groups its kanban into <em>series</em> by the field that the setting {@code by} names, for example one
+ * series per machine. Each series has one main entry that is normal, pending or raised. An alarm is <em>pending</em>
+ * while its condition holds but its delay has not passed yet.
  *
- * <p>An alarm is <em>pending</em> while its condition holds but its delay has not passed yet. Delays are measured in
- * <em>event time</em>, which comes from the kanban and not from this device's clock.
+ * <p>A series may have two more entries. One is a copy of an alarm that cleared unacknowledged. The other, the
+ * <em>shelf</em>, is a copy of an alarm that an operator has temporarily suppressed (shelved). As separate entries, the
+ * copies are not rewritten by each reading, and a shelf has its own timer.
+ *
+ * <p>Delays are measured in <em>event time</em>, which comes from the kanban and not from this device's clock.
  */
 final class AlarmEntry {
 
@@ -76,7 +78,8 @@ final class AlarmEntry {
     long clearingSince;
 
     /**
-     * When the series is forgotten, in the format of {@link Expiry}; null for never. Copies expire with their series.
+     * When the series expires, in the format of {@link Expiry}; null if it never does. It is also null in a shelved or
+     * cleared copy, which is deleted together with the main entry.
      */
     @Nullable
     Object expiry;
@@ -89,8 +92,8 @@ final class AlarmEntry {
      */
     boolean isMachineSpecific;
     /**
-     * The value of {@link #SIDE_FIELD} when the delay began. It lets the delay continue across an invalid value. Used
-     * only with {@code limits}.
+     * The value of {@link #SIDE_FIELD} when the delay began. If an invalid value interrupts the delay and the same
+     * limit is then violated again, the delay continues instead of restarting. Used only with {@code limits}.
      */
     String initialSide;
     /** Who acknowledged the alarm, and when. On a shelved copy, who shelved the alarm. Null if unacknowledged. */
@@ -172,8 +175,8 @@ final class AlarmEntry {
      * passed, the delay ends now. An earlier end would backdate the output, and a downstream rule would reject it as
      * late.
      *
-     * @param due the timer's current due time. It is on the clock of {@code now}, while {@link #deadline} is in event
-     *     time
+     * @param due the timer's current due time on the caller's clock. By contrast, {@link #deadline} is in event time
+     * @param now the current time on the caller's clock
      */
     long adjustDelay(long raiseDelayMillis, long clearDelayMillis, long due, long now) {
         long start = phase == Phase.PENDING ? conditionSince : clearingSince;

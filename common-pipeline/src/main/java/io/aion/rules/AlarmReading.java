@@ -6,19 +6,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates one reading for the alarm of one series, such as one machine. This class first checks whether the reading
- * is late or its source's clock has jumped. It then decides whether the reading starts or ends the alarm.
+ * is late or its source's clock has jumped. It then decides whether the reading starts or ends the alarm. A parameter
+ * named {@code group} holds the fields that identify the series.
  *
  * <p>An alarm is normal until its condition holds, then pending until its delay has passed, and then raised. Clearing
- * may have a delay too, during which {@link AlarmEntry#clearingKanban} is set. For an alarm on a {@link Limit}, a
- * value's side says whether it is too high, too low, invalid or OK. In this class, a {@code group} holds the fields
- * that identify the series.
+ * may have a delay too, during which {@link AlarmEntry#clearingKanban} is set. For an alarm on a {@link Limit}, each
+ * value is classified as too high, too low, invalid or OK. That result is called the value's <em>side</em>.
  *
  * <p>A reading may be older than the latest one for three reasons. If its source's clock was set back, the alarm
  * follows that clock. If the reading took a slower path through the pipeline, it was overtaken, and must not end an
  * alarm. Otherwise it is late, and is rejected.
  *
- * <p>Deadlines are in event time, the time of the readings, while timers use the caller's clock {@code now}. A timer is
- * therefore set to {@code now} plus the event time that remains until the deadline.
+ * <p>Deadlines are in event time, which comes from the readings. Timers use the caller's clock, whose current time is
+ * {@code now}. A timer is therefore set to {@code now} plus the event time that remains until the deadline.
  */
 final class AlarmReading {
 
@@ -68,7 +68,8 @@ final class AlarmReading {
         try {
             evaluate(new ExpressionScope(eventTime, input.sender(), settings.context.zone(), new WorkBudget()), time);
         } catch (RuleRefusalException e) {
-            // The condition could not be evaluated, so it may still hold. Cancel any running clear delay.
+            // The condition could not be evaluated, so it may still hold. If a clear delay is running, the new
+            // exception carries a state update that cancels it.
             if (alarm.clearingKanban == null) {
                 throw e;
             }
@@ -147,8 +148,8 @@ final class AlarmReading {
         }
         alarm.lastActionTime = Math.min(alarm.lastActionTime, input.arrivedAt());
         alarm.clockState = clock.stateToStore();
-        // With JOINED, an upstream compute rule has added the fields that it remembers. Such a kanban is always the
-        // newest state, whatever its time.
+        // With JOINED, an upstream compute rule has merged the kanban with its remembered fields. The kanban thus holds
+        // the newest values whatever its time, and does not count as overtaken.
         return isOvertaken && !(isSamePath && settings.context.arrivalOrder() == ArrivalOrder.JOINED);
     }
 

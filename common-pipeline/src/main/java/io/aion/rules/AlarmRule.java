@@ -17,18 +17,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The {@code alarm} rule, which reports when a condition ({@code when}) has held for a time, or when no kanban has
- * arrived ({@code silence}).
+ * arrived ({@code silence}). This class finds the state entry for each kanban. It passes readings to
+ * {@link AlarmReading}, and timers and operator actions to {@link AlarmTransition}.
  *
- * <p>Each series has its own alarm in a named state entry. A series is one value of the field {@code by} or, without
- * {@code by}, usually one machine. Cameras and MQTT devices count as machines. This class finds the entry for each
- * kanban. It passes readings to {@link AlarmReading}, and timers and operator actions to {@link AlarmTransition}.
+ * <p>Kanban are grouped into <em>series</em>, each with its own alarm and state entry. With the setting {@code by},
+ * each value of the field that it names is a series. Without {@code by}, each machine, camera or MQTT device is usually
+ * a series. An alarm that belongs to no named machine uses the <em>shared entry</em>.
  *
- * <p>An alarm that belongs to no named machine uses the shared entry, whose name contains no machine.
+ * <p>Besides its main entry, a series may have two copies of its alarm. One exists while an operator has temporarily
+ * suppressed (shelved) the alarm. The other holds an alarm that cleared unacknowledged.
  *
- * <p>Besides its main entry, a series may have two copies. One exists while an operator has shelved (temporarily
- * suppressed) the alarm. The other holds an alarm that cleared unacknowledged.
- *
- * <p>A machine's former name is the name that it had before its connector was renamed.
+ * <p>If a connector is renamed, its machine keeps using the entry under its former name.
  */
 sealed class AlarmRule implements Rule permits LimitRule {
 
@@ -47,8 +46,8 @@ sealed class AlarmRule implements Rule permits LimitRule {
         series = settings.series;
         sources = ruleSettings.context.sources();
         mixingDetector = new MixingDetector(ruleSettings);
-        // An upstream rule without 'by' merges the values of all machines. If all fields of the condition come from
-        // such a rule, they belong to no single machine, so there is only one alarm.
+        // An upstream rule without 'by' merges the values of all machines, and its grouping is "". If all fields of the
+        // condition come from such a rule, they belong to no single machine, so there is only one alarm.
         boolean fieldsAreMerged = !settings.whenFields.isEmpty()
                 && settings.whenFields.stream().map(sources::groupingOf).allMatch(""::equals);
         isPerMachine =
@@ -107,7 +106,8 @@ sealed class AlarmRule implements Rule permits LimitRule {
                 ? resolveEntryName(state, machine, input.sender())
                 : settings.entryPrefix() + series.entryName(group);
         if (action == null) {
-            // A reset applies to all machines if it names none, or names only a connector that has no alarm itself.
+            // A reset applies to all machines in two cases: it names no machine, or it names only a connector that has
+            // no state entry of its own.
             boolean isForAllMachines = !hasMachine
                     || (state.value(entryName).isEmpty()
                             && machine.equals(MachineId.sourceOf(received.metadata(), "")));
@@ -138,9 +138,9 @@ sealed class AlarmRule implements Rule permits LimitRule {
     }
 
     /**
-     * Returns the machine that the input belongs to, or an empty string if the input uses the shared entry. If only one
-     * machine feeds the rule, that machine uses the shared entry, unless the kanban or an existing entry names that
-     * machine.
+     * Returns the machine that the input belongs to, or an empty string if the input uses the shared entry. A machine
+     * normally has its own entry. It uses the shared entry only if it is the rule's sole source, the kanban has no
+     * machine field, and the machine has no entry yet.
      */
     private String machineOf(RuleState state, RuleInput input) {
         String machine = machineOf(input.metadata(), input.sender());
@@ -164,8 +164,8 @@ sealed class AlarmRule implements Rule permits LimitRule {
     }
 
     /**
-     * Applies a reset to all raised alarms. A reset is a kanban, such as one from a reset button, that has a field of
-     * the clearing condition {@code until} and none of {@code when}.
+     * Applies a reset to all raised alarms. A reset is a kanban that has a field of the clearing condition
+     * {@code until}, but no field of {@code when}. For example, a reset button sends such a kanban.
      */
     private Step resetAll(RuleState state, RuleInput input, long now) {
         Step combined = Step.mutable();
@@ -202,7 +202,10 @@ sealed class AlarmRule implements Rule permits LimitRule {
                 .distinct();
     }
 
-    /** Builds a machine's entry name. The quote marks a string value, as in {@link SeriesGrouping#entryName}. */
+    /**
+     * Builds a machine's entry name. The leading {@code "} tags the value as a string, as in
+     * {@link SeriesGrouping#entryName}.
+     */
     private String machineEntryName(String machine) {
         return settings.entryPrefix() + series.entryPrefix() + '"' + machine;
     }

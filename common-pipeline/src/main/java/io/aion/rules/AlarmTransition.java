@@ -16,15 +16,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One transition of an alarm, caused by an {@link AlarmReading}, a deadline or an operator. It collects the outputs and
- * state changes for one series, which is one value of the field {@code by}, such as a machine.
+ * state changes for one <em>series</em>: the kanban that share a value of the {@code by} field, such as those of one
+ * machine.
  *
- * <p>An alarm goes from normal to pending, is raised at its deadline, and is later cleared. An operator can acknowledge
- * it ("seen"), or shelve it, which suppresses it for a time. The outputs are the same whether a timer or a later kanban
- * reveals that a deadline has passed.
+ * <p>An alarm goes from normal to pending, is raised at its deadline, and is later cleared. The outputs are the same
+ * whether a timer or a later kanban reveals that a deadline has passed.
  *
- * <p>An alarm that is raised while shelved is muted: no kanban announces it until the shelving ends. A silence alarm is
- * raised when kanban stop arriving. With the setting {@code limits}, each alarm belongs to a tag (machine value) in a
- * CSV file of bounds.
+ * <p>An operator can acknowledge an alarm, which outputs and state entries call "seen". An operator can also shelve an
+ * alarm, which suppresses it for a time. An alarm that is raised while shelved is muted: no kanban announces it until
+ * the shelving ends.
+ *
+ * <p>A silence alarm is raised when kanban stop arriving. With the setting {@code limits}, each alarm watches one tag
+ * (machine value) from a CSV file of limits.
  */
 final class AlarmTransition {
 
@@ -79,7 +82,8 @@ final class AlarmTransition {
 
     /** Handles an entry's timer: forgets an expired series, ends a shelving, or completes a delay. */
     Step wake(String entryName) {
-        // If the series expires before its timer is due, the expiry has caused this call.
+        // The caller wakes an entry at its expiry or at its timer, whichever is earlier. If that is the expiry, drop
+        // the whole series.
         if (Expiry.expiresAt(state.value(entryName)) < state.dueTime(entryName)) {
             drop(alarm.latestEventTime + Expiry.idleMillis(state.value(seriesName)), Map.of("reason", "forgotten"));
             List.of(seriesName, UNSEEN_PREFIX + seriesName, SHELF_PREFIX + seriesName)

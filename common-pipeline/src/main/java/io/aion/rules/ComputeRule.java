@@ -10,13 +10,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@code compute} rule, which transforms kanban with expressions. It splits a kanban into one part per list element
- * ({@code split}), and adds the fields remembered from earlier kanban ({@code keep}). It then filters ({@code where}),
- * sets fields, chooses the connection key, and drops fields. A {@link WorkBudget} limits the work and the output size per
- * kanban.
+ * The {@code compute} rule, which transforms kanban with expressions. A {@link WorkBudget} limits the work and the
+ * output size per kanban.
  *
- * <p>Fields are remembered separately for each series, which is one value of the field {@code by}, such as a machine.
- * {@link FieldKeeper} stores them in one state entry per series.
+ * <p>The rule first splits a kanban into one part per list element ({@code split}). To each part, it adds the fields
+ * remembered from earlier kanban ({@code keep}). It then filters the parts ({@code where}), sets fields, chooses the
+ * connection key, and drops fields.
+ *
+ * <p>Kanban that share a value of the {@code by} field, such as those of one machine, form a series.
+ * {@link FieldKeeper} stores the remembered fields in one state entry per series.
  */
 final class ComputeRule implements Rule {
 
@@ -108,9 +110,10 @@ final class ComputeRule implements Rule {
     }
 
     /**
-     * Charges an output's size to the budget, and returns how many bytes are still free of charge.
+     * Charges the part of an output's size that exceeds the allowance to the budget, and returns the remaining
+     * allowance. The allowance starts at the size of the input, so only growth is charged.
      *
-     * @param freeBytes the bytes that are free of charge before this output; initially the size of the input
+     * @param freeBytes the allowance that remains before this output
      */
     private long charge(WorkBudget budget, long size, long freeBytes) {
         if (!splitPath.isEmpty()) {

@@ -123,8 +123,8 @@ final class CounterIncrease {
         BigDecimal gain =
                 wrappedRise.orElse(isSmallFall ? ZERO : Decimals.of(value).max(ZERO));
         // Defer a large gain until the next value confirms it. Otherwise the caller might send its total before the
-        // gain could be corrected. A gain is large above 100 and above ten times the last rise, unless it comes from a
-        // wraparound to a value other than 0.
+        // gain could be corrected. A gain is large if it exceeds both 100 and ten times the last rise. A wraparound to
+        // a value other than 0 is never deferred.
         boolean isPlausible = (wrappedRise.isPresent() && Decimals.of(value).signum() != 0)
                 || isAtMost(gain, HUNDRED.max(lastRise.multiply(TEN)));
         Map<String, @Nullable Object> updated = new HashMap<>(state);

@@ -14,14 +14,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Reports which limits of an alarm rule are being checked. A limit is blind if it can't raise its alarm, for example
- * because its tag (machine value) does not arrive. The absence of an alarm then does not mean that all is well.
+ * Reports which limits of an alarm rule are being checked. A limit is <em>blind</em> if it can't raise its alarm, for
+ * example because its tag (machine value) does not arrive. The absence of an alarm then does not mean that all is well.
  *
- * <p>Each limit is a row of the limits file. Its sides are its low and high bounds. A mark is a {@link LastReading}
- * constant that says whether a limit could be checked, or why not.
+ * <p>Each limit comes from a row of the limits file. Its <em>sides</em> are its low and high bounds. Its <em>mark</em>
+ * is a status character, defined in {@link LastReading}, that says whether the limit could be checked or why not.
  *
  * @param limits the total number of limits, counting each machine, tag and level
- * @param blind the limits that are not being checked, ordered by machine
+ * @param blind the unchecked (blind) limits, ordered by machine
  */
 public record Coverage(int limits, List<BlindSpot> blind) {
 
@@ -109,8 +109,8 @@ public record Coverage(int limits, List<BlindSpot> blind) {
                     .forEach(i -> arrivingTags.add(rows.get(i).key()));
             blind.addAll(describeBlindLimits(machine.getKey(), machine.getValue(), rows, marks));
         }
-        // If a limit for all machines lacks its tag on this machine, but another machine sends that tag, raise no
-        // health alert. Different kinds of machines may share one limits file.
+        // Raise no health alert for a missing tag if its limit applies to all machines and another machine sends the
+        // tag. Different kinds of machines may share one limits file.
         blind.replaceAll(entry -> entry.cause().equals("missing")
                         && arrivingTags.contains(entry.tag())
                         && !limits.hasMachineSpecificRow(entry.machine(), entry.tag())
@@ -174,8 +174,8 @@ public record Coverage(int limits, List<BlindSpot> blind) {
                 String reason = "the tag of its condition or limit is bad or missing";
                 tags.forEach(tag -> blind.add(new BlindSpot(machine, tag, 1, "dependent", reason, true)));
             } else {
-                // The mark is NULL or INVALID. If it applies to all tags, report them as one entry. This happens behind
-                // a window rule, which sends only nulls while its machine is unreachable.
+                // The mark is NULL or INVALID. If it applies to all tags, report them as one entry. For example, an
+                // upstream window rule sends only nulls while its machine is unreachable.
                 List<String> reportedTags = tags.size() > 1 && tags.size() == rows.size() ? List.of("") : tags;
                 reportedTags.forEach(tag -> blind.add(new BlindSpot(
                         machine,

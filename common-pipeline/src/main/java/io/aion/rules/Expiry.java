@@ -4,11 +4,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements a rule's setting {@code forgetAfter}: an entry of the rule's state, such as that for one machine, expires
- * if it gets no kanban for that long. Times are on the caller's clock.
+ * Implements a rule's setting {@code forgetAfter}. A state entry, such as that of one machine, expires if it gets no
+ * kanban for that long. Times are on the caller's clock.
  *
- * <p>The expiry is stored in an entry's value, and not in its wake-up time {@link StateEntry#due}. After a rollback, an
- * earlier release would mistake that wake-up time for one of its own timers.
+ * <p>The expiry is stored in an entry's value, and not in its wake-up time {@link StateEntry#due}. After a downgrade of
+ * AION, the earlier release would mistake such a wake-up time for one of its own timers.
  *
  * @param afterMillis how long an entry may be idle, or 0 if nothing expires
  */

@@ -14,16 +14,18 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements the settings {@code by} and {@code keep} of {@code compute}: it remembers the last value of each kept
- * field, and adds it to later kanban that lack it. Each series (one value of {@code by}) has a state entry. A
- * {@code group} is the {@code by} field with that value. {@code keep} maps each field to its initial value.
+ * Remembers field values from one kanban to the next for a {@code compute} rule. The setting {@code keep} maps each
+ * kept field to its initial value. This class stores the field's last value, and adds it to later kanban that lack the
+ * field. It never modifies the state, but returns the changes as a {@link Step}.
  *
- * <p>An entry stores only the fields that differ from their initial values. A kanban that changes nothing therefore
- * writes only the expiry, and a series whose fields are all reset uses no space.
+ * <p>The setting {@code by} names a field that groups the kanban into series, such as one per machine. Each series has
+ * a state entry. A parameter named {@code group} maps the {@code by} field to its value for a series.
+ *
+ * <p>An entry stores only the fields that differ from their initial values, so a series whose fields are all reset uses
+ * no space. A kanban that changes no field only renews the expiry.
  *
  * <p>A <em>reading</em> is a kanban with a machine's values, which are called tags. A full reading has all tags, and a
- * partial one has only those that changed. This class never modifies the state. It returns the changes as a {@link
- * Step}.
+ * partial one has only those that changed.
  */
 final class FieldKeeper {
 
@@ -35,9 +37,11 @@ final class FieldKeeper {
     private static final String CHANGED_AT_KEY = "changed";
 
     /**
-     * Marks the name of a backup entry. A backup holds the fields that were removed from {@code keep}, in case that
-     * change is undone within some days. The name of an active entry has three lines: {@code by}, an empty line and the
-     * value. In the name of its backup, this marker fills the empty line.
+     * Marks the name of a backup entry. A backup holds the fields that were removed from {@code keep}, so that they can
+     * be restored if that change is undone within the retention period.
+     *
+     * <p>The name of an active entry has three lines: the {@code by} field, an empty line and the field's value. In the
+     * name of its backup, this marker replaces the empty line.
      */
     private static final String BACKUP_MARKER = "\naside\n";
 

@@ -26,8 +26,9 @@ final class FieldTally {
     /** The maximum size of a list, which is a quarter of the maximum size of a kanban. */
     private static final int MAX_LIST_BYTES = 256 * 1024;
     /**
-     * The maximum number of distinct values ("states", such as running or idle) whose durations the function
-     * {@code seconds} sums. It is enough for a machine's states in a shift, but a measured value soon exceeds it.
+     * The maximum number of distinct values for the function {@code seconds}, which sums the time spent in each value.
+     * Such a value is called a state, as in "running" or "idle". The limit suffices for a machine's states in a shift,
+     * but a continuous measurement soon exceeds it.
      */
     private static final int MAX_STATES = 200;
 
@@ -42,8 +43,8 @@ final class FieldTally {
     }
 
     /**
-     * Stores a quality problem: under "doubt" if it came with a value, and under "fault" if the value could not be
-     * read.
+     * Records a quality problem. The key "doubt" holds the reason why a value is uncertain. The key "fault" holds the
+     * reason why a value could not be read at all.
      */
     void recordFault(Object reason, boolean hasValue) {
         aggregates.put(hasValue ? "doubt" : "fault", reason);

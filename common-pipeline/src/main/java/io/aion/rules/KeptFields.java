@@ -4,12 +4,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values that a {@code compute} rule, a built-in calculation step, remembers from one kanban to the next. Its
- * setting {@code keep} lists them. If its setting {@code by} names a field, such as the machine, the rule remembers
- * separate values for each value of that field.
+ * The values that a {@code compute} rule remembers from one kanban to the next. The rule's setting {@code keep} lists
+ * the fields. If its setting {@code by} names a field, such as the machine, the rule remembers separate values for each
+ * value of that field.
  *
- * @param by the {@code by} field with its value; empty for a rule without {@code by}
- * @param fields the values by their names in {@code keep}
- * @param changed the event time of the last kanban that changed a field, in UTC
+ * @param by the grouping field with its value, such as {@code {machine: press1}}; empty if the rule has no {@code by}
+ * @param fields the remembered values by field name
+ * @param changed the time of the last change to a field: the event time of that kanban, as a UTC timestamp
  */
 public record KeptFields(Map<String, Object> by, Map<String, @Nullable Object> fields, String changed) {}

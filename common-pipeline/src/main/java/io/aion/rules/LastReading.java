@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param offlineReason the connector's error while the machine is unreachable; otherwise empty
  * @param limitsHash the hash of the machine's limits. The marks are outdated if the current limits have another hash
  * @param marks the mark of each limit, such as {@link #CHECKED}
- * @param lastValues the last value of each tag that is used by a limit with a condition or a tag-supplied bound
+ * @param lastValues the last value of each tag, kept only for the limits that take a condition or a bound from another
+ *     tag
  * @param arrivalTimes when each tag last arrived, for senders whose tags arrive separately; see {@link TagMemory}
  */
 public record LastReading(

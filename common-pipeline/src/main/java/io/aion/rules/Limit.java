@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
  * @param highClear the value at which a high alarm clears: the bound minus the hysteresis
  * @param delayMillis how many milliseconds the limit must be violated before the alarm is raised
  * @param priority empty to use the rule's priority. The same applies to {@code text}
- * @param level distinguishes the alarms of one tag: empty for the first, {@code trip} for the outer bounds (low-low and
- *     high-high), or the {@link #triggerText} of a further row
+ * @param level distinguishes several limits of one tag. It is empty for the ordinary limit, and {@code trip} for the
+ *     outer bounds (low-low and high-high). For any additional row with the same tag, it includes that row's
+ *     {@link #triggerText}
  * @param terms the kind of comparison, and the dependencies on other tags
  */
 public record Limit(
@@ -166,8 +167,8 @@ public record Limit(
     }
 
     /**
-     * Returns whether the limit tests a bit or a fault code. It does if it compares with = or !=, or if its tag is one
-     * bit of an integer (a word) and its only bound is high = 1 or low = 0.
+     * Returns whether the limit tests a bit or a fault code. That is so in two cases. Either the limit compares with =
+     * or !=, or its tag is one bit of an integer and its only bound is high = 1 or low = 0.
      */
     boolean isBitOrCode() {
         // high - low is infinite unless the limit has both bounds.
@@ -237,8 +238,9 @@ public record Limit(
             // For = and !=, 'high' holds the operand, and a violation counts as HIGH.
             return Double.isFinite(high) && (number == high) == (terms.comparison() == Comparison.EQUAL) ? HIGH : OK;
         }
-        // Alarm lists write High = 1 for a boolean that raises its alarm when true, so a boolean's bound is inclusive.
-        // If a row has both Low = 0 and High = 1, it merely states the boolean's range, and the bounds stay exclusive.
+        // A boolean's bound is inclusive, because alarm lists write High = 1 for a boolean that raises its alarm when
+        // true. The exception is a row with both Low = 0 and High = 1. It merely states the boolean's range, so its
+        // bounds stay exclusive.
         boolean isInclusive = terms.comparison() == Comparison.AT_OR_BEYOND
                 || (value instanceof Boolean isTrue && Double.isInfinite(isTrue ? low : high));
         if (number > (raisedSide.equals(HIGH) ? highClear : high) || (isInclusive && number == high)) {

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * therefore costs only a few lookups, and a tag within its limits has no state. If the machine's name has changed, this
  * class also moves its alarms to the new name.
  *
- * <p>A value's side is OK, LOW, HIGH or INVALID. An alarm is pending during its delay, then raised, and finally
- * "clearing" during its clear delay. Its shelf is a separate state entry that exists while an operator suppresses the
- * alarm. An alarm with an {@link Expiry} is removed at that time.
+ * <p>Checking a value against a limit gives its <em>side</em>: OK, LOW, HIGH or INVALID. An alarm is pending during its
+ * delay, then raised, and finally "clearing" during its clear delay. Its shelf is a separate state entry that exists
+ * while an operator suppresses the alarm. An alarm with an {@link Expiry} is removed at that time.
  *
  * <p>Each limit also gets a mark, a {@link LastReading} constant that says whether the limit could be checked:
  *
@@ -41,8 +41,8 @@ import org.jspecify.annotations.Nullable;
 final class LimitReading {
 
     /**
-     * The limit of the summary alarm, which stands for all violations that no longer fit into the state. The reading is
-     * not rejected in that case, because it may also clear other alarms.
+     * The limit of the overflow alarm. That single alarm reports all violations for which the state has no free entry.
+     * A reading with such violations is not rejected, because it may also clear other alarms.
      */
     static final Limit OVERFLOW_LIMIT = Limit.of(
             "(further tags)",
@@ -61,8 +61,8 @@ final class LimitReading {
     private static final long TIME_SAVE_INTERVAL_MILLIS = 10_000;
 
     /**
-     * The tags that came from an MQTT topic, a camera or a window. {@link MixingDetector} checks them, because the machine
-     * name may not distinguish their origins.
+     * The tags that came from an MQTT topic, a camera or a window rule. Several such origins may share one machine
+     * name, so {@link MixingDetector} checks that their values are not mixed.
      */
     final List<String> tagsToCheckForMixing = new ArrayList<>();
 
@@ -121,7 +121,8 @@ final class LimitReading {
         LastReading previous = LastReading.of("", state.value(clockEntryName));
         char[] marks = previous.marksFor(rows);
         String offlineReason = Objects.toString(machineInfo.get("offline"), "");
-        // A null points to a broken tag only in a live reading of a reachable machine.
+        // A live reading is a current one from a reachable machine. Only in such a reading does a null value mean that
+        // the tag is broken.
         boolean isLive = offlineReason.isEmpty() && !Boolean.TRUE.equals(machineInfo.get("history"));
         boolean isPartial = Boolean.TRUE.equals(machineInfo.get("partial"));
         boolean isFull = PartialReadings.isFull(input.metadata());
@@ -180,7 +181,7 @@ final class LimitReading {
             }
         }
         invalidWords.forEach((wordAndValue, limit) -> updateAlarm(limit, wordAndValue.getValue(), false));
-        // The summary alarm clears only after a full reading, and only if the state has free entries again.
+        // The overflow alarm clears only after a full reading, and only if the state has free entries again.
         if (overflowCount > 0 || (freeEntryCount > 0 && !isPartial && offlineReason.isEmpty())) {
             updateAlarm(OVERFLOW_LIMIT, overflowCount, true);
         }
@@ -205,8 +206,9 @@ final class LimitReading {
     }
 
     /**
-     * Returns a test for whether a limit, given by its key, may have a state entry. With few alarms, this test is
-     * faster than building the entry name for each limit. With more entries than limits, it always passes.
+     * Returns a quick test for whether a limit key may have a state entry. The test avoids building an entry name for
+     * each limit. If the state has more entries than there are limits, that saves nothing, and the test accepts every
+     * key.
      */
     private Predicate<String> entryExistenceTest(int limitCount) {
         if (state.entries().size() > limitCount) {
@@ -309,8 +311,9 @@ final class LimitReading {
     }
 
     /**
-     * Returns whether the alarm was raised by a different row than the given limit, and that row may come back. A row
-     * may be missing only because the limits file is invalid or partly saved.
+     * Returns whether the alarm was raised by a row that is missing from the limits file, but may come back. That can
+     * happen while the file is invalid or partly saved. The given limit then comes from another row, and must not clear
+     * the alarm.
      */
     private boolean wasRaisedByMissingRow(Map<String, @Nullable Object> entry, Limit limit) {
         if (!AlarmEntry.hasPhase(entry, Phase.RAISED) || (rule.limits.isComplete() && !entry.containsKey(Expiry.KEY))) {
@@ -326,8 +329,9 @@ final class LimitReading {
     }
 
     /**
-     * Removes the entries under a former name of the machine. A raised alarm gets an expiry instead: several machines
-     * may have shared that name, and the right machine can still take over the alarm with {@link #adoptFormerAlarm}.
+     * Removes the entries under a former name of the machine. A raised alarm gets an expiry instead of being removed.
+     * Several machines may have shared the former name, so the alarm's own machine needs time to take it over with
+     * {@link #adoptFormerAlarm}.
      */
     private void retireFormerName(String formerSuffix) {
         state.entries().forEach((name, entry) -> {

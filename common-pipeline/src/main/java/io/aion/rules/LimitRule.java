@@ -15,15 +15,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The {@code alarm} rule with {@code limits}, a CSV file whose rows set bounds for tags (named machine values). Each
- * machine, tag and level (such as warning or trip) has its own alarm. An alarm is pending while its row's delay runs,
- * and is then raised. Its side tells what is wrong with the value: low, high or invalid.
+ * combination of machine, tag and level has its own alarm. The levels are, for example, warning and trip. An alarm is
+ * pending while its row's delay runs, and is then raised. Its <em>side</em> tells what is wrong with the value: low,
+ * high or invalid.
  *
- * <p>The sender is the microservice that passes a reading to this rule. The source is the microservice where the
- * reading originated, usually a machine's connector.
+ * <p>The <em>sender</em> is the microservice that passes a reading to this rule. The <em>source</em> is the
+ * microservice where the reading originated, usually a machine's connector.
  *
- * <p>The state has one entry per active alarm, and one clock entry per machine and sender, which describes the last
- * reading. This class identifies each kanban's machine, and adapts the state when the file changes.
- * {@link LimitReading} evaluates the readings.
+ * <p>The state has one entry per active alarm. It also has one <em>clock entry</em> per machine and sender, which holds
+ * the time and status of the last reading. This class identifies each kanban's machine, and adapts the state when the
+ * file changes. {@link LimitReading} evaluates the readings.
  */
 final class LimitRule extends AlarmRule {
 
@@ -189,8 +190,9 @@ final class LimitRule extends AlarmRule {
     }
 
     /**
-     * Handles a timer. An alarm whose row was removed is kept as long as another row gets no values. That other row may
-     * be the removed row with a misspelt name.
+     * Handles a timer. If the timer is the expiry of an alarm whose row was removed, drops that alarm. The expiry is
+     * postponed while another row gets no values, because the user may only have mistyped the row's tag or machine
+     * name.
      */
     @Override
     public Step wake(RuleState state, String name, long now) {
@@ -201,9 +203,9 @@ final class LimitRule extends AlarmRule {
         long latestArrival =
                 readings.stream().mapToLong(LastReading::receivedAt).max().orElse(now);
         String machine = machineName(groupOfEntry(name));
-        // Look for a row that gets no values. The causes "invalid" and "impossible" show that the tag exists, so it is
-        // not misspelt. "unheard" means that a machine has sent no reading, and "missing" that its readings lack the
-        // tag.
+        // Look for a "blind" row, which is one that gets no values. Skip the causes "invalid" and "impossible", which
+        // show that the tag exists and is not misspelt. The cause "unheard" means that a machine has sent no reading,
+        // and "missing" that its readings lack the tag.
         boolean shouldKeep = Coverage.of(limits, readings, List.of(), _ -> List.of(), latestArrival).blind().stream()
                 .filter(blind -> !List.of("invalid", "impossible").contains(blind.cause()))
                 .anyMatch(blind -> blind.machine().equals(machine)

@@ -4,19 +4,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry of the alarm list: an alarm that is raised, shelved (suppressed for a limited time), or cleared but
- * unacknowledged. Times are ISO 8601 strings in UTC, except for {@code measured}.
+ * An entry of the alarm list. An alarm is listed while it is raised, shelved, or cleared but unacknowledged. Shelving
+ * suppresses an alarm for a limited time. Times are ISO 8601 strings in UTC, except for {@code measured}.
  *
  * @param state {@code raised}, {@code cleared} or {@code shelved}
  * @param priority {@code high}, {@code normal} or {@code low}
  * @param text the alarm's message
- * @param since when the alarm's condition began to hold
- * @param by the rule's grouping field with its value; empty for a rule without {@code by}
- * @param seen the acknowledgement; null if there is none
- * @param shelved who shelved it, and until when; null unless it is shelved
- * @param sender the microservice whose kanban raised it; empty if unknown
- * @param value the number or boolean that raised it; null if there is no single valid one
- * @param measured when that value was measured, in epoch milliseconds; null unless it comes from a machine's history
+ * @param since the start time, at which the alarm's condition began to hold
+ * @param by the rule's grouping field with its value, such as the machine's name; empty for a rule without {@code by}
+ * @param seen the operator's acknowledgement; null if there is none
+ * @param shelved the details of the shelving; null unless the alarm is shelved
+ * @param sender the microservice whose kanban raised the alarm; empty if unknown
+ * @param value the number or boolean that raised the alarm; null if there is no single valid value
+ * @param measured the measurement time of that value, in epoch milliseconds; null unless the value comes from a
+ *     machine's recorded history
  */
 public record ListedAlarm(
         String state,
@@ -30,9 +31,18 @@ public record ListedAlarm(
         @Nullable Object value,
         @Nullable Long measured) {
 
-    /** Who acknowledged an alarm, and when. The user is empty if the operator's web page has no sign-in. */
+    /**
+     * An operator's acknowledgement of an alarm.
+     *
+     * @param user the operator's name; empty if the web page has no sign-in
+     * @param at the time of the acknowledgement
+     */
     public record Acknowledgement(String user, String at) {}
 
-    /** Who has shelved an alarm, until when, and why. */
+    /**
+     * An operator's temporary suppression of an alarm.
+     *
+     * @param until the time at which the suppression ends
+     */
     public record Shelving(String user, String until, String reason) {}
 }

@@ -5,9 +5,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines which machine a kanban belongs to, from the object {@code machine} in its metadata. There, {@code name} is
- * an explicit name, {@code source} is the connector (the microservice that read the machine), and {@code unit} is one
- * of several machines on that connection. The Python connectors use the same definition.
+ * Determines which machine a kanban belongs to, from the object {@code machine} in its metadata. The Python connectors
+ * use the same definition.
+ *
+ * <p>The field {@code machine.name} is an explicit name. {@code machine.source} is the connector, the microservice that
+ * read the machine. If a connector reads several machines over one connection, {@code machine.unit} says which one.
  */
 public final class MachineId {
 

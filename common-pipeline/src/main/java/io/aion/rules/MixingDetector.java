@@ -70,11 +70,12 @@ final class MixingDetector {
     }
 
     /**
-     * Returns the origin of a value that an upstream rule has kept or aggregated, given that rule's {@code by}.
+     * Returns the origin of a value that an upstream rule has kept or aggregated.
      *
-     * <p>The origin is the value of the {@code by} field in two cases: the field names an MQTT topic, machine or
-     * camera, or the kanban is a window rule's output and there are several sources. Otherwise it is the kanban's
-     * machine. Without {@code by}, the origin is empty, and the value is not checked.
+     * <p>The origin is normally the kanban's machine. It is the value of the grouping field if that field names an MQTT
+     * topic, machine or camera. The same applies to a window rule's output if there are several sources.
+     *
+     * @param by the upstream rule's grouping field. If it is empty, so is the origin, and the value is not checked
      */
     private Origin groupOrigin(String by, Map<String, @Nullable Object> metadata) {
         boolean byIdentifiesOrigin = by.startsWith("mqtt.") || by.startsWith("machine.") || by.equals("camera");

@@ -14,11 +14,12 @@ import org.jspecify.annotations.Nullable;
  * An operator's action on a rule, such as acknowledging an alarm. It is sent as a kanban through the rule's queue, so
  * that it survives a crash, is ordered with the readings, and is logged for dry runs.
  *
- * <p>A rule is a processing step built into AION. Its setting {@code by} names a field, and the rule keeps a separate
- * state for each value of that field, such as one alarm per fridge. The field with one value is called a group.
+ * <p>A rule is a processing step built into AION. Its setting {@code by} names a grouping field. The rule keeps a
+ * separate state for each value of that field, such as one alarm per fridge. A <em>group</em> is a map from the field
+ * to one such value.
  *
  * @param by the group to act on, such as {@code fridge=f07}; empty for a rule without {@code by}
- * @param since the start time of the acknowledged alarm, so that a newer alarm stays unacknowledged; empty to
+ * @param since the start time of the alarm to acknowledge, so that a newer alarm stays unacknowledged; empty to
  *     acknowledge any alarm
  * @param user the operator, or empty if unknown
  * @param shelveMillis how long to shelve (suppress) the alarm

@@ -94,9 +94,9 @@ public record Origin(String machine, String camera, String topic) {
         if (!mqtt.containsKey("levels")) {
             return "";
         }
-        // "levels" maps each level's name to its value, in no particular order. Find the position of each value in the
-        // topic; a value that occurs twice takes its last position the second time. The output of a window rule has no
-        // topic, and then no level counts as the last.
+        // "levels" maps each level's name to its value, in no particular order. To tell whether a level is the last
+        // one, look up its value in the topic. If two levels have the same value, the second uses the last occurrence.
+        // A window rule's output has no topic, so none of its levels counts as the last.
         List<String> topicLevels =
                 List.of(Objects.toString(mqtt.get("topic"), "").split("/", -1));
         List<String> deviceParts = new ArrayList<>();

@@ -6,9 +6,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Interprets readings that omit unchanged values. A reading is a kanban with one field for each tag (variable) that a
- * connector reads from a machine. With the setting {@code deadband}, a connector omits the tags that have not changed
- * by more than that amount, and sets {@code machine.partial} to true. In its full readings, the flag is false. Without
- * a deadband, the flag is absent.
+ * connector reads from a machine.
+ *
+ * <p>A connector with the setting {@code deadband} omits each tag whose change is within that amount. It sets the flag
+ * {@code machine.partial} to true in such partial readings, and to false in full readings. Without a deadband, the flag
+ * is absent.
  */
 public final class PartialReadings {
 

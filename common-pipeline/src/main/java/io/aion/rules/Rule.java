@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
  * methods never modify the state. They return a {@link Step} with the outputs and state changes, which the caller
  * applies.
  *
- * <p>Rules use two times, both in epoch milliseconds. A kanban's <em>event time</em> determines the result.
- * <em>Now</em> is the caller's clock and only drives timers: a window with 3 s left asks to be woken 3 s after now.
- * Kanban that are an hour old therefore produce the same outputs as live ones.
+ * <p>Rules use two times, both in epoch milliseconds. A kanban's <em>event time</em> determines the result. The
+ * parameter {@code now} is the current time on the caller's clock, and only drives timers. For example, a window with 3
+ * s left sets its timer to {@code now} plus 3 s. Kanban that are an hour old therefore produce the same outputs as live
+ * ones.
  */
 public interface Rule {
 
@@ -55,7 +56,7 @@ public interface Rule {
 
     /** Erases personal data from the state of a removed rule, whose settings are no longer known. */
     static Step eraseStateOfRemoved(String kind, RuleState state, ErasureFilter erasure) {
-        // Minimal settings suffice. An alarm uses this text in place of one that contained erased data.
+        // Erasing needs no real settings. Only an alarm uses "text", to replace a message that contained erased data.
         return of(kind, Map.of("text", "(erased)"), RuleContext.NONE).erase(state, erasure);
     }
 

@@ -5,15 +5,15 @@ import java.time.ZoneOffset;
 import java.util.Optional;
 
 /**
- * The information from the rest of {@code services.yml} that a rule (a built-in processing step, such as an alarm)
- * depends on. The rule must be recreated when this information changes.
+ * The information from the rest of {@code services.yml} that a rule depends on. A rule is a built-in processing step,
+ * such as an alarm. It must be recreated when this information changes.
  *
  * @param timeZone the file's time zone, if any
- * @param triggersQuery whether the rule's output triggers a database query. That query may need results that other rules
- *     have just sent to the database
+ * @param triggersQuery whether the rule's output triggers a database query. If so, a {@code schedule} rule delays its
+ *     output by default, so that the latest results of other rules are stored first
  * @param limits the content of the rule's {@code limits} file
  * @param arrivalOrder how an alarm treats out-of-order kanban
- * @param sources describes the microservices and machines from which the rule's input originates
+ * @param sources the microservices and machines from which the rule's input originates
  */
 public record RuleContext(
         Optional<ZoneId> timeZone,

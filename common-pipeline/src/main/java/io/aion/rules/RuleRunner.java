@@ -7,9 +7,11 @@ import java.util.NavigableSet;
 import java.util.OptionalLong;
 
 /**
- * Runs one instance of a rule (a built-in processing step, such as an alarm) with in-memory state and simulated time.
- * Times are in epoch milliseconds, and {@code now} must not go backwards. Call {@link #advance} before each
- * {@link #receive}, and whenever {@link #nextDueTime} is reached. Not thread-safe.
+ * Runs one instance of a rule, such as an alarm, with in-memory state and simulated time. Call {@link #advance} before
+ * each {@link #receive}, and whenever {@link #nextDueTime} is reached.
+ *
+ * <p>Times are in epoch milliseconds. The parameter {@code now} is the simulated current time, and must not go
+ * backwards. Not thread-safe.
  */
 public final class RuleRunner {
 
@@ -42,8 +44,8 @@ public final class RuleRunner {
     }
 
     /**
-     * Fires all timers that are due. A {@code schedule} fires only once for several missed times, so call this at each
-     * {@link #nextDueTime()} to get them all.
+     * Fires all timers that are due. If several times of a {@code schedule} have passed, it fires only once. To get an
+     * output for every scheduled time, call this method at each {@link #nextDueTime()}.
      */
     public List<RuleOutput> advance(long now) {
         List<RuleOutput> outputs = new ArrayList<>();

@@ -55,8 +55,8 @@ public final class RuleState {
     private final NavigableMap<Long, Integer> windowCountByEnd = new TreeMap<>();
 
     /**
-     * Maps a lag in seconds, rounded up, to the number of series with open windows that have this lag. The lag is how
-     * far the event time of a series is behind the caller's clock.
+     * The number of series for each lag, counting only series with open windows. The lag is how far a series' event
+     * time is behind the caller's clock, rounded up to seconds.
      */
     private final Map<Long, Integer> seriesCountByLag = new HashMap<>();
 
@@ -101,9 +101,10 @@ public final class RuleState {
     /**
      * Returns the end times of the windows that the rule may still send.
      *
-     * <p>Besides the ends of the open windows, the result includes the current event time of each series. If the user
-     * shortens the windows, a new window may end at any time from then on. That event time is rounded down to a whole
-     * second. 1 ms is added, so that a window that ends exactly on that second is excluded.
+     * <p>These are the ends of the open windows, and the current event time of each series. The latter is included
+     * because the user may shorten the windows, so that a new window could end at any later time. Each such event time
+     * is rounded down to a whole second and then increased by 1 ms, which excludes a window that ends exactly on that
+     * second.
      */
     public NavigableSet<Long> possibleWindowEnds(long now) {
         NavigableSet<Long> ends = new TreeSet<>(windowEnds());

@@ -24,7 +24,7 @@ final class ScheduleRule implements Rule {
     private static final String ENTRY_NAME = "schedule";
     /** The state key for the scheduled time of the last kanban. */
     private static final String PREVIOUS_KEY = "previous";
-    /** The state key for the time of the last kanban before the clock was set back. */
+    /** The state key for the scheduled time of the last kanban that was sent before the clock was set back. */
     private static final String BEFORE_JUMP_KEY = "beforeJump";
 
     /**

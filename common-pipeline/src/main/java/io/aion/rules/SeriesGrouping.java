@@ -18,11 +18,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements a rule's settings {@code by} and {@code time}. Kanban with the same value of the field {@code by} form a
- * series, which has its own entry in the rule's state. A group is that field with its value.
+ * Implements a rule's settings {@code by} and {@code time}. The setting {@code by} names a grouping field. Kanban with
+ * the same value in that field form a <em>series</em>, which has its own entry in the rule's state. A <em>group</em> is
+ * the one-entry map that identifies a series, such as {@code fridge=f07}.
  *
  * @param by the path of the grouping field, or empty for a single series
- * @param time the path of the field with the event time, or empty to use the start of the flow
+ * @param time the path of the field with the event time, or empty to use the start time of the kanban's flow
  * @param zone the time zone for times without an offset
  */
 record SeriesGrouping(String by, String time, Optional<ZoneId> zone) {
@@ -75,8 +76,8 @@ record SeriesGrouping(String by, String time, Optional<ZoneId> zone) {
     }
 
     /**
-     * Returns the entry name of a group. 7 and 7.0 have the same name, because senders differ in their number types,
-     * but "7" does not.
+     * Returns the entry name of a group. The numbers 7 and 7.0 give the same name, because senders differ in their
+     * number types. The string "7" gives a different name.
      */
     String entryName(Map<String, Object> group) {
         return entryPrefix()

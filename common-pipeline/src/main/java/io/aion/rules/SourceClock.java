@@ -30,7 +30,10 @@ final class SourceClock {
      * an hour.
      */
     private static final long FUTURE_THRESHOLD_MILLIS = Duration.ofMinutes(25).toMillis();
-    /** How long late kanban must keep pace with the device's clock to count as live. A backlog would arrive faster. */
+    /**
+     * How long seemingly late kanban must keep a constant lag before they count as live data from a clock that was set
+     * back. The lag of a backlog would shrink instead.
+     */
     private static final long MIN_LIVE_DURATION_MILLIS = 5_000;
 
     private final Map<String, @Nullable Object> previousState;
@@ -46,9 +49,9 @@ final class SourceClock {
     }
 
     /**
-     * Returns whether the source's clock has just jumped ahead. That is so if this kanban is far ahead of both the
-     * device's clock and its series, and the previous kanban was not. Records in {@link #stateToStore()} whether this kanban
-     * is ahead of the device's clock.
+     * Returns whether the source's clock has just jumped ahead. That is so if this kanban's time is far ahead of both
+     * the device's clock and the series' newest time, while the previous kanban was not ahead of the device's clock.
+     * Records in {@link #stateToStore()} whether this kanban is ahead of the device's clock.
      *
      * @param latestEventTime the newest time in the series, or {@link Long#MIN_VALUE} if there is none
      */

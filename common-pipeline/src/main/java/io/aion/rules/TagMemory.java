@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 final class TagMemory {
 
     /**
-     * The last value of each tag that a limit needs between readings. These are the tags of the limits that have a
-     * condition or take a bound from another tag. In place of an invalid value, a string says why it is invalid.
+     * The last value of each tag, kept only for the limits that take a condition or a bound from another tag. An
+     * invalid value is stored as a string that says why it is invalid.
      */
     final Map<String, @Nullable Object> lastValues = new HashMap<>();
 

@@ -59,8 +59,8 @@ public record TagPath(String tag, String field, @Nullable TagPath word, int bit,
             return readNestedPath(metadata);
         }
         if (wordContent instanceof List<?> list) {
-            // A list holds either integers (words) or one boolean for each bit. If the first element is a number, skip
-            // the slower search for a boolean.
+            // A list holds either integers (words) or one boolean for each bit. It holds words if its first element is
+            // a number. Only otherwise is the list searched for a boolean, which is slower.
             boolean holdsWords = list.isEmpty() || list.getFirst() instanceof Number;
             int bitsPerElement = !holdsWords && (list.contains(true) || list.contains(false)) ? 1 : WORD_BITS;
             return bit / bitsPerElement < list.size()

@@ -13,18 +13,19 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The aggregation windows of one series, which consists of the kanban with the same value in the field {@code by}. The
- * constructor makes a mutable copy of an entry in the rule's state, and {@link #toStoredValue} returns the entry to store. Its
- * keys are persisted and must not change.
+ * The aggregation windows of one <em>series</em>: the kanban that share a value of the grouping field {@code by}. The
+ * constructor makes a mutable copy of an entry in the rule's state, and {@link #toStoredValue} returns the entry to
+ * store. Its keys are persisted and must not change.
  *
- * <p>A value is <em>held</em> until the next kanban replaces it. Time-weighted functions count how long it was held.
+ * <p>An entry contains everything that its outputs need. Its windows therefore still close after the settings
+ * {@code every}, {@code cron}, {@code by} or {@code time} have changed.
  *
- * <p>An entry contains everything that its outputs need, so its windows still close after the settings {@code every},
- * {@code cron}, {@code by} or {@code time} have changed.
+ * <p>A {@link FieldTally} holds the count, sum and other aggregates of one field in one window. A field's latest value
+ * is <em>held</em> (sample and hold): it stays in effect until the next kanban replaces it. Time-weighted functions
+ * count how long each value was held. A <em>counter</em> is a field with the function {@code increase} or {@code rate},
+ * such as a machine's total number of parts.
  *
- * <p>Times are <em>event times</em>: they come from the kanban, in epoch milliseconds. A {@link FieldTally} holds the count,
- * sum and other aggregates of one field in one window. A <em>counter</em> is a field with the function {@code increase}
- * or {@code rate}, such as a machine's total number of parts.
+ * <p>Times are <em>event times</em>: they come from the kanban, and are in epoch milliseconds.
  */
 final class WindowEntry {
 

@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 final class WindowRule implements Rule {
 
     /**
-     * The name prefix of a separate series for the kanban that are older than a series' first window. Such kanban occur
-     * when a data logger's files arrive newest first.
+     * The name prefix of an <em>earlier series</em>: a separate series for the kanban that are older than the first
+     * window of their own series. Such kanban occur when a data logger's files arrive newest first.
      */
     static final String EARLIER_PREFIX = "earlier\n";
 
     /**
-     * The maximum number of such earlier series for one value of {@code by}. Each repeats the prefix {@link #EARLIER_PREFIX}
-     * once more.
+     * The maximum number of earlier series for one value of {@code by}. An earlier series can have an earlier series of
+     * its own, whose name repeats {@link #EARLIER_PREFIX} once more.
      */
     private static final int MAX_EARLIER_SERIES = 31;
 
@@ -179,8 +179,8 @@ final class WindowRule implements Rule {
         // Watch for values of different machines being mixed. This applies only without 'by', so the series needs no
         // name.
         settings.mixingDetector.record("", settings.aggregatedFields, input);
-        // Held values expire after the sender's maximum gap; 0 means never. This applies only to real readings, which
-        // have machine.time, because a test may send one kanban for a whole hour.
+        // Held values expire after the sender's maximum gap between readings; 0 means never. Only real readings, which
+        // have machine.time, get this limit. A test may send a single kanban to represent a whole hour.
         windows.maxGapMillis = machineInfo.containsKey("time")
                 ? settings.sources.maxGapMillisBySender().getOrDefault(input.sender(), 0L)
                 : 0;

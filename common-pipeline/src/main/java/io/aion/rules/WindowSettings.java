@@ -53,8 +53,8 @@ final class WindowSettings {
     final Map<String, List<String>> functionsByField = new LinkedHashMap<>();
 
     /**
-     * The fields for which one machine's values could hide another's, as in a mean. Excludes fields with only
-     * {@code list}, which keeps every value.
+     * The fields that {@link #mixingDetector} watches, because one machine's values could hide another's, as in a mean.
+     * A field whose only function is {@code list} is excluded, since a list keeps every value.
      */
     final List<String> aggregatedFields;
 
@@ -105,8 +105,8 @@ final class WindowSettings {
     }
 
     /**
-     * Checks the durations against each other. Cron windows last at least a minute, so their real lengths are computed
-     * only if kanban may be more than {@link #MAX_OPEN_WINDOWS} minutes late.
+     * Checks the durations against each other. Computing the real lengths of cron windows is slow. Since those windows
+     * last at least a minute, it is skipped unless {@code wait} exceeds {@link #MAX_OPEN_WINDOWS} minutes.
      *
      * @param lengthMillis the fixed window length, or {@link Long#MAX_VALUE} if there is none
      */

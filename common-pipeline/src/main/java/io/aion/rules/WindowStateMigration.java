@@ -9,15 +9,15 @@ import java.util.Set;
 /**
  * Adapts the stored state of a {@code window} rule when the rule starts, because its settings may have changed.
  *
- * <p>After a change of the window length, a series (the kanban with one value of {@code by}) has two entries. The old
- * entry only closes its open windows, and its successor takes new kanban. The fields' last values move to the
- * successor, so that no duration or counter increase is counted in both.
+ * <p>Kanban that share a value of the {@code by} field form a <em>series</em>. After a change of the window length, a
+ * series has two entries. The old entry only closes its open windows, and its successor takes new kanban.
  *
- * <p>The <em>last values</em> are those that the next kanban builds on: each counter's last reading, and each field's
- * current value, whose duration {@link WindowEntry#addHeldTimeUntil} adds to the open windows.
+ * <p>The next kanban builds on an entry's <em>last values</em>: the last reading of each counter, and the current value
+ * of each time-weighted field. These values move to the successor, so that no duration or counter increase is counted
+ * in both entries.
  *
  * <p>There are two clocks, both in milliseconds. Windows are measured in <em>event time</em>, which comes from the
- * kanban. {@code now} and the timers use the rule's clock. An entry's {@code wakeAt} is the event time at which its
+ * kanban. {@code now} and the timers use the caller's clock. An entry's {@code wakeAt} is the event time at which its
  * timer is due, and so links the two.
  */
 final class WindowStateMigration {

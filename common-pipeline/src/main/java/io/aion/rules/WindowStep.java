@@ -10,16 +10,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Advances the event time of one series (one value of {@code by}) of a {@code window} rule. The constructor loads the
- * series, {@link #advance} collects the due results in {@link #outputs}, and {@link #toStateEntry} returns the state to
- * store. The outputs are the same whether a timer or a later kanban reveals that the time has passed.
+ * Advances the event time of one series of a {@code window} rule. A series consists of the kanban that share a value of
+ * the {@code by} field. Event time comes from the kanban, and is in epoch milliseconds.
  *
- * <p>If another window rule feeds this one, a due window waits for that upstream rule's pending results.
+ * <p>The constructor loads the series, {@link #advance} collects the due results in {@link #outputs}, and
+ * {@link #toStateEntry} returns the state to store. The outputs are the same whether a timer or a later kanban reveals
+ * that the time has passed.
  *
- * <p><em>Event time</em> is the time that comes from the kanban, in epoch milliseconds. A window is due
- * {@link WindowSettings#waitMillis} after its end, which leaves time for late kanban. An <em>interim result</em>
- * reports a window that is still open. A field's value lasts until the next kanban, and
- * {@link WindowEntry#addHeldTimeUntil} adds that duration to the open windows.
+ * <p>A window is due {@link WindowSettings#waitMillis} after its end, which leaves time for late kanban. If another
+ * window rule feeds this one, a due window also waits for that upstream rule's pending results. An <em>interim
+ * result</em> reports a window that is still open.
+ *
+ * <p>A field's value is held until the next kanban replaces it. {@link WindowEntry#addHeldTimeUntil} adds that duration
+ * to the open windows.
  */
 final class WindowStep {
 
@@ -129,9 +132,9 @@ final class WindowStep {
     }
 
     /**
-     * Moves the series back to an earlier time, after its source's clock was set back. The open windows after that time
-     * are emitted as they are. The window that directly follows the time's own window stays open, unless the time lies
-     * in a window that was already emitted.
+     * Moves the series back to an earlier time, after its source's clock was set back. The window that contains the
+     * time stays open. So does the next window, unless the time lies in a span that was already emitted. All later open
+     * windows are emitted as they are.
      */
     void setBack(long time) {
         boolean isInClosedWindow = time < windows.closedUntil;

@@ -1,9 +1,9 @@
 package io.aion.rules;
 
 /**
- * Limits the work that one kanban may cause in a rule. After a {@code split}, the same budget also covers the
- * downstream rules that are committed together with that rule. The budget counts work instead of measuring time, so
- * that the result does not depend on the device's load. Not thread-safe.
+ * Limits the work that one kanban may cause in a rule. If the rule splits the kanban, the budget is shared with the
+ * downstream rules that process the parts in the same commit. The budget counts work instead of measuring time, so that
+ * the result does not depend on the device's load. Not thread-safe.
  */
 public final class WorkBudget {
 
