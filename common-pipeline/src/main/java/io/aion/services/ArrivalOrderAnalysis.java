@@ -6,9 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Determines from an alarm rule's upstream microservices whether its kanban can arrive out of order. An alarm normally
- * rejects a kanban that is older than the previous one ({@code BY_TIME}). It must accept such a kanban if the pipeline
- * itself can reorder kanban ({@code MERGED}), or if an upstream rule adds remembered fields ({@code JOINED}).
+ * Determines from an alarm rule's upstream microservices whether its kanban can arrive out of order.
+ *
+ * <p>By default, an alarm rejects a kanban that is older than the previous one ({@code BY_TIME}). It must accept such a
+ * kanban in two cases: the pipeline itself can reorder kanban ({@code MERGED}), or an upstream rule adds fields that it
+ * remembers from earlier kanban ({@code JOINED}).
  */
 final class ArrivalOrderAnalysis {
 

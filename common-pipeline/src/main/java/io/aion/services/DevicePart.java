@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The {@code services.yml} of one device, which is called that device's part. The master is the device that manages the
- * others. Its own file describes all devices, and it generates each part from that file.
+ * The {@code services.yml} that a master generates for one device, known as that device's <em>part</em>. A master is a
+ * device that manages other devices. The master's own file describes them all, and is the source of every part.
  *
  * @param text the generated file; empty if there are errors
  * @param file the parsed file; without microservices if there are errors

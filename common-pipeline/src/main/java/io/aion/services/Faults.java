@@ -7,10 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Collects the faults (errors and warnings) of a file. It keeps up to {@value #MAX_PER_SEVERITY} errors and, separately, as many
- * warnings.
- */
+/** Collects the faults (errors and warnings) of a file. It keeps up to {@value #MAX_PER_SEVERITY} of each severity. */
 public final class Faults {
 
     static final int MAX_PER_SEVERITY = 500;

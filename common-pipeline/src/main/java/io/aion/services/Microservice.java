@@ -13,13 +13,12 @@ import java.util.stream.Stream;
  * One microservice of {@code services.yml}. The components correspond to the keys of the file, with defaults applied.
  *
  * <p>A ready-made is a built-in microservice: either a connector, which has its own process, or a rule, which runs
- * inside AION. A kanban is a message, and its connection key selects its receivers. A named queue is one that the user
- * names in {@code env}.
+ * inside AION.
  *
  * @param name its name
  * @param command the command; empty for the default of its image or folder
- * @param fromFolder whether, on Kubernetes, it has no image of its own. Its command then runs from
- *     {@code AION_SERVICES_DIR}, in the image of the ready-mades
+ * @param fromFolder whether its command runs from {@code AION_SERVICES_DIR} on Kubernetes. It then uses the image of
+ *     the ready-mades instead of its own
  * @param startup whether it starts with AION
  * @param always whether it is kept running
  * @param scale the number of instances, each with its own queue
@@ -28,7 +27,7 @@ import java.util.stream.Stream;
  * @param maxInstances the maximum number of copies with {@code multiple}
  * @param interval the interval at which it is started, if any
  * @param env its environment, unexpanded
- * @param nextService the targets by connection key, in file order
+ * @param nextService the targets for each connection key (routing key), in file order
  * @param ports the ports that it listens on
  * @param network how those ports are exposed
  * @param tag the image tag
@@ -47,7 +46,7 @@ import java.util.stream.Stream;
  * @param fast whether its queues deliver a kanban before it is on disk; implied by {@code inMemory}
  * @param inMemory whether its queues keep kanban only in memory
  * @param cycle the period within which it must send or handle each kanban, if any
- * @param traced whether its output to named queues is routed through AION and logged
+ * @param traced whether AION routes and logs its output to the queues that {@code env} names
  * @param renamedFrom its previous name, or empty
  * @param dropsOldest whether AION drops its oldest kanban instead of blocking senders when the disk space runs out
  *     ({@code whenFull})

@@ -20,8 +20,8 @@ public final class NamedFiles {
     private static final String DIR_REFERENCE = "$(" + DIR_VARIABLE + ")";
 
     /**
-     * The settings that hold paths relative to that folder, for each ready-made (a built-in connector or rule). Machine
-     * connectors are not listed, because they all use {@code read} and {@code machines}.
+     * The settings that hold paths relative to {@value #DIR_VARIABLE}, by the name of the built-in connector or rule.
+     * Machine connectors are not listed, because they all use {@code read} and {@code machines}.
      */
     private static final Map<String, List<String>> PATH_SETTINGS = Map.of(
             "model", List.of("folder", "file"),
@@ -29,7 +29,7 @@ public final class NamedFiles {
             "inspect", List.of("pictures", "model", "mask"),
             "alarm", List.of("limits"));
 
-    /** Matches the paths that AION itself uses in that folder. */
+    /** Matches the paths that AION itself uses in {@value #DIR_VARIABLE}. */
     private static final Pattern RESERVED_PATH = Pattern.compile("(services\\.yml|project\\.yml|revisions)(/.*)?");
 
     private NamedFiles() {}
@@ -53,9 +53,9 @@ public final class NamedFiles {
     }
 
     /**
-     * Returns the paths that a ready-made (a built-in connector or rule) reads. Databases are excluded, because they
-     * hold a device's own data. The files that the {@code folder} connector watches are excluded too, unless its
-     * pattern names a single file.
+     * Returns the paths that a built-in connector or rule reads. Databases are excluded, because they hold a device's
+     * own data. The files that the {@code folder} connector watches are excluded too, unless its pattern names a single
+     * file.
      */
     public static List<String> ofSettings(Microservice service) {
         return service.readyMade().stream()

@@ -19,12 +19,13 @@ import java.util.stream.Stream;
  * so that one hides the other. For example, the mean temperature of two ovens hides that one is too hot. The prediction
  * only produces a warning.
  *
- * <p>A source is a microservice that starts flows, and it may read several origins. A tag is a named value of a
- * machine. A rule keeps a separate state for each value of the field in its setting {@code by}.
+ * <p>A source is a microservice that produces kanban by itself, and it may read several origins. A tag is a named value
+ * of a machine.
  *
- * <p>Three built-in rules are concerned: {@code window} aggregates its {@code fields} over time, {@code compute}
- * remembers the fields in {@code keep}, and {@code alarm} watches a condition or a file of limits. With
- * {@code combine}, the user declares that mixing is intended.
+ * <p>Three built-in rules can mix values: {@code window} aggregates its {@code fields} over time, {@code compute}
+ * remembers the fields in {@code keep}, and {@code alarm} watches a condition or a file of limits. Each keeps a
+ * separate state for every value of the field that its setting {@code by} names. With {@code combine}, the user
+ * declares that mixing is intended.
  */
 public record OriginMixing(ServicesFile file) {
 
@@ -110,7 +111,10 @@ public record OriginMixing(ServicesFile file) {
         }
     }
 
-    /** Returns the fields that enter the rule's state. The empty name stands for the unknown tags of a limits file. */
+    /**
+     * Returns the fields that the rule's state depends on. For a limits file, whose tags are unknown here, it returns a
+     * single empty name as a placeholder.
+     */
     private static List<String> statefulFields(Microservice rule) {
         if (rule.has(Trait.RAISES_ALARMS)) {
             return rule.setting("limits").isEmpty() ? fieldsReadBy(rule.setting("when")) : List.of("");
@@ -160,9 +164,9 @@ public record OriginMixing(ServicesFile file) {
     }
 
     /**
-     * Returns whether it is unclear if the source's MQTT topics stand for different devices or for different tags. That
-     * is so if a topic filter has a wildcard, if two filters have the same last level, or if the last level is a
-     * placeholder whose name suggests neither.
+     * Returns whether the source's MQTT topics could stand for either different devices or different tags. This is the
+     * case if a topic filter has a wildcard, or if two filters have the same last level. It is also the case if the
+     * last level is a placeholder whose name suggests neither a device nor a tag.
      */
     private static boolean hasUnclearTopics(Microservice source) {
         Set<String> lastLevels = new HashSet<>();

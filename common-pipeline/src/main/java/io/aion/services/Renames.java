@@ -7,8 +7,8 @@ import java.util.Set;
 
 /**
  * Tracks the former names of microservices across successive versions of services.yml. The key {@code renamedFrom}
- * alone is not enough, for two reasons. It covers only one rename. And if a was renamed to b, a rollback restores the
- * older file, which does not say that b becomes a again.
+ * alone is not enough, for two reasons. It covers only one rename. It also misses rollbacks: after {@code x} was
+ * renamed to {@code y}, the restored file does not say that {@code y} becomes {@code x} again.
  *
  * @param latestNames the latest name for each former name, most recent rename first
  */

@@ -57,7 +57,7 @@ public sealed interface ShowItem {
      * Shows the first image among the files of a microservice's latest kanban.
      *
      * @param caption the fields of that kanban to show with it
-     * @param button an optional button. Besides its own fields, it sends the kanban whose image was shown
+     * @param button an optional button. It sends its own fields together with the kanban of the displayed image
      */
     record Picture(String service, String label, List<String> caption, Optional<Button> button) implements ShowItem {
         public Picture {

@@ -20,9 +20,9 @@ import java.util.stream.Stream;
  * Follows the {@code nextService} edges of a {@code services.yml} backwards, to find out which machines feed a
  * microservice and how often.
  *
- * <p>A source is a built-in microservice that can start flows by itself. An origin is a source, or any microservice
- * without senders. A connector reads either one machine, or several that it lists under {@code machines} or
- * {@code units}.
+ * <p>An <em>origin</em> is a microservice at which kanban enter the graph. It either has no senders, or is a
+ * {@linkplain Trait#SOURCE source} that produces kanban by itself. A connector reads either one machine, or several
+ * that it lists under {@code machines} or {@code units}.
  *
  * <p>A rule is a built-in microservice that only computes. It can remember fields between kanban ({@code keep}), or
  * aggregate them over time (a window). It groups that state by the field in its setting {@code by}.
@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 public record SourceGraph(ServicesFile file) {
 
     /**
-     * Extra time before a machine counts as silent. It allows a connector to restart, or to wait for a slow unit that
-     * it also reads.
+     * Extra time before a machine counts as silent. It covers a restart of the connector, or a delay caused by another,
+     * slow machine on the same connector.
      */
     private static final long GRACE_MILLIS = 15_000;
 

@@ -29,8 +29,8 @@ import java.util.stream.Collectors;
  * @param sources the microservices at which the affected flows start ({@code a}). AION holds back their new kanban
  * @param intermediates the microservices that must finish their backlog ({@code b})
  * @param senders the microservices whose kanban take a different path afterwards. The change waits while one of their
- *     receivers has a full queue. The reason: a sender resends a rejected kanban to all its receivers, and a receiver
- *     recognizes the duplicate only if it arrives on the same path
+ *     receivers has a full queue. A sender resends a rejected kanban to all its receivers, and they could not recognize
+ *     the duplicate if it arrived on a new path
  * @param bypassed the microservices whose backlog would take too long to drain, each with the reason. AION does not
  *     hold back the sources for these microservices
  */
@@ -68,8 +68,8 @@ public record MovedEdges(
         Set<String> keptNames = oldGraph.commonTargets(newGraph);
         Predicate<String> isSource = name -> oldGraph.directSenders(name).isEmpty()
                 || before.microservice(name).orElseThrow().has(Trait.SOURCE);
-        // A blocked microservice will not finish its backlog soon. A rule (a built-in microservice inside
-        // status-kanban) never counts as blocked: it recovers by itself, and AION can't take over its queue.
+        // A blocked microservice will not finish its backlog soon. A rule never counts as blocked: it runs inside AION
+        // and recovers by itself, and AION can't take over its queue.
         Predicate<String> isBlocked = name -> backlogs.containsKey(name)
                 && !isSource.test(name)
                 && !before.microservice(name).orElseThrow().isRule();

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Warns if a change of {@code services.yml} discards the stored state of a rule, a processing step built into AION.
- * That state is its alarms, its open time windows, or the fields that it remembers with {@code keep}. A rule has
- * separate state for each value of the field that its setting {@code by} names.
+ * Warns if a change of {@code services.yml} discards the stored state of a rule. A rule is a processing step built into
+ * AION. Its state consists of alarms, open time windows, or the fields that it remembers with {@code keep}. The setting
+ * {@code by} names a field, and the rule has separate state for each value of that field.
  *
  * <p>This class compares only the two files, so it warns even if the rule has not stored anything yet.
  */

@@ -17,10 +17,9 @@ import java.util.Set;
 /**
  * Validates the targets in {@code nextService}.
  *
- * <p>That setting lists a microservice's targets for each connection key (the label by which an output is routed). Each
- * target is an <em>edge</em>. Its <em>pattern</em> selects the receiving instance: {@code n} ({@code SAME}) is the
- * instance with the sender's number, and {@code "0"} is instance 1. An edge's {@code device} names another device to
- * send to, while a microservice's {@code targetNode} names the node on which it runs.
+ * <p>That setting lists a microservice's targets for each connection key, which is the routing key of an output. An
+ * <em>edge</em> is the route to one target. The edge's {@code pattern} selects the receiving instance: {@code n} means
+ * the instance with the sender's number, and {@code "0"} means instance 1.
  */
 public final class EdgeChecks implements ServicesCheck {
 
@@ -133,8 +132,8 @@ public final class EdgeChecks implements ServicesCheck {
                 || (targetNode.isEmpty() && senderNode.equals(ownDevice))) {
             return;
         }
-        // A group is a name pattern for workers, such as cell-*. Only the master, which manages the workers, knows
-        // which nodes match.
+        // A group is a pattern for the names of managed devices (workers), such as cell-*. The names that match it are
+        // not known here.
         if (Device.isGroup(senderNode) || Device.isGroup(targetNode)) {
             return;
         }
@@ -185,7 +184,11 @@ public final class EdgeChecks implements ServicesCheck {
     }
 
     /**
-     * The target {@code next} of the microservice {@code sender}, at {@code index} in the list under the connection key.
+     * The route from a microservice to one of its targets.
+     *
+     * @param key the connection key
+     * @param index the target's index in the list for that key
+     * @param next the target
      */
     private record Edge(ServicesDraft draft, Microservice sender, String key, int index, Next next) {
 

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Warns if a microservice needs a tag (a machine's named value) that most readings lack. This happens after a connector
- * with a {@code deadband}, which sends only the tags that have changed by more than that amount.
+ * Warns if a microservice needs a tag that most readings lack. A tag is a named value of a machine. A connector with a
+ * {@code deadband} sends only the tags that have changed by more than that amount, so its readings are partial.
  *
  * <p>Only built-in receivers are checked, because their settings show which tags they need. The built-in rule
  * {@code compute} forwards readings, and can fill the gaps: {@code keep} remembers a field's last value, and

@@ -83,8 +83,8 @@ final class ProtocolChecks {
     }
 
     /**
-     * Rejects a key that applies only to a tag list (a separate file of addresses), if {@code read} lists its addresses
-     * inline.
+     * Rejects the given key if {@code read} lists its addresses inline. The key applies only to a tag list, which is a
+     * separate file of addresses.
      */
     private static void requireTagList(String key, Fields settings, Faults faults) {
         Field field = settings.fields().get(key);

@@ -116,7 +116,8 @@ final class ShowChecks {
                     "as in: button: Good, send: {judge: {good: true}}");
         }
         FieldValues.groups(entry, "show").forEach(this::checkEntry);
-        // If all values are valid, the item is missing only for a button without a usable 'send'.
+        // buildItem returns empty for invalid values, which are already reported, and for a button without a usable
+        // 'send'.
         Optional<ShowItem> item = ShowKeys.buildItem(entry, draft.namesIn("microservices"));
         if (item.isPresent()) {
             checkItem(item.get(), entry.position());

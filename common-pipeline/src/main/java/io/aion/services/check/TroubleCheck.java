@@ -6,8 +6,8 @@ import io.aion.services.Spelling;
 import java.util.Set;
 
 /**
- * Checks that the microservice named in {@code trouble.to}, which gets AION's health alerts, exists and accepts kanban.
- * A microservice accepts none if it has no queue, or if it is the built-in {@code schedule}, which only sends.
+ * Checks the recipient of AION's health alerts, which {@code trouble.to} names. That microservice must exist and accept
+ * kanban. It therefore needs a queue, and must not be the built-in {@code schedule}, which only sends.
  */
 public final class TroubleCheck implements ServicesCheck {
 

@@ -21,8 +21,8 @@ import java.util.List;
  * documentation. Any further arguments are synonyms: AION does not accept them, but suggests this key instead.
  * {@code Key.required} has no default.
  *
- * <p>A group is a YAML mapping with predefined keys. {@link GuessedKeys#group} creates one that rejects commonly
- * guessed wrong keys, and only warns about other unknown ones.
+ * <p>A group is a YAML mapping with predefined keys. {@link GuessedKeys#group} creates one that rejects unsupported
+ * keys that users often try, such as {@code when}. Other unknown keys cause only a warning.
  */
 public final class MicroserviceKeys {
 
@@ -211,8 +211,7 @@ public final class MicroserviceKeys {
                             "maxReplicas"),
                     Key.of(
                             "interval",
-                            // The last argument is the unit, 1 ms. A key with a unit also accepts a duration such as
-                            // 5s.
+                            // The last argument, 1, is the unit in milliseconds. It also allows values such as 5s.
                             new WholeNumber(0, YEAR_MILLIS, "it is in milliseconds, and at most a year", 1),
                             "none",
                             "time between two starts, in milliseconds",

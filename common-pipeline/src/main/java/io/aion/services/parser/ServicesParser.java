@@ -90,9 +90,9 @@ public final class ServicesParser {
         Optional<ServicesFile> file = Optional.empty();
         try {
             file = reader.apply(faults);
-            // A master (a managing device) generates the file for each of its workers. Trailing comments in such a file
-            // pin the version of each program folder. In any other file the pins are ignored, because the master always
-            // runs the current content of its own folders.
+            // If a master (a managing device) generated this file, read the trailing comments that pin the version of
+            // each program folder. Ignore such comments in the master's own file, because the master always runs the
+            // current content of its folders.
             if (DevicePart.masterOf(content).isPresent()) {
                 file = file.map(part -> part.withPrograms(ProgramPins.read(content)));
             }

@@ -218,8 +218,8 @@ public final class IndentationCheck {
      * Reports an over-indented entry, and returns whether it reported an error.
      *
      * <p>In a map with user-defined names, such as {@code env}, a key like {@code interval} may be intended. There the
-     * key is an error only if it clearly stands out: the map's example name is upper case, and so are all preceding
-     * names, of which there is at least one.
+     * key is an error only if it clearly stands out: the map expects upper-case names, the key is not the first, and
+     * all names before it are upper case.
      */
     private boolean reportOverIndented(NodeTuple entry, Level current, Level owner, boolean isFirst) {
         if (!(current.shape() instanceof MapOf map && ShapeMatcher.hasTextValues(map) && hasScalarValue(entry))) {

@@ -18,9 +18,9 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
- * Resolves the routes (edges) between devices when a master's services.yml is split into parts, one file for itself and
- * one for each worker that it manages. It sets the {@code device} of each edge, and then generates the {@code devices}
- * section of each part.
+ * Resolves the routes (edges) between devices. A master splits its services.yml into parts: one file for itself, and
+ * one for each worker that it manages. This class sets the {@code device} of each edge, and then generates the
+ * {@code devices} section of each part.
  */
 final class DeviceLinks {
 
@@ -116,8 +116,9 @@ final class DeviceLinks {
     }
 
     /**
-     * Reports a receiver without an address, on a link where one device runs aion-core. On such a link only the sender
-     * connects. This is an error if the sender runs aion-core, which drops the kanban that it can't send.
+     * Reports a receiver without an address, on a link where one device runs aion-core, AION's predecessor. On such a
+     * link only the sender connects. The fault is an error if the sender runs aion-core, because aion-core drops the
+     * kanban that it can't send. Otherwise it is a warning.
      */
     private void requireAddress(String from, String to, FilePosition position, Faults faults) {
         String receiver = to.equals(MASTER) ? placement.masterName() : to;
@@ -135,7 +136,7 @@ final class DeviceLinks {
         }
     }
 
-    /** Returns whether the device runs aion-core, AION's predecessor in Go. */
+    /** Returns whether the device runs the original AION, aion-core. */
     private boolean runsOriginal(String device) {
         return placement.workers().get(device) instanceof Worker worker && worker.runsOriginal();
     }

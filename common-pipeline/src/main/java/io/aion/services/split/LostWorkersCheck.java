@@ -12,8 +12,9 @@ import java.util.Map;
 import org.yaml.snakeyaml.nodes.Node;
 
 /**
- * Finds a typo in {@code targetNode} that would stop a microservice on all its workers (the managed devices that run
- * it). A staged roll-out can't detect that typo, because a removed microservice reports no failures.
+ * Finds a typo in {@code targetNode} that would stop a microservice on all workers that run it. A worker is a device
+ * that this device manages. A staged roll-out can't detect that typo, because a removed microservice reports no
+ * failures.
  */
 public final class LostWorkersCheck {
 

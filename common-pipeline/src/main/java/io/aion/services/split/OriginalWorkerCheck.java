@@ -7,8 +7,8 @@ import java.util.Set;
 import org.yaml.snakeyaml.nodes.Node;
 
 /**
- * Reports the settings of a microservice that its worker (the managed device on which it runs) does not support,
- * because that device still runs aion-core, the original AION.
+ * Reports the settings of a microservice that the original AION, aion-core, does not support. This check applies if the
+ * microservice is placed on a worker (a managed device) that still runs aion-core.
  */
 final class OriginalWorkerCheck {
 

@@ -38,12 +38,11 @@ import org.yaml.snakeyaml.nodes.Node;
 
 /**
  * Splits a master's {@code services.yml} into parts: one file for the master, and one for each worker that it manages.
- * Validates the whole and each part without throwing. A part contains only what its device needs, so a change for one
- * worker leaves the other parts unchanged.
+ * It validates the whole file and each part, and returns the errors and warnings instead of throwing. A part contains
+ * only what its device needs, so a change for one worker leaves the other parts unchanged.
  *
- * <p>A microservice's {@code targetNode} selects the devices that run it. Its <em>values</em> are {@code ${value:name}}
- * placeholders, which are filled in for each device. Its <em>edges</em> are the routes to its next services. A
- * <em>fault</em> is an error or a warning.
+ * <p>A microservice's {@code targetNode} selects the devices that run it. For each of those devices, this class fills
+ * in the {@code ${value:name}} placeholders and resolves the edges, which are the routes to the next microservices.
  */
 public final class ServicesSplitter {
 
@@ -209,7 +208,7 @@ public final class ServicesSplitter {
             if (worker == null) {
                 return Optional.of(service);
             }
-            // "Original" means aion-core, AION's predecessor.
+            // The worker may still run the original AION, aion-core, which supports fewer settings.
             if (worker.runsOriginal()) {
                 OriginalWorkerCheck.check(service, device, faults);
             } else {

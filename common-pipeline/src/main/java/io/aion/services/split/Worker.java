@@ -12,8 +12,8 @@ import java.util.Set;
  * @param publicKey the key by which other workers authenticate it; empty if it runs aion-core, the original AION
  * @param master how it reaches the master
  * @param secrets the names of the files in its {@code AION_HOME/secrets} at its last report
- * @param removed whether the master no longer trusts it; such a worker keeps its part of the file only while the file
- *     still names it
+ * @param removed whether the master no longer trusts it. The master then generates a file for it only while the
+ *     master's own services.yml still names it
  */
 public record Worker(String name, String publicKey, MasterAddress master, Set<String> secrets, boolean removed) {
 

@@ -108,8 +108,8 @@ public final class YamlNodes {
     }
 
     /**
-     * Returns a copy of a mapping with the key set. An existing key keeps its position. A null node counts as an empty
-     * mapping, and any other node is returned unchanged.
+     * Returns a copy of a mapping with the key set. An existing key keeps its position. If {@code mapping} is a YAML
+     * null, it counts as an empty mapping. If it is a list or another scalar, it is returned unchanged.
      */
     public static Node with(Node mapping, String key, Node value) {
         if (!(mapping instanceof MappingNode) && !NodeInfo.isNull(mapping)) {
