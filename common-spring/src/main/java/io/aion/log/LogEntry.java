@@ -58,9 +58,9 @@ public final class LogEntry {
         this.offset = offset;
         this.deliveryTag = deliveryTag;
         this.properties = properties;
-        // Batches of machine readings are published to a common exchange, with the routing key <service>.<number>. Give
-        // them the exchange and routing key of any other batch from that sender. OutputRoutingKey parses
-        // <connectionKey>.<number>, so here its connectionKey() is the sender's name.
+        // Batches of machine readings are published to a common exchange, with the routing key <service>.<number>.
+        // Convert the exchange and the key to the form that any other batch from that sender has. The key looks like an
+        // output's <connectionKey>.<number>, so connectionKey() returns the service's name here.
         OutputRoutingKey sender = exchange.equals(Names.BATCH_EXCHANGE)
                 ? OutputRoutingKey.parse(routingKey).orElse(null)
                 : null;

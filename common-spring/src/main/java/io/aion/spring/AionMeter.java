@@ -51,6 +51,7 @@ public enum AionMeter {
             "",
             "Kanban that appear in the log after a later one from the same instance with the same key"),
     LOST("aion.kanban.lost", Kind.GAUGE, "", "Kanban that should have arrived and are nowhere"),
+    // Kanban in the dead-letter queue.
     DEAD("aion.kanban.dead", Kind.GAUGE, "", "Kanban given up and parked until a person decides"),
     UNROUTED(
             "aion.kanban.unrouted",
@@ -159,6 +160,7 @@ public enum AionMeter {
             Tag.QUEUE),
 
     WRITTEN("aion.replicator.written", Kind.COUNTER, "", "Kanban that were new in MongoDB"),
+    // Duplicates: kanban that were already stored.
     KNOWN("aion.replicator.repeated", Kind.COUNTER, "", "Kanban that MongoDB already had"),
     BAD("aion.replicator.bad", Kind.COUNTER, "", "Kanban whose body could not be stored"),
     MISSED(
@@ -182,6 +184,7 @@ public enum AionMeter {
             "Spans that the collector did not accept: it was too slow, did not answer or refused them"),
     SWEPT_FILES("aion.sweeper.files", Kind.COUNTER, "", "Files that the data-sweeper deleted"),
     SWEPT_BYTES("aion.sweeper.bytes", Kind.COUNTER, "", "Size of these files"),
+    // Files that remain after a sweep, which is one cleanup pass of the data-sweeper.
     SWEEP_LEFT(
             "aion.sweeper.left",
             Kind.GAUGE,
@@ -194,6 +197,7 @@ public enum AionMeter {
             "seconds",
             "Time until a disk of AION is full, if it goes on like this; NaN if none fills"),
     SENT_TO_DEVICE("aion.device.sent", Kind.COUNTER, "", "Kanban that another device has taken over", Tag.DEVICE),
+    // Kanban received from other devices.
     TAKEN_FROM_DEVICES("aion.device.taken", Kind.COUNTER, "", "Kanban that came from other devices"),
     BYTES_TO_DEVICE(
             "aion.device.sent.bytes",

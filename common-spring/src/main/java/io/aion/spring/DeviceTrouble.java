@@ -12,13 +12,13 @@ import java.util.Objects;
  * @param subject the affected microservice, page or server; empty for the whole device
  * @param text a short English summary
  * @param reason the observed details, at most 300 characters; may be empty
- * @param at the time of an event such as a restart, in ISO 8601; empty for an ongoing alert
+ * @param at the event time in ISO 8601, for a one-time event such as a restart; empty for an ongoing alert
  * @param since the start time, in ISO 8601. For most kinds, this is the first observation since AION started
  * @param cure the suggested fix; empty for an event
  * @param cause a code from docs/reference/explain.md, or the main cause of late cycles; may be empty
- * @param figures values by name: {@code number}, {@code affected} and {@code instances} for a microservice,
- *     {@code onTime} and {@code goal} in percent for a cycle, {@code percent} or {@code hours} for a disk, and
- *     {@code seconds} for the log
+ * @param figures the numeric details, by name. An alert about a microservice has {@code number}, {@code affected} and
+ *     {@code instances}. One about a cycle has {@code onTime} and {@code goal}, in percent. One about a disk has
+ *     {@code percent} or {@code hours}, and one about the log has {@code seconds}
  */
 public record DeviceTrouble(
         String code,
@@ -78,7 +78,7 @@ public record DeviceTrouble(
                 code, worker, subject, text, reason, at, since, fix.isEmpty() ? cure : fix, newCause, figures);
     }
 
-    /** Returns a copy with the given figures. */
+    /** Returns a copy with the given numeric details as its {@code figures}. */
     public DeviceTrouble withFigures(Map<String, Double> values) {
         return new DeviceTrouble(code, worker, subject, text, reason, at, since, cure, cause, values);
     }

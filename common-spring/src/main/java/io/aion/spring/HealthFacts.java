@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  * alerts from them. The component names are JSON fields.
  *
  * @param board the live status from status-kanban
- * @param parked the dead and unrouted kanban by microservice; may be empty even if {@code board} counts such kanban
- * @param silent the services that do not respond, each with its error. Their previous facts are kept
+ * @param parked the failed (dead) and unroutable kanban, by microservice. The map may be empty even if {@code board}
+ *     counts such kanban
+ * @param silent the unresponsive services, each with its error. Their previous facts are kept
  */
 public record HealthFacts(
         Broker broker,
@@ -81,11 +82,13 @@ public record HealthFacts(
     }
 
     /**
-     * A spill, as in {@link SpillFile.Spill}.
+     * The state of a spill, the disk buffer of one stalled receiver.
      *
      * @param receiver the stalled microservice, or {@code device NAME}
+     * @param since when the spill started
      * @param kanban the number of kanban that wait on disk
      * @param hoursLeft the time until the buffer is full; null without a forecast
+     * @param dropped the kanban dropped because the buffer was full; null if there are none
      * @param ended when the spill ended; null while it is in use
      */
     public record SpillStatus(
@@ -97,12 +100,14 @@ public record HealthFacts(
             @Nullable Instant ended) {}
 
     /**
-     * The state of an instance. The cause, the reason and the cure (the suggested fix) match the output of
-     * {@code aionctl explain}.
+     * The state of an instance, as {@code aionctl explain} shows it.
      *
      * @param number the instance number, from 1
      * @param forMs how long it has been running, starting or obstructed, in milliseconds
      * @param failures the number of consecutive failed runs
+     * @param cause the code of its problem
+     * @param reason the details of that problem
+     * @param cure the suggested fix
      */
     public record Instance(
             String service,
@@ -135,13 +140,18 @@ public record HealthFacts(
         CANT_JUDGE
     }
 
-    /** The newest roll-out of a changed services.yml to the managed devices, if AION has stopped it. */
+    /**
+     * The newest roll-out of a changed services.yml to the managed devices, if AION has stopped it.
+     *
+     * @param at the time at which it was stopped
+     */
     public record StoppedRollout(String summary, Instant at) {}
 
     /**
      * A device that this one manages, as in {@code GET /api/workers}.
      *
      * @param why the reason for its state
+     * @param ageMs the age of its health report; 0 without one
      * @param troubles the health alerts that it has reported
      */
     public record Worker(String name, String state, String why, long ageMs, List<DeviceTrouble> troubles) {}
@@ -197,7 +207,12 @@ public record HealthFacts(
      */
     public record MissedCycle(String service, double onTime, double goal, String cause) {}
 
-    /** How far the kanban-replicator lags in storing the kanban log. The message is empty while the lag is normal. */
+    /**
+     * How far the kanban-replicator lags in storing the kanban log.
+     *
+     * @param seconds the lag
+     * @param message a description of the problem; empty while the lag is normal
+     */
     public record Log(long seconds, String message) {}
 
     /**

@@ -32,12 +32,13 @@ public final class NamedQueueFile {
     /**
      * An instance that takes its work from a named queue.
      *
+     * <p>When nobody reads an instance's input queue, AION normally forwards its kanban to the named queue. Some
+     * programs read both queues, and must not get forwarded kanban while they restart. AION recognizes such a program
+     * by {@code program}.
+     *
      * @param first whether it is the queue's first reader in services.yml. If several instances share the queue, its
      *     messages are attributed to that reader
-     * @param program a hash of its command and image tag, or 0 unless AION has seen the program read both its input
-     *     queue and the named queue. When nobody reads an input queue, AION normally forwards its kanban to the named
-     *     queue. The hash lets AION recognize a program that reads both queues and is only restarting, and skip the
-     *     forwarding
+     * @param program a hash of its command and image tag if AION has seen it read both queues, and otherwise 0
      * @param readsKanban whether it reads its input queue itself
      */
     public record QueueReader(

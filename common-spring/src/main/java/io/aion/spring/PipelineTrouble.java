@@ -22,6 +22,7 @@ public enum PipelineTrouble {
             "has a full queue, so its senders wait",
             "Get %s working again, or free up disk space. With 'whenFull: dropOldest' on a microservice, AION drops kanban instead."),
     DOWN("bad", "is down", "See: aionctl explain %s"),
+    /** A rule lacks the valid readings that it needs. */
     CANT_JUDGE("bad", "can't judge", "See: aionctl explain %s"),
     CRASHING("warn", "keeps exiting", "See: aionctl explain %s"),
     STUCK("warn", "handles no kanban", "See: aionctl explain %s"),
@@ -39,6 +40,7 @@ public enum PipelineTrouble {
     NO_PART("note", "does not run the configuration from its master", "See: aionctl get devices"),
     REFUSED_FILE("note", "services.yml was refused", "Correct it. The last valid file stays in effect."),
     ROLLOUT("note", "a roll-out was stopped", "Correct the change, and apply it again."),
+    /** A microservice too often misses its cycle, the period within which it must send or handle each kanban. */
     CYCLE("note", "misses its cycle", "'aionctl explain %s' names the causes."),
     PAGE("note", "is not served", "Correct its entry in services.yml."),
     DISK_FILLS("note", "its disk will be full within a day", "'aionctl sweep plan' shows which files stay."),

@@ -51,8 +51,8 @@ public final class ServicesView {
 
     /**
      * Creates an empty view. Call {@link #reload} to load it. The view reads the revision in effect, or the given file
-     * while there is no revision. The service broker stores revisions whatever its source is: services.yml, project.yml
-     * or a ConfigMap.
+     * while there is no revision. Revisions exist for every source of the configuration: services.yml, project.yml or a
+     * ConfigMap.
      */
     public ServicesView(Path servicesFile) {
         this.servicesFile = servicesFile;

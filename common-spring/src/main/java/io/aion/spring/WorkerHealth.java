@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The health report that a worker (a managed device) sends to its master about every 2 s. Counters never decrease while
- * {@code uptimeMs} increases, even if a microservice or another AION service restarts.
+ * The health report that a worker (a managed device) sends to its master about every 2 s. A component marked as a
+ * counter is a running total. It never decreases while {@code uptimeMs} increases, even if a microservice or another
+ * AION service restarts.
  *
  * @param uptimeMs the time of the report on the worker's monotonic clock. A decrease means that all counters were reset
  * @param complete false if an AION service did not respond, so that some values are stale
@@ -19,10 +20,10 @@ import java.util.Objects;
  * @param waiting the number of kanban in its microservices' queues; up to 10 s old
  * @param dead the number of kanban in the queues {@code dead} and {@code unrouted}; up to 10 s old
  * @param lost the number of kanban that should have arrived but are missing
- * @param givenUp counter: kanban that were parked as dead or unrouted, measured as the total increase of {@code dead}
+ * @param givenUp counter: dead-lettered and unroutable kanban. It is the sum of all increases of {@code dead}
  * @param services up to 200 microservices, the unhealthy ones first
- * @param troubles up to 100 alerts: its own before those of its workers, and the most severe first; empty from an older
- *     release
+ * @param troubles up to 100 health alerts: first its own, then those of any workers that it manages, each most severe
+ *     first. An older release sends none
  */
 public record WorkerHealth(
         long uptimeMs,

@@ -10,8 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The status report of a worker, a device that gets its services.yml (called its part) from a master. The service
- * send-anything carries the report from the worker's service broker to the master's.
+ * The status report of a worker. A worker is a device that gets its services.yml from a master, and that file is called
+ * its <em>part</em>. The service send-anything carries the report from the worker's service broker to the master's.
  *
  * @param processId a random ID of the worker's process, which distinguishes two devices that use the same public key
  * @param master the address at which the worker reached the master
