@@ -6,12 +6,13 @@ import java.util.Objects;
 /**
  * One entry of the audit log.
  *
+ * @param at the time of the action
  * @param action the action, such as {@code sign-in}, {@code apply} or {@code set}
  * @param person the signed-in user, or the account that ran aionctl; empty if unknown
- * @param source the client and its address, such as {@code page 192.0.2.7}
+ * @param source the client and its address, such as {@code page 192.0.2.7} for the web page
  * @param subject the object of the action; may be empty
- * @param result such as {@code done}, {@code sent} or {@code begun}, or else {@code refused} or {@code failed} with the
- *     cause
+ * @param result the outcome, such as {@code done}, {@code sent} or {@code begun}. An unsuccessful action has
+ *     {@code refused} or {@code failed}, followed by the cause
  */
 public record AuditEntry(Instant at, String action, String person, String source, String subject, String result) {
 

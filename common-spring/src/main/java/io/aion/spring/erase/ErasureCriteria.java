@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The criteria for the data that a service should erase. Requests are idempotent.
  *
- * @param person the person whose data to erase; null if {@code span} is set
- * @param span the microservice and time range to erase; null if {@code person} is set
+ * @param person the person whose data to erase, or {@code null}. Must not be combined with {@code span}
+ * @param span the microservice and time range to erase, or {@code null}
  * @param until the cutoff: a person's data matches if it is dated before this time
  * @param kanban the IDs of kanban to erase in any case, together with the kanban derived from them
  * @param dryRun whether to only count
- * @param ahead a time in the future, or {@code null}. A person's data also matches if it is dated after this time,
- *     because such a date shows that the data was written before the clock was set back
+ * @param ahead the threshold for future timestamps, or {@code null}. A person's data also matches if it is dated after
+ *     this time. Such a date shows that the data was written before the clock was set back
  */
 public record ErasureCriteria(
         @Nullable Person person,

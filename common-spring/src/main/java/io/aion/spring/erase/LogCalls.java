@@ -14,9 +14,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogCalls {
 
-    /** Finds matching kanban. Takes a {@link SearchRequest} and returns an {@link SearchResponse}. */
+    /** Finds matching kanban. Takes a {@link SearchRequest} and returns a {@link SearchResponse}. */
     public static final String FIND_PATH = "/api/erasures/log/find";
-    /** Marks the {@link MarkRequest} kanban for an erasure, and removes them if requested. Returns {@link ErasureResponse}. */
+    /**
+     * Marks kanban for an erasure, and removes them if requested. Takes a {@link MarkRequest} and returns an
+     * {@link ErasureResponse}.
+     */
     public static final String MARK_PATH = "/api/erasures/log/take";
     /** Removes all kanban in a {@link ServiceTimeRange}, and returns {@link ErasureResponse}. */
     public static final String REMOVE_SPAN_PATH = "/api/erasures/log/old";
@@ -29,8 +32,8 @@ public final class LogCalls {
      * Requests the next page of kanban that match an erasure.
      *
      * @param erasure the erasure's ID
-     * @param wanted the criteria. If they name neither a person nor a time range, only kanban derived from erased ones
-     *     match
+     * @param wanted the search criteria. If they name neither a person nor a time range, only kanban derived from
+     *     erased ones match
      * @param next the cursor from the previous response; empty for the first page
      */
     public record SearchRequest(String erasure, ErasureCriteria wanted, String next) {}
@@ -38,10 +41,11 @@ public final class LogCalls {
     /**
      * A page of matching kanban.
      *
+     * @param kanban the matches on this page
      * @param next the cursor for the next page; empty after the last page
-     * @param more whether further matches will be found once these are erased
-     * @param begin the time of the oldest kanban in the log. It is set only on the first page of a search for a person,
-     *     and is {@code null} otherwise
+     * @param more whether the result is truncated. A new search finds the remaining matches once these are erased
+     * @param begin the start time of the log, which is the time of its oldest kanban. It is set only on the first page
+     *     of a search for a person, and is {@code null} otherwise
      */
     public record SearchResponse(
             List<Item> kanban,

@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Stores the program folders that a master device distributes to the devices that it manages, its workers. The store
- * lies in {@code AION_HOME/programs} and is content-addressed: a version's ID is the hash of its manifest. An entry's
- * name ends in {@code .part} until it is complete and on disk.
+ * Stores the program folders that a master device distributes to its worker devices. The store lies in
+ * {@code AION_HOME/programs} and is content-addressed: a version's ID is the hash of its manifest. An entry's name ends
+ * in {@code .part} until it is complete and on disk.
  *
  * <ul>
  *   <li>{@code manifests/ID}: the file list of one version of a folder
