@@ -45,19 +45,19 @@ public final class ErasureController {
      * The progress of all erasures.
      *
      * @param erasures the requested erasures, newest first
-     * @param terms the status of each microservice whose personal data has a retention period
+     * @param terms the retention status of each microservice whose personal data has a retention period
      */
     record Report(List<View> erasures, List<RetentionStatus> terms) {}
 
     /**
      * An erasure, without any data that identifies a person.
      *
-     * @param asked when the erasure was requested
-     * @param what description of the data to erase
-     * @param gone the amount erased so far
-     * @param waits reasons why data remains. For a completed erasure, they describe the data that AION cannot erase
-     * @param tried time of the last attempt
-     * @param done when AION had erased all that it can; null while AION is still retrying
+     * @param asked the request time
+     * @param what the description of the data to erase
+     * @param gone the counts of the data erased so far
+     * @param waits the reasons why data remains. For a completed erasure, they describe the data that AION cannot erase
+     * @param tried the time of the last attempt; null before the first
+     * @param done the completion time, at which nothing erasable was left; null while AION is still retrying
      */
     record View(
             String id,
@@ -88,7 +88,7 @@ public final class ErasureController {
      * @param person ID of the person, as it appears in the metadata
      * @param from start of the range, as a time or a duration before now; empty for no limit. The range applies only to
      *     a microservice: the data of a person is always erased completely
-     * @param to end of the range, in the same format; empty for now
+     * @param to end of the range, in the same format; empty means the current time
      * @param dryRun whether to only count the data
      */
     record Request(

@@ -15,15 +15,15 @@ import org.jspecify.annotations.Nullable;
  * nothing that identifies a person. If both {@code person} and {@code span} are null, the erasure is for kanban that
  * another device has erased.
  *
- * @param asked when the erasure was requested
+ * @param asked the request time
  * @param person the hashed ID of the person
  * @param span the microservice and time range
- * @param devices the other devices that received affected kanban, and were asked to erase their copies
- * @param gone the amount erased so far
- * @param waits reasons why another attempt is needed; empty once the erasure is complete
- * @param tried time of the last attempt; null before the first
- * @param done when AION had erased all that it can; null while the erasure is open
- * @param remains descriptions of data that may remain and that AION cannot erase
+ * @param devices the other devices that received affected kanban, and were told to erase their copies
+ * @param gone the counts of the data erased so far
+ * @param waits the retry reasons, which say why another attempt is needed; empty once the erasure is complete
+ * @param tried the time of the last attempt; null before the first
+ * @param done the completion time, at which nothing erasable was left; null while the erasure is open
+ * @param remains descriptions of the unerasable data, which may remain because AION cannot erase it
  */
 public record Erasure(
         String id,
@@ -65,7 +65,7 @@ public record Erasure(
      * Derives the hash key for one erasure. The key is sent to other services, and on Kubernetes it crosses a network
      * that others may read. Each erasure therefore has its own key, which is useless for other erasures.
      *
-     * @param deviceKey the device's secret key. Only erasures that earlier releases created send this key itself
+     * @param deviceKey the device's secret key. It is sent directly only for erasures that an earlier release created
      */
     static String hashKey(String erasureId, String deviceKey) {
         return Person.derivedKey(deviceKey, erasureId);

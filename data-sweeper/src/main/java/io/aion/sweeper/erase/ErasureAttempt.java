@@ -49,8 +49,8 @@ final class ErasureAttempt {
 
     private final List<String> unerasable = new ArrayList<>();
     /**
-     * Whether the user has yet to be told how far back the log reaches. Files are found through the kanban that list
-     * them, so older files may remain.
+     * Whether the erasure still lacks the note that tells the user when the log starts. Files are found through the
+     * logged kanban that list them, so files from before that time may remain.
      */
     private final boolean needsOldFilesNote;
 

@@ -45,7 +45,9 @@ final class FormerServices {
      * The stored settings of a microservice with personal data.
      *
      * @param keepSeconds the retention period; 0 if data is erased only on request
-     * @param gone when the microservice was removed from services.yml; null while it is listed
+     * @param folders the folders that contain personal data
+     * @param metadata the metadata fields that identify a person
+     * @param gone the removal time, at which the microservice was dropped from services.yml; null while it is listed
      */
     private record StoredSettings(
             String service,

@@ -35,6 +35,7 @@ public final class LogStreamCleaner {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final long CONFIRM_TIMEOUT_MILLIS = 60_000;
 
+    // Prefetch 64 messages, delay reads by 5 ms, and end a batch at 64 kanban or 1 MiB, without waiting for more.
     private static final LogReaderSettings READER_SETTINGS = new LogReaderSettings(
             Names.LOG_STREAM, 64, Duration.ofMillis(5), 64, 1 << 20, Duration.ZERO, TIMEOUT, TIMEOUT, TIMEOUT);
 

@@ -10,9 +10,11 @@ import io.aion.sweeper.watch.DataPaths;
 import java.io.IOException;
 
 /**
- * Asks AION's other services to erase personal data: rule states, parked (dead or unrouted) kanban, static kanban
- * (stored values) and log lines. Each service answers with the number of erased items ({@link ErasureResponse#gone}), and with
- * the reason why any remain ({@link ErasureResponse#left}). Those reasons and any failures are collected, and cause a retry.
+ * Asks AION's other services to erase personal data from rule states, parked kanban, static kanban and log lines.
+ * Parked kanban are dead or unrouted kanban. Static kanban are values stored under a topic.
+ *
+ * <p>Each service returns the number of erased items in {@link ErasureResponse#gone}. If data remains, the service
+ * gives the reason in {@link ErasureResponse#left}. Such a reason causes a retry, and so does a failed call.
  */
 final class RemoteErasure {
 

@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param service name of the microservice
  * @param keepSeconds the retention period
- * @param gone the amount erased since AION started
+ * @param gone the counts of the data erased since AION started
  * @param waits reasons why expired data remains
  * @param looked time of the last check
  */

@@ -34,7 +34,7 @@ final class NativeBufferPool {
         final ByteBuffer namesView;
         /** The offset of each entry's name in {@link #names}. */
         final int[] nameOffsets = new int[MAX_ENTRIES];
-        /** This array and the following ones hold the attributes of each entry. */
+        /** The modification time of each entry. The following arrays are also indexed by entry. */
         final long[] modifiedMillis = new long[MAX_ENTRIES];
 
         final long[] createdMillis = new long[MAX_ENTRIES];

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Matches file names, ignoring differences in Unicode normalization.
  *
  * @param text the pattern as displayed; empty to match every name
+ * @param matcher tests a name that is in Unicode's composed form (NFC)
  */
 public record NamePattern(String text, Predicate<String> matcher) {
 

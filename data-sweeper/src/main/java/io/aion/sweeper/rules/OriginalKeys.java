@@ -60,7 +60,7 @@ final class OriginalKeys {
             "a time of day in hours, minutes and seconds",
             "'02:30:00'"));
 
-    // The groups of keys. Their last argument makes an unknown key an error.
+    // The groups of keys. The final argument, true, makes an unknown key an error.
     private static final Group TARGET = new Group(
             "an entry of " + TARGETS_KEY,
             List.of(
@@ -205,7 +205,8 @@ final class OriginalKeys {
                                 + text(target, "name").orElse(""),
                         new RuleScope.Folder(RuleScope.DATA),
                         NamePattern.ofSuffixes("", suffixes(target)),
-                        // A target has only an age limit. It is never a dry run, and has no whenFull.
+                        // A target has only an age limit. It is never a dry run, and deletes nothing extra on a full
+                        // disk.
                         new SweepRule.Limits(
                                 integer(target, "interval", 0), SweepRule.NO_LIMIT, SweepRule.NO_LIMIT, 0, false),
                         minAge,

@@ -183,7 +183,7 @@ public final class RuleSet {
     }
 
     /**
-     * Returns whether the rule's files are older than any queued kanban that could need them. This is true for the
+     * Returns whether the rule deletes only files that are too old for any queued kanban to need. This is true for the
      * built-in rules for payload files and for rotated output logs.
      */
     public boolean outlivesKanban(int rule) {

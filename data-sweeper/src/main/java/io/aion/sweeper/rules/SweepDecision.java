@@ -153,8 +153,8 @@ public final class SweepDecision {
         /** Finds the files that are older than the newest {@code keepLast}. Null if that is not needed. */
         private final @Nullable CutoffFinder keepLastFinder;
         /**
-         * Finds the oldest files that must go to meet {@code maxFiles} and {@code maxBytes}. Null if that is not
-         * needed.
+         * Finds the oldest files that must be deleted to meet {@code maxFiles} and {@code maxBytes}. Null if that is
+         * not needed.
          */
         private final @Nullable CutoffFinder limitFinder;
 

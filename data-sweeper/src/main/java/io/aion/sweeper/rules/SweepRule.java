@@ -28,9 +28,9 @@ public record SweepRule(
     public static final long NO_LIMIT = Long.MAX_VALUE;
 
     /**
-     * The grace period after a file's write, during which the file counts as used. A file is used when a kanban refers
-     * to it. Most uses fall within this period, so AION does not need to record them. Uses matter for the setting
-     * {@code unusedFor}, which deletes files that have not been used for a given time.
+     * The grace period after a file is written, during which the file counts as used. The setting {@code unusedFor}
+     * deletes files that no kanban has referred to for a given time. Most references occur within the grace period, and
+     * AION does not need to record those.
      */
     public static final long USE_GRACE_MILLIS = Duration.ofMinutes(10).toMillis();
 

@@ -5,17 +5,17 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Computes the age of files for a sweep (one round of deleting old data), so that a wrong clock deletes nothing early.
- * A file's age is a reference time minus the file's timestamp. There are three reference times, and the timestamp
- * selects one. All times are epoch milliseconds, and ages are milliseconds.
+ * Computes the age of files for a sweep, which deletes old files. A wrong clock must not cause an early deletion. A
+ * file's age is a reference time minus the file's timestamp. There are three reference times, and the timestamp selects
+ * one. All times are epoch milliseconds, and ages are milliseconds.
  *
  * @param wallNow the current wall-clock time. It is the reference for files written after a jump of the clock
  * @param trustedNow the trusted current time, which is the reference for most files. It ignores a large forward jump of
  *     the wall clock until the jump has lasted for a while; see {@link TrustedClock}
- * @param jumpedAt the wall-clock time at which the clock jumped ahead of the trusted time; {@link Long#MAX_VALUE} without
- *     a jump
- * @param unsetClockNow the reference for files dated before {@link TrustedClock#EARLIEST_PLAUSIBLE}. A device without a clock battery writes such
- *     files until its clock is set
+ * @param jumpedAt the wall-clock time at which the clock jumped ahead of the trusted time; {@link Long#MAX_VALUE}
+ *     without a jump
+ * @param unsetClockNow the reference for files dated before {@link TrustedClock#EARLIEST_PLAUSIBLE}. A device without a
+ *     clock battery writes such files until its clock is set
  */
 public record SweepTime(long wallNow, long trustedNow, long jumpedAt, long unsetClockNow) {
 

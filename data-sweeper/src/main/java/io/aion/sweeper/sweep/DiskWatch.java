@@ -43,7 +43,7 @@ public final class DiskWatch implements AutoCloseable {
      * The usage of all disks.
      *
      * @param fullPercent usage, in percent of bytes or inodes, above which the sweeper frees space
-     * @param enoughPercent usage at which the sweeper stops freeing space
+     * @param enoughPercent the target usage, in percent, at which the sweeper stops freeing space
      */
     public record Disks(double fullPercent, double enoughPercent, List<Disk> disks) {}
 

@@ -38,7 +38,7 @@ final class SweepClock {
     private static final Duration SAVE_INTERVAL = Duration.ofMinutes(10);
 
     /**
-     * Stores the reference time of {@link #unsetClockTime}. AION's client libraries also read this file to compute file
+     * Stores the current value of {@link #unsetClockTime}. AION's client libraries also read this file to compute file
      * ages.
      */
     private final AtomicFile unsetClockFile;

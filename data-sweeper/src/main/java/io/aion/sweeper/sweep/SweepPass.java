@@ -14,14 +14,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One pass over the files that sweep rules may match. It ranks the files by age, counts them for a plan, or deletes
- * them.
+ * them. The walker deletes a file if {@link #visitFile} returns true.
  *
  * <p>A rule is identified by its index in {@link RuleSet#rules}: the user's rules come first, and the built-in rules
  * follow. A file belongs to the first rule that matches it. A rule is <em>due</em> if the current sweep applies it.
  *
- * <p>A file stays regardless of the rules if it is <em>kept</em> (protected by a user), <em>used</em> (by a kanban, a
- * process or a database) or <em>needed</em> (by AION itself). The walker deletes a file if {@link #visitFile} returns
- * true. {@link LinkedFolders} are links and mounts with which a user has moved data to another disk. A <em>kanban
+ * <p>Three kinds of file stay regardless of the rules. A <em>kept</em> file is protected by a user. A <em>used</em>
+ * file is in use by a kanban, a process or a database. A <em>needed</em> file belongs to AION itself.
+ *
+ * <p>{@link LinkedFolders} are links and mounts with which a user has moved data to another disk. A <em>kanban
  * folder</em> is one that AION has created for the files of a single kanban.
  */
 final class SweepPass implements TreeWalker.Visitor<SweepPass.FolderContext> {

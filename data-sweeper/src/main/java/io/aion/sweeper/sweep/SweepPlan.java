@@ -9,7 +9,7 @@ import java.util.List;
  * @param files the files that would be deleted or kept, grouped by rule and reason
  * @param faults errors and warnings for the current data-sweeper.yml. If it has an error, the last valid file is in
  *     effect
- * @param troubles the folders that cannot be swept, with the reasons
+ * @param troubles failure messages, each with a folder that cannot be swept and the reason
  * @param note further information for the user; usually empty
  */
 public record SweepPlan(

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param bytes total size of the deleted files
  * @param millis the duration in milliseconds
  * @param failed number of files and folders that could not be deleted or read
- * @param troubles some of these failures, with the reasons
+ * @param troubles the messages of the first few failures
  */
 public record SweepResult(
         Instant at, Cause cause, long files, long bytes, long millis, long failed, List<String> troubles) {

@@ -39,8 +39,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes old files (a sweep) on the rules' schedules, when a disk is full, and on request. One thread runs the sweeps
- * in sequence. A sweep deletes before it writes anything, so it works on a disk without a free byte or inode.
+ * Runs sweeps, which delete old files. A sweep starts when a rule is due, when a disk is full, or on request. One
+ * thread runs the sweeps in sequence. A sweep deletes before it writes anything, so it works on a disk without a free
+ * byte or inode.
  *
  * <p>A rule says which files may be deleted, and is referred to by its index in the {@link RuleSet}. The user's rules
  * come first. The built-in rules after them delete only when a disk is full. A {@link Volume} describes one disk,

@@ -44,8 +44,8 @@ public final class DatabasePaths {
     /**
      * Returns the result for a database that could not be read.
      *
-     * @param error the end of the sentence "AION can't see which files ...", in the form "the database ADDRESS names:
-     *     REASON"
+     * @param error the error text, which {@link #note} inserts into its message. The format is "the database ADDRESS
+     *     names: REASON"
      */
     static DatabasePaths unreadable(String error) {
         return new DatabasePaths("", new long[0], new int[0], new BitSet(), error);

@@ -53,8 +53,9 @@ public record FileReferences(List<Path> dataFolders, Map<String, Path> linkTarge
                     .filter(path -> Path.of(path).getNameCount() > INSTANCE_DEPTH)
                     .forEach(paths::add);
         }
-        // Payloads (binary attachments) may be stored as files in the folder of the instance that wrote them.
-        // handedOn() returns null if the kanban has no payloads. With an empty list, unused() returns all of them.
+        // Add the payload files, which hold binary attachments in the folder of the instance that wrote them.
+        // handedOn() returns null if the kanban has no payloads. unused(kanban, List.of()) lists all its payloads.
+        // payload.of() is the name of the instance's folder.
         if (Payloads.handedOn(kanban) != null) {
             for (PayloadReference payload : Payloads.unused(kanban, List.of())) {
                 paths.add(RuleScope.DATA + "/" + payload.of() + "/payload/" + payload.key());

@@ -31,9 +31,9 @@ import org.slf4j.LoggerFactory;
 final class KanbanLogWatch implements LogHandler, AutoCloseable {
 
     /**
-     * The reader has caught up when empty polls outnumber non-empty ones by this much. A single empty poll is not
-     * enough, because a slow disk may cause it. The empty polls need not be consecutive, because some senders never
-     * pause for long.
+     * The number by which empty polls must outnumber non-empty ones before the reader counts as caught up. A single
+     * empty poll is not enough, because a slow disk may cause it. The empty polls need not be consecutive, because some
+     * senders never pause for long.
      */
     private static final int CAUGHT_UP_IDLE_POLLS = 5;
     /** An entry younger than this shows that the reader has caught up. */

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Tracks the files that queued kanban refer to. It learns of each kanban from the kanban log, and forgets the kanban
  * when RabbitMQ's statistics prove that it has left its queue. The log alone is not enough: it does not show deleted
- * kanban, or kanban that a microservice took over gRPC and never answered.
+ * kanban, or kanban that a microservice received through gRPC and never answered.
  *
  * <p>Kanban are <em>unseen</em> if their log entries were missed. While they may still be queued, all older files are
  * protected. A checkpoint file preserves the tracked state across a restart.

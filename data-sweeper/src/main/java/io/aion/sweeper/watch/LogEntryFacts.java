@@ -14,8 +14,8 @@ import java.util.Optional;
  * The facts in an entry of the kanban log that show which files are still needed: which kanban the sender has handled,
  * and where its new kanban went.
  *
- * <p>Two kinds of entry have no kanban: a progress report, and a receipt, which lists kanban that were handled without
- * output.
+ * <p>Progress reports and receipts are entries without a kanban of their own. A receipt lists the kanban that the
+ * sender handled without producing an output.
  *
  * @param inputQueue the sender's input queue, from which it took the handled kanban; empty if unknown
  * @param handledIds IDs of the kanban that the sender has handled
