@@ -81,7 +81,7 @@ record IndexScan(StoreIndex index, List<Range> ranges, boolean isOrdered, boolea
                     .toList();
             fixedFieldCount++;
         }
-        // The name is empty if all fields are fixed. No bounds are found then.
+        // If equality conditions fix all fields, the empty name is used, for which there are no bounds.
         String nextField = fixedFieldCount < fields.size() ? fields.get(fixedFieldCount) : "";
         Object lowerBound = conditions.lowerBound(nextField);
         Object upperBound = conditions.upperBound(nextField);
