@@ -17,15 +17,15 @@ import java.util.stream.Stream;
  * The result of applying or previewing a new services.yml.
  *
  * @param changed whether the file differs from the previous one
- * @param faults errors and warnings; if there is an error, nothing was changed
+ * @param faults the errors and warnings; if there is an error, nothing was changed
  * @param changes the changes to devices, microservices and edges; empty if only comments or layout differ. Each
- *     {@linkplain WorkerChanges affected worker} adds one entry with the key {@code part}
+ *     {@linkplain WorkerChanges affected worker} adds one summary entry, whose key is {@code part}
  * @param workers the changes on each affected worker
  * @param pipelineBefore the microservices of the previous file; empty without changes
  * @param pipelineAfter the microservices of the new file; empty without changes
  * @param endsEverything whether the new file removes all existing microservices. A client should ask for confirmation
  * @param servicesDir the paths that the new file needs in {@code AION_SERVICES_DIR}
- * @param addresses on Kubernetes, one line with the address of each page and port of an applied file
+ * @param addresses on Kubernetes, the addresses of the applied file's web pages and ports, one line for each
  */
 public record ApplyResult(
         boolean changed,
@@ -56,7 +56,7 @@ public record ApplyResult(
      * services.yml that this device generates for it.
      *
      * @param name the worker's name
-     * @param changes empty if only order or spelling differs
+     * @param changes the changes to the part; empty if only order or spelling differs
      * @param endsEverything whether the worker loses all its microservices. A client should ask for confirmation
      */
     public record WorkerChanges(String name, List<Change> changes, boolean endsEverything) {}
@@ -91,8 +91,8 @@ public record ApplyResult(
         }
         ServicesFile previous = before.overview();
         ServicesFile next = after.overview();
-        // An overview lists the microservices of all devices, but lacks the renames that earlier files made. Add those
-        // renames.
+        // An overview lists the microservices of all devices. It does not know which microservices earlier files have
+        // renamed, so copy those renames from this device's part.
         ServicesFile withRenames = previous.withRenamesOf(before.masterFile().orElse(previous));
         return new ApplyResult(
                 changed,

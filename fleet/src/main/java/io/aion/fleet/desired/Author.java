@@ -6,10 +6,10 @@ import java.util.Set;
  * The author of a revision of services.yml.
  *
  * @param name the signed-in user, or the account that ran aionctl; empty if unknown
- * @param via how the change was made: {@code page}, {@code aionctl}, {@code master} for a file from the device that
- *     manages this one, {@code original} for the aionctl of aion-core (the original AION), {@code rollout} for the
- *     rollback of a roll-out, {@code api} for another program, or {@code file} for an edit of the file or its
- *     ConfigMap. Empty for revisions from releases that did not record it
+ * @param via the channel through which the change was made. The values are {@code page} (the web page),
+ *     {@code aionctl}, {@code master} (the device that manages this one), {@code original} (the aionctl of aion-core,
+ *     the original AION), {@code rollout} (the rollback of a roll-out), {@code api} (another program) and {@code file}
+ *     (an edit of the file or its ConfigMap). Empty if an older release stored the revision
  */
 public record Author(String name, String via) {
 

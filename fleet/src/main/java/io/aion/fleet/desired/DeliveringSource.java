@@ -56,9 +56,9 @@ public final class DeliveringSource implements ServicesSource {
             return content;
         }
         byte[] text = ServicesText.toUtf8(bytes, maxBytes);
-        // Parse the text only to find the files that it refers to. An error that affects only one worker must not make
-        // the text invalid, or no file would be delivered. The parser downgrades such an error to a warning if the text
-        // is already in effect, so pretend that it is.
+        // Parse the text only to find the files that it refers to. An error that affects only one worker must not
+        // prevent their delivery. The parser treats such an error as a warning if the text is already in effect, so
+        // pass the text itself as the file in effect.
         ParsedFile assumedInEffect = new ParsedFile(text, SplitFile.invalid(List.of()));
         List<String> referencedPaths =
                 servicesDir.filesToUploadFor(ServicesText.parse(text, name(), maxBytes, fleet, assumedInEffect));

@@ -26,15 +26,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches, validates and replaces {@code services.yml}. An invalid file is reported and changes nothing. The last valid
- * file then stays in effect, even across a restart, because it is stored as the newest revision.
+ * Watches, validates and replaces {@code services.yml}. The <em>source</em> holds the text that the user edits. Each
+ * valid text is stored as a <em>revision</em>. An invalid file is reported and changes nothing: the newest revision
+ * stays in effect, even across a restart.
  *
- * <p>A valid file is split into <em>parts</em>: one for this device, and one for each worker (a device that this one
- * manages). A file that reroutes messages is <em>pending</em> until the queues of the old route have drained.
+ * <p>This device may manage other devices, its <em>workers</em>. A valid file is split into one <em>part</em> for each
+ * device. {@code SplitFile.masterFile()} is this device's part, and is empty if the text is invalid.
  *
- * <p>The <em>source</em> holds the text that the user edits, and a <em>revision</em> is a stored copy of a valid text.
- * {@code SplitFile.masterFile()} is this device's part, and is empty if the text is invalid. A <em>roll-out</em> sends
- * changed parts to the workers in steps. If the roll-out is rolled back, the earlier text takes effect again.
+ * <p>A <em>roll-out</em> sends changed parts to the workers in steps. If the roll-out is rolled back, the earlier text
+ * takes effect again.
+ *
+ * <p>A file that reroutes messages is <em>pending</em> until the queues of the old route have drained.
  */
 public final class DesiredFile implements DesiredState, PendingFile, AutoCloseable {
 
@@ -121,7 +123,7 @@ public final class DesiredFile implements DesiredState, PendingFile, AutoCloseab
     public Optional<MovedEdges> pendingEdges() {
         if (runningFile.pendingEdges().isPresent()) {
             // On a standby service broker, check whether the active one has put the file into effect by now. If not,
-            // the file stays pending (true). There is nothing to store.
+            // the file stays pending (mayWait = true). The callback is empty, because there is no revision to store.
             activate(true, () -> {});
         }
         return runningFile.pendingEdges();
@@ -135,7 +137,7 @@ public final class DesiredFile implements DesiredState, PendingFile, AutoCloseab
     @Override
     public synchronized void activateAfterDrain(MovedEdges drained) {
         if (runningFile.pendingEdges().equals(Optional.of(drained))) {
-            // The queues have drained, so the file must not wait again (false).
+            // The queues have drained, so the file must not wait again (mayWait = false).
             activate(false, this::storeRevision);
         }
     }

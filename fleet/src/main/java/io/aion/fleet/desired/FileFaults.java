@@ -68,8 +68,8 @@ final class FileFaults {
     }
 
     /**
-     * Turns errors into warnings. Used for errors whose only effect is that one worker device does not get its
-     * generated services.yml (its part).
+     * Turns errors into warnings. Used for errors that only keep one worker device from getting its part, which is the
+     * services.yml generated for that worker.
      */
     static List<Fault> asWarnings(List<Fault> faults) {
         return faults.stream()

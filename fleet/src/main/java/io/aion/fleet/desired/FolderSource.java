@@ -68,7 +68,7 @@ final class FolderSource implements ServicesSource {
     @Override
     public SourceContent readContent(long maxBytes) throws IOException {
         Path file = findFile();
-        // Missing takes the advice to show to the user.
+        // The argument of Missing is the advice that the user sees.
         return Files.exists(file)
                 ? new SourceContent.Text(read(file, maxBytes))
                 : new SourceContent.Missing("aionctl apply -f FILE");

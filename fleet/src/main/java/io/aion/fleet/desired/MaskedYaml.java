@@ -23,7 +23,7 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 /** Replaces the secrets in a valid services.yml with {@code ***}, and leaves the rest of the text unchanged. */
 public final class MaskedYaml {
 
-    /** Matches a comment. It may also match inside a string, which is safe: at worst, too much is masked. */
+    /** Matches a YAML comment. It may also match inside a string, which is safe: at worst, too much is masked. */
     private static final Pattern COMMENT = Pattern.compile("(?<!\\S)#.*");
     /**
      * Matches a key or a command-line option up to its value, as in {@code token: x} or {@code --token x}. Group 1 is
@@ -71,7 +71,7 @@ public final class MaskedYaml {
         secrets.sort(Comparator.comparingInt(node -> -node.getStartMark().getIndex()));
         StringBuilder out = new StringBuilder(text);
         for (ScalarNode secret : secrets) {
-            // Marks count code points from the start of the text.
+            // SnakeYAML's positions (marks) count code points, whereas String indexes count chars.
             int start = text.offsetByCodePoints(0, secret.getStartMark().getIndex());
             int end = text.offsetByCodePoints(0, secret.getEndMark().getIndex());
             boolean endsWithNewline = end > start && text.charAt(end - 1) == '\n';

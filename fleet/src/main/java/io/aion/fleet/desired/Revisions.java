@@ -115,8 +115,10 @@ final class Revisions {
     }
 
     /**
-     * Calls {@link #store(byte[], Optional, boolean)}. A failure is logged once, and remains in {@link #failureMessage} until a
+     * Stores a revision without throwing. A failure is logged once, and remains in {@link #failureMessage} until a
      * retry succeeds.
+     *
+     * @param location the location of services.yml, for the error message
      */
     void store(byte[] content, Optional<String> ownPart, boolean isPending, String location) {
         try {

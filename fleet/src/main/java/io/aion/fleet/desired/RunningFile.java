@@ -38,9 +38,10 @@ final class RunningFile {
     /**
      * Returns the edges that must drain before {@code next} takes effect.
      *
-     * <p>Inserting a microservice into an edge, or removing one from it, normally needs no wait. The exception is a
-     * sender in {@link #rejectedSenders}. Such a sender resends each rejected kanban. Its other receivers recognize the
-     * duplicate only if it takes the old route. Once such an edge is pending, it stays in the result.
+     * <p>An insertion turns the route A to C into A to B to C, or the reverse. It normally needs no wait, unless the
+     * sender A is in {@link #rejectedSenders}. Such a sender resends each rejected kanban, and its other receivers
+     * recognize the duplicate only if it takes the old route. Once an insertion is pending, it stays in the result even
+     * if the rejections stop.
      */
     Optional<MovedEdges> edgesToDrain(ServicesFile next) {
         return file.flatMap(running -> MovedEdges.of(running, next, backlogs)

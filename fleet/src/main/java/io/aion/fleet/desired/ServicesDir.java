@@ -31,9 +31,9 @@ import java.util.stream.Stream;
 public record ServicesDir(Path folder, Path home, boolean runsLocalProcesses) {
 
     /**
-     * Returns the paths that a services.yml needs in this folder. A path is also reported as missing if it does not
-     * exist and the {@code command} of a microservice on this device names it. Returns none if the file is invalid or
-     * microservices run as pods.
+     * Returns the paths that a services.yml needs in this folder. The result also lists the missing paths: those that
+     * do not exist, although the {@code command} of a microservice on this device names them. Returns no paths if the
+     * file is invalid or microservices run as pods.
      */
     public ServicesDirUse pathsUsedBy(byte[] content) {
         ServicesFile file = ServicesParser.parse(content, "").file().orElse(ServicesFile.empty());
@@ -86,8 +86,8 @@ public record ServicesDir(Path folder, Path home, boolean runsLocalProcesses) {
     }
 
     /**
-     * Returns a microservice's {@link #programInFolder}, and the paths under {@code $(AION_SERVICES_DIR)} in its command and
-     * environment.
+     * Returns the paths that a microservice needs in this folder: its program, if {@link #programInFolder} expects it
+     * here, and the paths under {@code $(AION_SERVICES_DIR)} in its command and environment.
      */
     private Stream<String> pathsUsedBy(Microservice service) {
         return Stream.concat(programInFolder(service), ProgramFolders.references(service));
@@ -97,7 +97,8 @@ public record ServicesDir(Path folder, Path home, boolean runsLocalProcesses) {
      * Returns the programs that this worker device has yet to fetch from its master. If microservices run as pods, only
      * the programs in this folder count, and not those in {@code AION_HOME}.
      *
-     * @param programs the version ID of each program folder; {@code none} for a folder that is not delivered
+     * @param programs the version ID of each program folder. The ID is the word {@code none} if the master does not
+     *     deliver that folder
      */
     public Map<String, String> missingPrograms(Map<String, String> programs) {
         Map<String, String> missing = new TreeMap<>(programs);

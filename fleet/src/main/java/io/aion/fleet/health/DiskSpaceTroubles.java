@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Derives the health alerts about disk space and spills (disk buffers) for {@link Troubles}. */
+/**
+ * Derives the health alerts about disk space for {@link Troubles}. A <em>spill</em> is a disk buffer that holds the
+ * messages of a stalled receiver.
+ */
 final class DiskSpaceTroubles {
     private DiskSpaceTroubles() {}
 

@@ -25,8 +25,10 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Determines this device's health on demand. It fetches facts from each of AION's services, derives the alerts with
- * {@link Troubles}, and caches the result for 2 s. The "board" is the live status that the service status-kanban
- * reports, including the number of dead letters.
+ * {@link Troubles}, and caches the result for 2 s.
+ *
+ * <p>In {@link HealthFacts}, the "board" is the live status that the service status-kanban reports, and "parked"
+ * messages are dead letters.
  */
 public final class HealthWatch {
 
@@ -52,7 +54,7 @@ public final class HealthWatch {
     private long checkedAtMs = -CHECK_INTERVAL.toMillis();
 
     private HealthFacts facts = HealthFacts.NONE;
-    /** The total number of dead letters when their details were last read. */
+    /** The total number of dead letters when their details were last read; 0 if no details are cached. */
     private long deadLettersAtLastRead;
 
     /**
@@ -79,7 +81,7 @@ public final class HealthWatch {
             checkedAtMs = now;
             Thread.ofVirtual().name("health-watch").start(() -> {
                 try {
-                    // Include the dead-letter details (true).
+                    // The argument is includeDeadLetters.
                     check(true);
                     onUpdate.run();
                 } finally {

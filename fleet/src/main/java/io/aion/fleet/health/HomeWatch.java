@@ -113,6 +113,7 @@ public final class HomeWatch {
     private static DeviceTrouble toTrouble(Notices.Notice notice) {
         String[] nameParts = notice.name().split("\\.", 2);
         PipelineTrouble kind = PipelineTrouble.ofCode(nameParts[0]);
+        // The subject is the whole name for an unknown code, and otherwise the text after the first dot, if any.
         String subject = kind == PipelineTrouble.OTHER ? notice.name() : nameParts.length > 1 ? nameParts[1] : "";
         return kind.createAlert(subject, notice.text())
                 .withStart(notice.writtenAt().toString());

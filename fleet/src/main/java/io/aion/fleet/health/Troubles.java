@@ -67,6 +67,7 @@ final class Troubles {
         Troubles collector = new Troubles();
         collector.checkMicroservices(facts);
         collector.checkBroker(facts.broker());
+        // room() is the report on remaining queue and disk space.
         collector.alerts.addAll(DiskSpaceTroubles.of(facts.broker().room()));
         collector.checkLiveStatus(facts.board(), facts.parked());
         collector.checkOtherServices(facts);
@@ -158,6 +159,7 @@ final class Troubles {
                         .toList();
                 double affectedCount = Collections.frequency(kinds, kind);
                 double instanceNumber = worstInstance.number();
+                // cure() is the suggested fix.
                 alerts.add(kind.createAlert(name, worstInstance.reason())
                         .withCause(worstInstance.cause(), worstInstance.cure())
                         .withFigures(Map.of("number", instanceNumber, "affected", affectedCount, "instances", (double)

@@ -106,7 +106,7 @@ public final class AlertNotifier implements AutoCloseable {
             heartbeat.sendIfDue("", now);
             return;
         }
-        // Include the dead-letter details (true).
+        // The argument is includeDeadLetters.
         WorkerHealth currentHealth = healthWatch.current(true);
         // Do not send alerts about the microservices that deliver the notifications: each notification could trigger
         // another alert.

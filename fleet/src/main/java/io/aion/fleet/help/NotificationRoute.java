@@ -37,8 +37,9 @@ record NotificationRoute(Set<String> services) {
     }
 
     /**
-     * Returns whether the alert is about a microservice of this route on this device. A one-time alert has a time in
-     * {@code at}, and its subject may be an instance of the microservice.
+     * Returns whether the alert is about a microservice of this route on this device. A one-time alert, such as a
+     * restart, may name an instance of the microservice instead. Only such an alert has a timestamp in
+     * {@code trouble.at()}.
      */
     boolean isAffectedBy(DeviceTrouble trouble) {
         return trouble.worker().isEmpty()

@@ -11,11 +11,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Debounces health alerts ("troubles"), so that each is raised once and cleared once. A one-time alert, such as a
- * restart, has a time in {@code at} and is never reported as cleared. Times are milliseconds since startup.
+ * Debounces health alerts ("troubles"), so that each is raised once and cleared once. Times are milliseconds since
+ * startup.
  *
  * <p>An alert's {@code worker} is the affected device, and is empty for this device. Its {@code subject} is the
- * affected microservice, page or server (such as RabbitMQ), and is empty for the whole device.
+ * affected microservice, page or server, and is empty for the whole device.
+ *
+ * <p>A one-time alert, such as a restart, is never reported as cleared. Its field {@code at} holds the time of the
+ * event, and is empty for all other alerts.
  */
 final class OpenTroubles {
 
@@ -92,8 +95,8 @@ final class OpenTroubles {
     }
 
     /**
-     * Restores the raised alerts. They count as seen until {@link #STARTUP_GRACE_MS}, so that they are not cleared
-     * before they can be detected again.
+     * Restores the alerts that were raised before a restart. They count as present for the first
+     * {@link #STARTUP_GRACE_MS} after startup, so that they are not cleared before they can be detected again.
      *
      * @param raised the result of {@link #raisedNotifications} before the restart
      */

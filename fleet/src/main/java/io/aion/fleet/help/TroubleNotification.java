@@ -7,13 +7,15 @@ import java.util.Map;
 /**
  * A notification that a health alert was raised or cleared.
  *
- * @param since when AION first saw the alert; the same in the notifications that raise and clear it
+ * @param trouble the health alert
+ * @param since the time at which AION first saw the alert; the same in the notifications that raise and clear it
+ * @param cleared whether the alert has ended
  */
 record TroubleNotification(DeviceTrouble trouble, Instant since, boolean cleared) {
 
     /**
      * Builds the kanban's metadata. The field {@code alarm} has the same format as the output of an alarm rule, so that
-     * one mail template serves health alerts and alarms.
+     * one mail template serves health alerts and alarms. The field {@code cure} is the suggested fix.
      */
     Map<String, Object> toMetadata(String localDeviceName) {
         String device = trouble.worker().isEmpty() ? localDeviceName : trouble.worker();

@@ -196,6 +196,7 @@ public final class OriginalWorkers {
             String reason = part == null
                     ? "services.yml here has errors, or does not exist"
                     : part.errors().getFirst().toString();
+            // HELD means that the master sends no part. AWAY means that the worker is not connected.
             return new Decision(State.HELD, reason, false);
         }
         if (session == null) {

@@ -12,9 +12,9 @@ import java.util.stream.Stream;
  * Records which parts the master has sent to each worker, and the operator's settings for workers. A part is the
  * services.yml that the master generates for one worker. The ledger is stored as JSON.
  *
- * @param given the parts sent to each worker, newest first
- * @param held the workers that an operator has put on hold, so that they get no new part
- * @param first the worker that gets each change first; may be empty
+ * @param given the sent parts: the parts that the master has sent to each worker, newest first
+ * @param held the names of the held workers. An operator has put them on hold, so they get no new part
+ * @param first the name of the worker that gets each change first; empty to let AION choose
  */
 record PartLedger(Map<String, List<SentPart>> given, Set<String> held, String first) {
 

@@ -32,14 +32,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a master's roll-outs, which give a changed services.yml to the workers in steps. This class executes the
- * decisions of {@link RolloutPlan}, and determines which part (the services.yml generated for one worker) each worker
- * should run now. Each transition is stored before any worker sees it. Guarded by the lock of {@link Workers}.
+ * Runs a master's roll-outs. A master is a device that manages other devices, its workers. A <em>roll-out</em> gives a
+ * changed services.yml to the workers in steps. A <em>release</em> is one version of the master's file. It is split
+ * into <em>parts</em>, one services.yml for each worker.
  *
- * <p>A master is a device that manages other devices, its workers. A release is one version of the master's file, which
- * is split into the parts. {@link StepWatch} evaluates each step. It uses the workers' activity, which is recorded in
- * time slots, and a trial: a dry run of the changed rules on logged kanban. A held worker gets no new part, for example
- * because an operator has asked for that.
+ * <p>This class executes the decisions of {@link RolloutPlan}, and determines which part each worker should run now. A
+ * <em>held</em> worker gets no new part, for example at an operator's request.
+ *
+ * <p>{@link StepWatch} evaluates each step from the workers' activity, which is recorded in time slots. If a step gets
+ * no kanban, {@code StepWatch} starts a <em>trial</em>: a dry run of the change on logged kanban.
+ *
+ * <p>Each transition is stored before any worker sees it. Guarded by the lock of {@link Workers}.
  */
 final class RolloutCoordinator {
 

@@ -24,9 +24,9 @@ import java.util.stream.Collectors;
 record StepTrial(String worker, Set<String> changedServices, boolean isRewired, Future<TrialResult> result) {
 
     /**
-     * Starts a dry run on one worker of the current step. That worker must be connected and run a changed rule or
-     * built-in connector. Returns empty if there is no such worker. Changed user programs do not count, because the dry
-     * run skips them.
+     * Starts a dry run on one worker of the current step. That worker must be connected and run a changed ready-made,
+     * which is a rule or connector built into AION. Returns empty if there is no such worker. Changed user programs do
+     * not count, because the dry run skips them.
      *
      * @param changes the changes to each worker's share of services.yml, by worker name
      */

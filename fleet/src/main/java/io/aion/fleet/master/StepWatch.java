@@ -84,9 +84,9 @@ final class StepWatch {
         }
         regressionSinceNanos = verdict.hasRegression() ? regressionSinceNanos : evaluatedAtNanos;
         verdict = activity.compare(state, rollout, changes);
-        // Long after the change, rates and handling times differ for unrelated reasons, so only failures count. That
-        // applies if all steps have passed or were skipped (the roll-out was accepted), or if the step has had no
-        // kanban for too long.
+        // Long after the change, rates and handling times differ for unrelated reasons, so only failures count. This
+        // applies in two cases: all steps have passed or were skipped (wasAccepted), or the step has had no kanban for
+        // too long (hasTimedOut).
         if (rollout.wasAccepted() || hasTimedOut()) {
             verdict = verdict.onlyFailures(changes.values().stream()
                     .flatMap(workerChange -> workerChange.servicesToTest().stream())

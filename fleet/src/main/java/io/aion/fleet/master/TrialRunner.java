@@ -109,7 +109,7 @@ public final class TrialRunner {
 
     private Process start(List<String> options) throws IOException {
         List<String> command = new ArrayList<>(List.of(aionctl.toString(), "try", "--file=-", "--events"));
-        // Use the same timeout that applies when a master sends a request to a worker device.
+        // Use the same timeout as for a master's requests to its worker devices.
         command.add("--timeout=30s");
         command.addAll(options);
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);

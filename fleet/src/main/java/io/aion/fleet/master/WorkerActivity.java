@@ -78,11 +78,11 @@ final class WorkerActivity {
         // changed. Otherwise the roll-out would move on and give further workers an untested version.
         boolean isUpgrading =
                 change.change().changesAionVersion() && history.version().isEmpty();
-        // The second argument is whether the worker can help to test now. It must be reporting and not upgrading. It
-        // must also send metrics if it runs the new version, or else not be held.
+        // The second argument, isAvailable, is whether the worker can help to test now. It must be reporting and not
+        // upgrading. If it runs the new version, it must send metrics. If it does not, it must not be held.
         //
-        // The fifth argument is whether the worker would accept the change. It must be reporting, not be held, let this
-        // master manage it ("obeys"), and not have refused this version.
+        // The fifth argument, wouldAccept, is whether the worker would accept the change. It must be reporting, not be
+        // held, let this master manage it ("obeys"), and not have refused this version.
         return new AffectedWorker(
                 name,
                 report != null && !isUpgrading && !(runsNewVersion ? history.lacksMetrics(currentSlot()) : isHeld),

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the worker's name
  * @param state {@code current}, {@code pending}, {@code waiting}, {@code away}, {@code refused}, {@code held},
- *     {@code unused} or {@code removed}
- * @param why the reason or the fix, for display; may be empty
+ *     {@code unused} or {@code removed}; see {@link State}
+ * @param why the reason for the state, or the suggested fix, for display; may be empty
  * @param microservices the number of microservices in its part
  * @param ageMs the age of the health report; null without one
  * @param health the last health report, even while the worker is unreachable; null if none has arrived since this

@@ -30,13 +30,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks a master's workers, and decides which of them need a new part (the services.yml generated for one worker). The
- * send-anything service reports the joined and connected devices (the roster), and delivers the parts. A ledger records
- * the parts that were sent.
+ * Tracks the workers of a master, which are the devices that it manages. Decides which of them need a new
+ * <em>part</em>: the services.yml that the master generates for one worker. A <em>ledger</em> records the parts that
+ * were sent.
  *
- * <p>A version is the hash of a part, whereas a revision identifies the master's own file. A changed file reaches the
- * workers in a roll-out of up to three steps: first one worker, then a tenth of them, then all. A held worker gets no
- * new part; see {@link WorkerHolds}.
+ * <p>The send-anything service reports the <em>roster</em>, which lists the joined (paired) and the connected devices.
+ * That service also delivers the parts.
+ *
+ * <p>A <em>version</em> is the hash of a part, whereas a <em>revision</em> identifies the master's own file. A changed
+ * file reaches the workers in a roll-out of up to three steps: first one worker, then a tenth of them, then all. A held
+ * worker gets no new part; see {@link WorkerHolds}.
  *
  * <p>This class omits the workers that run the original Go implementation of AION; see {@link OriginalWorkers}.
  */
@@ -79,7 +82,7 @@ public final class Workers {
     /**
      * Creates an instance without reports.
      *
-     * @param trials evaluates a roll-out step that gets no kanban
+     * @param trials starts the dry run that tests a roll-out step if the step gets no kanban
      * @param minStepDuration the minimum duration of a roll-out step; zero sends each change to all workers at once
      * @param clock provides the timestamps of roll-outs and manual changes
      * @param nanoClock a monotonic clock, like {@link System#nanoTime()}

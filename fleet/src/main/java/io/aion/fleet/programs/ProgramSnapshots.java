@@ -48,8 +48,10 @@ public final class ProgramSnapshots {
     public record PinnedText(byte[] text, Map<String, Fault> faults) {}
 
     /**
-     * The microservice that needs a folder, and its line in services.yml. Both appear in error messages. {@link #AION_ARCHIVES}
-     * stands for the key {@code aionArchives}, whose folder holds the AION release for the workers.
+     * The microservice that needs a folder, and its line in services.yml. Both appear in error messages.
+     *
+     * <p>No microservice needs the folder with the AION release for the workers. The key {@code aionArchives} names
+     * that folder, and {@link #AION_ARCHIVES} is its reference.
      */
     public record FolderReference(String name, int line) {
         static final FolderReference AION_ARCHIVES = new FolderReference("aionArchives", 1);

@@ -4,13 +4,13 @@ package io.aion.fleet.rollout;
  * A microservice's counters over a period. Activities can be summed across periods and devices.
  *
  * @param seconds the length of the period
- * @param handled the kanban handled successfully
- * @param sent the kanban sent
- * @param givenUp the kanban moved to the dead-letter queue
+ * @param handled the number of kanban handled successfully
+ * @param sent the number of kanban sent
+ * @param givenUp the dead-letter count: the number of kanban that failed and were moved to the dead-letter queue
  * @param workMicros the time spent in handlers
- * @param restarts the restarts after failures
- * @param errorLines the error lines in its logs
- * @param downSeconds the time in which it could not start or kept crashing
+ * @param restarts the number of restarts after failures
+ * @param errorLines the number of error lines in the microservice's logs
+ * @param downSeconds the time in which the microservice could not start or kept crashing
  */
 public record Activity(
         double seconds,

@@ -103,6 +103,7 @@ public final class ActivityHistory {
             addActivity(slot, current.name(), activity);
             kanbanCount += activity.kanbanCount();
         }
+        // givenUp() counts the dead-lettered kanban.
         long failedCount = increase(from.givenUp(), to.givenUp()) + increase(from.lost(), to.lost());
         // For the device, record only the number of kanban and the failures.
         addActivity(slot, WHOLE_DEVICE, new Activity(seconds, kanbanCount, 0, failedCount, 0, 0, 0, 0));

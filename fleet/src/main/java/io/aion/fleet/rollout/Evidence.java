@@ -4,16 +4,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One metric of one microservice during a roll-out.
+ * One metric of one microservice during a roll-out, which gives a changed services.yml to the managed devices in steps.
+ * Holds the metric's current value on the changed devices, and two values to compare it with.
  *
- * @param figure the metric: {@code givenUp} (the share of dead-lettered kanban), {@code rate} (kanban per second and
- *     device), {@code time} (ms per kanban), or {@code restarts} or {@code errors} (per minute and device)
- * @param microservice the microservice; empty for the whole device
- * @param devices the devices that run the change and on which the metric was measured
+ * @param figure the name of the metric. {@code givenUp} is the share of dead-lettered kanban, {@code rate} is the
+ *     kanban per second and device, and {@code time} is the milliseconds per kanban. {@code restarts} and
+ *     {@code errors} are counts per minute and device
+ * @param microservice the microservice's name; empty for the whole device
+ * @param devices the changed devices on which the metric was measured
  * @param worse whether the metric shows a regression, which stops the roll-out
- * @param now the current value on those devices
- * @param before the value on those devices before the change; null if unknown
- * @param others the current value on the other devices (the control group); null if unknown
+ * @param now the current value on the changed devices
+ * @param before the baseline: the value on the same devices before the change; null if unknown
+ * @param others the control group's value: the current value on the other devices; null if unknown
  * @param text a description for display
  * @param reason the reason that a device last reported for the microservice's state; may be empty
  */

@@ -41,9 +41,11 @@ public record PartChange(ServicesFile before, ServicesFile after) {
 
     /**
      * Returns the microservices that must process kanban to test the change: those that are new or have a changed
-     * program, setting or edge. If there are none, but the worker has microservices, returns
-     * {@link ActivityHistory#WHOLE_DEVICE}. That name stands for any kanban on the device. It is also added if microservices
-     * change together with the AION version.
+     * program, setting or edge.
+     *
+     * <p>The name {@link ActivityHistory#WHOLE_DEVICE} stands for any kanban on the device. The result includes that
+     * name if the worker has microservices but none of them changes, or if microservices change together with the AION
+     * version.
      */
     Set<String> servicesToTest() {
         Set<String> names = ServicesDiff.between(before, after).stream()

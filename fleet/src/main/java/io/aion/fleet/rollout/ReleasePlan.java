@@ -13,13 +13,15 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Decides whether a new release (a version of the master's services.yml) continues, ends or starts a roll-out. A
- * roll-out moves the worker devices in steps from the {@code earlier} release to the {@code target}. AION compares
- * their metrics with the baselines, which are the metrics from before the change. It then accepts the target or rolls
- * it back. A new roll-out starts from the last accepted release, the {@code base}. {@link RolloutState} provides these
+ * Decides whether a new <em>release</em> continues, ends or starts a roll-out. A release is a version of the master's
+ * services.yml.
+ *
+ * <p>A roll-out moves the worker devices in steps from the {@code earlier} release to the {@code target} release. AION
+ * compares the workers' metrics with their baselines from before the change, and then accepts the target or rolls it
+ * back. A new roll-out starts from the last accepted release, the {@code base}. {@link RolloutState} provides these
  * three releases.
  *
- * @param splitter splits a release into parts: the services.yml of each worker
+ * @param splitter splits a release into parts, one services.yml for each worker
  * @param workers the workers that can take part in a roll-out
  * @param histories the activity of each worker
  * @param isStaged false if every change goes to all workers at once

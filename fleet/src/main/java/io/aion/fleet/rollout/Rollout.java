@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param steps one to three steps
  * @param current the index of the running step, or of the step at which the roll-out ended
  * @param verdict the evaluation of that step's metrics when the roll-out ended
- * @param why the reason if the roll-out was stopped; otherwise empty
+ * @param why the reason why AION stopped the roll-out; empty if it did not
  * @param startedAt the start time
- * @param endedAt null while AION evaluates the change. The evaluation continues after the last step if there were too
- *     few kanban
+ * @param endedAt the time at which the evaluation of the change ended; null until then. The evaluation continues after
+ *     the last step if there were too few kanban
  */
 public record Rollout(
         State state,

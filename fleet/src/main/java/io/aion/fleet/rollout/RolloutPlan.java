@@ -172,6 +172,8 @@ public final class RolloutPlan {
             Rollout rollout, List<AffectedWorker> workers, StepVerdict verdict, TrialVerdict trial, Instant now) {
         boolean isHealthy = !verdict.hasRegression() && verdict.givenUp().isEmpty();
         return switch (trial.outcome()) {
+            // HARM means that the change would dead-letter kanban, SAME that no output differs, and OPEN is
+            // inconclusive.
             case HARM -> rollout.active() ? rollout.ended(State.STOPPED, verdict, trial.text(), now) : rollout;
             case SAME ->
                 rollout.state() == State.RUNNING && isHealthy

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param earlier the release that the workers ran before
  * @param target the release being rolled out
- * @param accepted the versions that were in effect on all workers, oldest first
+ * @param accepted the version hashes of the accepted releases, which were in effect on all workers, oldest first
  * @param rollout the progress; null if the target went to all workers at once
  * @param baselines how the microservices behaved under {@code earlier}, by worker and microservice. The target is
  *     compared with these measurements

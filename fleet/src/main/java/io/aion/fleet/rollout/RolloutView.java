@@ -13,21 +13,24 @@ import org.jspecify.annotations.Nullable;
  * The response of {@code GET /api/rollout}. A roll-out gives a changed services.yml to the workers (the managed
  * devices) in steps.
  *
- * @param state {@code none}, or a {@link Rollout.State} in lower case. It is also {@code done} if an operator has
- *     skipped the remaining steps
+ * @param state {@code none}, or a {@link Rollout.State} in lower case. {@code PROMOTED} is reported as {@code done}
  * @param summary a description for display
  * @param revision the revision ID of the new file
- * @param previous the ID of the revision that a rollback restores
+ * @param previous the previous revision's ID, which a rollback restores
  * @param startedAt the start time; null without a roll-out
- * @param endedAt null while AION evaluates the change. The evaluation may continue after {@code done}
+ * @param endedAt the time at which the evaluation of the change ended; null until then. The evaluation may continue
+ *     after {@code done}
  * @param secondsLeft the time until the current step may end
  * @param steps the steps in order
  * @param evidence the compared metrics, regressions first
- * @param givenUp the number of dead-lettered kanban since the change, by device
- * @param away the affected workers that are not held, but are disconnected, upgrading or missing their metrics
- * @param held the workers that keep their current share of services.yml regardless of the roll-out
- * @param untried whether the step has exceeded its maximum duration without kanban. Such a step keeps waiting
- * @param trial the status of the dry run for a step without kanban; empty if there is none
+ * @param givenUp the dead-letter counts: the number of kanban that have failed since the change, by device
+ * @param away the unavailable workers: those that the change affects, but that are disconnected, upgrading or not
+ *     sending metrics. Excludes held workers
+ * @param held the workers on hold, which keep their current configuration regardless of the roll-out
+ * @param untried whether the step is still untested after its maximum duration, because no kanban has arrived. Such a
+ *     step keeps waiting
+ * @param trial the dry run's status, as a sentence. AION starts a dry run on logged kanban if a step gets no live
+ *     kanban. Empty if there is no dry run
  */
 public record RolloutView(
         String state,
@@ -52,7 +55,11 @@ public record RolloutView(
     /**
      * One step of a roll-out.
      *
+     * @param name {@code one}, {@code tenth} or {@code all}, after the share of the workers that the step covers
      * @param state {@code waiting}, {@code running}, {@code passed}, {@code skipped} or {@code stopped}
+     * @param size the planned number of workers
+     * @param devices the selected workers; empty until the step starts
+     * @param note a remark for display; may be empty
      */
     public record StepView(String name, String state, int size, List<String> devices, String note) {}
 

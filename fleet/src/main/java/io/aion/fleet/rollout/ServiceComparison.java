@@ -14,14 +14,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects regressions of one microservice on the workers that run a change (the canary group). The expected value of
- * each metric is its baseline, adjusted by the drift on the other workers (the control group). The thresholds are
- * generous to avoid false alarms, because every microservice is tested every second.
+ * Detects regressions of one microservice on the workers that run a change (the canary group). A worker is a managed
+ * device.
  *
- * <p>A worker is a managed device, and its baseline is its activity in the minutes before the change. The change
- * restarts the microservice, which is "stable" once that restart no longer affects its metrics. A worker is "rewired"
- * if the change alters its microservices, edges or intervals. The dispersion is the variance-to-mean ratio of the
- * kanban counts: 1 for random arrivals, and more for bursts.
+ * <p>A worker's <em>baseline</em> is its activity in the minutes before the change. The expected value of each metric
+ * is its baseline, adjusted by the drift on the other workers (the control group). The thresholds are generous to avoid
+ * false alarms, because every microservice is tested every second.
+ *
+ * <p>The change restarts the microservice, which is <em>stable</em> once that restart no longer affects its metrics. A
+ * worker is <em>rewired</em> if the change alters its microservices, edges or intervals.
+ *
+ * <p>The <em>dispersion</em> is the variance-to-mean ratio of the kanban counts: 1 for random arrivals, and more for
+ * bursts.
  */
 final class ServiceComparison {
 
@@ -77,9 +81,11 @@ final class ServiceComparison {
     }
 
     /**
-     * Compares the share of kanban (messages) that were dead-lettered, or "given up". Unlike most other metrics, it
-     * includes the period in which the microservice restarted, because a restart causes no dead letters. With few
-     * recent kanban, it uses the totals since the change. An empty service name stands for the whole device.
+     * Compares the share of kanban that were dead-lettered, which {@link Activity#givenUp} counts. An empty service
+     * name stands for the whole device.
+     *
+     * <p>The comparison includes the period in which the microservice restarted, because a restart causes no dead
+     * letters. If there are few recent kanban, it uses the totals since the change.
      */
     Optional<Evidence> compareDeadLetters() {
         GroupActivity canary = sumActivity(canaryWorkers, worker -> {

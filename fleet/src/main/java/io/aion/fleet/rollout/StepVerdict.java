@@ -13,8 +13,10 @@ import java.util.TreeSet;
  * (workers). It says whether the workers that run the change show a regression.
  *
  * @param evidence the compared metrics, regressions first
- * @param enough whether those workers have handled enough kanban to reveal a regression
- * @param givenUp the number of dead-lettered kanban since the change, for each worker that has any
+ * @param enough whether the sample is large enough: the changed workers have handled enough kanban to reveal a
+ *     regression
+ * @param givenUp the dead-letter counts: the number of kanban that have failed since the change, for each worker that
+ *     has any
  */
 public record StepVerdict(List<Evidence> evidence, boolean enough, Map<String, Long> givenUp) {
 
@@ -71,6 +73,7 @@ public record StepVerdict(List<Evidence> evidence, boolean enough, Map<String, L
      * @param changedServices the names of the changed microservices
      */
     public StepVerdict onlyFailures(Set<String> changedServices) {
+        // figure() is the metric's name, and "givenUp" is the metric for dead letters.
         return new StepVerdict(
                 evidence.stream()
                         .filter(metric -> metric.figure().equals("givenUp")

@@ -9,9 +9,10 @@ import java.util.stream.Stream;
  *
  * @param kanban the number of logged kanban that the rules processed
  * @param differs whether any output would be different
- * @param ran the rules that ran
- * @param watched the microservices that did not run, but have changed or may receive different kanban
- * @param untried the microservices for which the dry run is inconclusive
+ * @param ran the results of the rules that the dry run executed
+ * @param watched the receivers: microservices that the dry run did not execute, but that have changed or may receive
+ *     different kanban
+ * @param untried the untested microservices, for which the dry run is inconclusive
  */
 public record TrialResult(
         long kanban, boolean differs, List<TriedRule> ran, List<Receiver> watched, List<Untried> untried) {
@@ -22,8 +23,8 @@ public record TrialResult(
      * @param summary a description of its outputs
      * @param received the number of kanban that it received
      * @param differences the outputs that differ with the change
-     * @param givenUp the kanban on which it fails with the change
-     * @param gaveUpBefore the number of logged kanban on which it fails without the change
+     * @param givenUp the failures with the change: the kanban that the rule would dead-letter
+     * @param gaveUpBefore the number of failures without the change
      */
     public record TriedRule(
             String name,
@@ -34,10 +35,10 @@ public record TrialResult(
             long gaveUpBefore) {}
 
     /**
-     * A microservice's failures. A connector does not run in a dry run. Its failures are predicted from the kanban
-     * fields that its settings refer to.
+     * The predicted failures of a microservice that receives kanban. A dry run does not execute a connector, but checks
+     * whether the kanban have the fields that the connector's settings refer to.
      *
-     * @param givenUp the kanban on which it would fail with the change
+     * @param givenUp the failures with the change: the kanban that the microservice would dead-letter
      * @param gaveUpBefore the number of failures without the change
      */
     public record Receiver(String name, List<Group> givenUp, long gaveUpBefore) {

@@ -22,16 +22,17 @@ public record TrialVerdict(Outcome outcome, String text) {
     /** The minimum number of failures for a regression. The same minimum applies to live kanban. */
     private static final int MIN_FAILURES = 4;
 
-    /**
-     * The result of a dry run. {@code OPEN} means inconclusive. Changed outputs are inconclusive too, because a dry run
-     * executes only AION's rules, and not the microservices that would receive those outputs.
-     */
+    /** The result of a dry run. */
     public enum Outcome {
         RUNNING,
         /** A rule or connector would move kanban to the dead-letter queue. */
         HARM,
         /** Every change was tested with enough kanban, and no output differs. */
         SAME,
+        /**
+         * The dry run is inconclusive. That includes changed outputs, because a dry run executes only AION's rules, and
+         * not the microservices that would receive those outputs.
+         */
         OPEN
     }
 
@@ -92,6 +93,7 @@ public record TrialVerdict(Outcome outcome, String text) {
     }
 
     private static String describeFailures(Receiver receiver) {
+        // givenUp() groups the failed kanban by their reason, which is subject().
         return receiver.name() + " gives up " + formatCount(receiver.failureCount()) + " instead of "
                 + formatCount(receiver.gaveUpBefore()) + ": "
                 + receiver.givenUp().getFirst().subject();

@@ -37,7 +37,8 @@ public final class DeviceCalls {
      *
      * @param body the JSON body, if the request succeeded
      * @param problem the error message; empty on success
-     * @param ageMs 0 if the device responded, and otherwise the age of {@code health}; null if nothing is known
+     * @param ageMs the age of the data: 0 if the device responded, and otherwise the age of {@code health}. Null if
+     *     there is no health report either
      * @param health the last health report of a worker that did not respond
      */
     public record DeviceAnswer(
@@ -97,7 +98,7 @@ public final class DeviceCalls {
             return List.of();
         }
         int bytesPerDevice = Math.max(MIN_BYTES_PER_DEVICE, MAX_TOTAL_RESPONSE_BYTES / workers.size());
-        // The request has only viewer rights (false).
+        // The argument false gives the request only viewer rights.
         LinkCall call = new LinkCall("GET", path, Map.of(), new byte[0], false, bytesPerDevice);
         List<Callable<DeviceAnswer>> calls = new ArrayList<>();
         calls.add(() -> query(localDeviceName.get(), LinkCall.get(path), NullNode.getInstance()));

@@ -20,8 +20,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param hops the messages in the format of {@code GET /api/trace/{flow}}, each with its {@code device}. Duplicates are
  *     removed, and parents precede their children
  * @param complete false if a device's trace was truncated
- * @param parked the flow's dead letters from {@code GET /api/dead}, each with its {@code device}
- * @param missing the devices that did not respond
+ * @param parked the dead letters: the flow's failed messages from {@code GET /api/dead}, each with its {@code device}
+ * @param missing the errors of the devices that did not respond
  */
 public record FlowAcrossDevices(
         String flow, List<ObjectNode> hops, boolean complete, List<ObjectNode> parked, List<DeviceAnswer> missing) {

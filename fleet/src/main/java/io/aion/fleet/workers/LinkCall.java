@@ -9,7 +9,7 @@ import java.util.Objects;
  * @param path the URL-encoded path and query, starting with {@code /api/}
  * @param body the body, of at most {@link #MAX_BODY_BYTES} bytes
  * @param operator whether the caller has operator rights rather than viewer rights
- * @param limit the maximum size of the response body, capped at {@link #MAX_BODY_BYTES}
+ * @param limit the maximum size of the response body in bytes, capped at {@link #MAX_BODY_BYTES}
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared, and too large to copy
 public record LinkCall(

@@ -9,9 +9,11 @@ import org.jspecify.annotations.Nullable;
  * master's heartbeat, which also confirms that the worker is registered.
  *
  * @param report the worker's status
- * @param part the services.yml that the worker should apply
+ * @param part the services.yml that the master has generated for the worker to apply
  * @param refusal why the master is closing the connection
- * @param id correlates a request with its response
+ * @param id the request ID, which correlates a request with its response; 0 in other messages
+ * @param call an HTTP request
+ * @param answer the response to a request
  */
 record LinkMessage(
         @Nullable WorkerReport report,

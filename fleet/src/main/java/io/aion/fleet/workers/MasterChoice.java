@@ -13,9 +13,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores which joined (paired and trusted) device is this device's master, the source of its services.yml. Also stores
- * the address at which each device was joined. This data is kept apart from the list of trusted devices, so that older
- * releases can still read that list.
+ * Stores which device is this device's master, the source of its services.yml. The master must be a <em>joined</em>
+ * device: one that is paired with this device, and so trusted. Also stores the address that each device had when it
+ * joined.
+ *
+ * <p>This data is kept apart from the list of trusted devices, so that older releases can still read that list.
  */
 public final class MasterChoice {
 
@@ -44,8 +46,9 @@ public final class MasterChoice {
     }
 
     /**
-     * Returns the master: the device to which this device reports, even if its right to {@linkplain #managingMaster manage}
-     * this device was revoked. Returns empty if the master was removed or has a new key.
+     * Returns the master, the device to which this device reports. It stays the master even if its right to
+     * {@linkplain #managingMaster manage} this device was revoked. Returns empty if the master was removed or has a new
+     * key.
      */
     public Optional<String> master() {
         Properties snapshot = properties;

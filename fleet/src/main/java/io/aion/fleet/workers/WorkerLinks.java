@@ -174,7 +174,7 @@ public final class WorkerLinks implements AutoCloseable {
             return LinkAnswer.failed(403, "the master does not answer this call of a worker");
         }
         Map<String, String> callerHeaders = Map.of(CallerHeaders.USER, CallerHeaders.encode(worker));
-        // Forward the request with only viewer rights (false).
+        // The argument false gives the forwarded request only viewer rights.
         return api.call(
                 new LinkCall("GET", call.path(), callerHeaders, new byte[0], false, call.limit()), DeviceApi.TIMEOUT);
     }
