@@ -11,9 +11,9 @@ import org.springframework.util.unit.DataSize;
  * to MongoDB.
  *
  * @param prefetch number of messages that RabbitMQ may send ahead. The default of 64 keeps the stream flowing
- * @param gather delay before each read, which lets messages accumulate. Under low load, the delay is up to five times
- *     as long. The default of 5 ms batches the reads, and lets a kanban reach its receiver before it is logged. It
- *     still allows 12,800 messages per second
+ * @param gather the read delay: a pause before each read, which lets messages accumulate. Under low load, the delay is
+ *     up to five times as long. The default of 5 ms batches the reads, and lets a kanban reach its receiver before it
+ *     is logged. It still allows 12,800 messages per second
  * @param batchKanban maximum number of kanban in a batch. The default is 500, because a larger batch is no faster
  * @param batchBytes maximum size of a batch. The default is 1 MB, because a decoded batch takes up to ten times its
  *     size
@@ -23,9 +23,9 @@ import org.springframework.util.unit.DataSize;
  *     recovers at once
  * @param longestPause maximum retry delay; the delay doubles each time. The default of 10 s bounds the wait after a
  *     server recovers
- * @param firstAnswer how long to wait for the last stored entry when reading resumes. If the entry does not arrive, the
- *     replicator assumes that the stream was recreated. The default of 20 s is ample, because an existing entry arrives
- *     within milliseconds
+ * @param firstAnswer the resume timeout: how long to wait for the last stored entry when reading resumes. If the entry
+ *     does not arrive, the replicator assumes that the stream was recreated. The default of 20 s is ample, because an
+ *     existing entry arrives within milliseconds
  * @param storeTimeout timeout for connecting or writing to MongoDB. The default is 10 s, because a sleeping disk takes
  *     seconds to wake up, although a batch takes only milliseconds
  * @param queryTimeout timeout for a MongoDB query. The default of 10 s is enough for any indexed query, but stops a
@@ -57,7 +57,7 @@ public record KanbanReplicatorProperties(
      * @param queue maximum number of queued spans; further ones are dropped and counted. The default of 2,048 lasts 10
      *     s at 200 spans per second
      * @param batch maximum number of spans per request
-     * @param every maximum wait for a full batch
+     * @param every the export interval: the maximum wait for a full batch
      * @param timeout timeout for the collector's response
      */
     public record Traces(

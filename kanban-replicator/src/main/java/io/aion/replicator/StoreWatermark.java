@@ -8,8 +8,8 @@ package io.aion.replicator;
 final class StoreWatermark {
 
     /**
-     * The number of consecutive empty polls that mean that the end of the stream is reached. One is not enough, because
-     * a poll of a busy RabbitMQ can be empty despite a backlog.
+     * The number of consecutive empty polls after which the reader counts as caught up. One is not enough, because a
+     * poll of a busy RabbitMQ can be empty despite a backlog.
      */
     private static final int EMPTY_POLLS_AT_END = 5;
 

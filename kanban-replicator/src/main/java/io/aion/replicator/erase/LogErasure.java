@@ -81,7 +81,8 @@ public final class LogErasure {
      */
     SearchResponse find(SearchRequest request) {
         SearchResponse page = nextPage(request);
-        // The first response for a person also says how far back the log reaches.
+        // The first response for a person also says how far back the log reaches. next() is the request's cursor, and
+        // wanted() holds its search criteria.
         return request.next().isEmpty() && request.wanted().person() != null
                 ? new SearchResponse(
                         page.kanban(),

@@ -49,7 +49,7 @@ public final class LogErasureController {
         return callStore(() -> new ErasureResponse(erasure.markErased(chosen), ""));
     }
 
-    /** Removes kanban of a microservice that are too old. */
+    /** Removes the kanban that a microservice sent within a time span. Used for kanban that are too old to keep. */
     @PostMapping(LogCalls.REMOVE_SPAN_PATH)
     ErasureResponse old(@RequestBody ServiceTimeRange span) {
         return callStore(() -> new ErasureResponse(erasure.removeSpan(span), ""));

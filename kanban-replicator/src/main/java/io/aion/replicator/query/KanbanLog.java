@@ -174,8 +174,10 @@ public final class KanbanLog {
 
     /**
      * Returns the kanban that may connect the trace to other flows: parents that are not loaded yet, and children that
-     * have a kanban of the trace as a second or later parent. The two sets collect the IDs that have been searched, so
-     * that later calls skip them.
+     * have a kanban of the trace as a second or later parent.
+     *
+     * @param searchedParentIds the parents that earlier calls have searched for; this call adds to the set
+     * @param searchedIds the kanban whose children earlier calls have searched for; this call adds to the set
      */
     private List<StoredKanban> findNeighbours(
             TraceGraph graph, String flow, Set<String> searchedParentIds, Set<String> searchedIds) {

@@ -12,15 +12,17 @@ import org.jspecify.annotations.Nullable;
  * @param service the microservice that sent the kanban
  * @param number the instance number of the sender
  * @param key the connection key
- * @param at the time by which the log is ordered, normally the same as {@code sent}
- * @param entered when the handler that produced the kanban started
- * @param left when that handler returned
+ * @param at the timestamp by which the log is ordered, normally the same as {@code sent}
+ * @param sent the time at which the kanban was first published
+ * @param entered the start time of the handler that produced the kanban
+ * @param left the end time of that handler
+ * @param device the {@code nextDeviceName} in the body, whether or not it was used for routing
  * @param toDevice the device that the kanban itself addressed; empty if it was routed by services.yml
  * @param toService the microservice that the kanban was sent to directly, manually or from another device; otherwise
  *     empty
  * @param size the size of the body in bytes
  * @param foreign whether the message body was not in kanban format. The metadata then holds that body
- * @param bad the reason why the body is missing; empty if it is present
+ * @param bad the error message if the body could not be stored; otherwise empty
  */
 record KanbanView(
         String id,
@@ -52,7 +54,8 @@ record KanbanView(
      * @param complete false if there are older matches, or if a search by text or key has not reached the end of the
      *     log
      * @param next the parameter {@code next} for the following page; {@code null} if complete
-     * @param reached the time of the last kanban that was examined; {@code null} if complete
+     * @param reached the timestamp of the last kanban that was examined, which shows how far back the search has gone;
+     *     {@code null} if complete
      * @param oldest the time of the oldest kanban in the log; null if the log is empty
      */
     record Page(

@@ -23,10 +23,11 @@ public record Trace(String flow, List<Hop> hops, boolean complete) {
      * @param toDevice the device that the kanban itself addressed; empty if it was routed by services.yml
      * @param toService the microservice that the kanban was sent to directly, manually or from another device;
      *     otherwise empty
-     * @param entered when the handler that produced the kanban started
-     * @param left when that handler returned
-     * @param hopMs the milliseconds from the latest send or manual resend of a parent until the handler started;
-     *     {@code null} if unknown
+     * @param sent the time at which the kanban was first published
+     * @param entered the start time of the handler that produced the kanban
+     * @param left the end time of that handler
+     * @param hopMs the delivery time in milliseconds: from the latest send or manual resend of a parent until the
+     *     handler started; {@code null} if unknown
      * @param workMs the milliseconds spent in the handler
      * @param files the number of the kanban's files, which {@code GET /api/kanban/{id}} links to
      */

@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  * extra ones only if it finds the real head of the queue. The head is found when the search reaches a kanban that has
  * left the queue, or the start of the log.
  *
- * <p>A log entry's parents are the inputs from which it was produced. A manual action is an operator's resending or
- * dropping of a dead letter. Times are in microseconds.
+ * <p>A log entry's parents are the inputs from which it was produced. A manual action means that an operator has resent
+ * or dropped a dead letter. Times are in microseconds: an entry's {@code at} is its timestamp, and {@code entered} and
+ * {@code left} are the start and end of its handler.
  */
 final class WaitingSearch {
 
@@ -44,8 +45,9 @@ final class WaitingSearch {
      * The kanban that wait for a microservice.
      *
      * @param kanban the kanban at the front of the queue, oldest first
-     * @param behind how many more waiting kanban were found in the log, but are not listed
-     * @param missing how many of the counted kanban were not found
+     * @param behind the number of waiting kanban behind the listed ones. They were found in the log, but did not fit
+     *     the list
+     * @param missing the number of kanban that RabbitMQ counted, but that were not found in the log
      * @param headFound whether the first listed kanban is known to be the head of the queue
      * @param workMs the microservice's median processing time; null if unknown
      * @param arrivalsPerMinute the recent arrival rate; null if no kanban has waited long enough to measure it

@@ -24,16 +24,18 @@ import org.springframework.data.mongodb.core.mapping.Document;
  * The header of a bucket. A bucket stores many kanban from at most one minute together. The header has a few index
  * entries for the whole bucket, because indexing each kanban would cost more than storing it.
  *
- * <p>Kanban are ordered by their send time. A flow is a first kanban and all kanban derived from it. A machine reading
- * is late if it was sent more than a minute after it was measured.
+ * <p>Kanban are ordered by their send time, {@code at()}. A flow is a first kanban and all kanban derived from it. A
+ * machine reading is late if it was sent more than a minute after it was measured.
+ *
+ * <p>The lists {@code services}, {@code flows}, {@code links} and {@code sections} serve only the indexes. They are
+ * null in a header that was read from the database.
  *
  * @param id an upper bound of the kanban's times in ISO 8601, plus a unique suffix, so that IDs sort by time
  * @param from the time of the oldest kanban, in epoch microseconds
  * @param count the number of kanban
  * @param bytes the size of the header and the compressed kanban
  * @param ids a 32-bit hash of each kanban's ID
- * @param services the senders of the kanban. This list and the next three serve only the indexes, and are null in a
- *     header that was read from the database
+ * @param services the senders of the kanban
  * @param flows the index keys of the kanban's flows; see {@link #flowKey}
  * @param links the IDs of the kanban's second and later parents, which may be in other flows; null if there are none
  * @param sections the {@link LogSection} keys, for finding a machine's readings or alarms; null if release 0.1.0 or

@@ -41,8 +41,8 @@ import org.springframework.data.mongodb.core.MongoOperations;
  * has the same ID as the bucket's header, {@link Bucket}.
  *
  * <p>There are three formats. MongoDB compresses data itself, so it gets the kanban as a plain array. Compatible stores
- * such as FerretDB get the concatenated BSON documents, compressed with zlib. Buckets that AION wrote at commit
- * 33a86859 may contain {@link LegacyBatchFormat} instead.
+ * such as FerretDB get the concatenated BSON documents, compressed with zlib. Buckets from an early development version
+ * of AION (commit 33a86859) may contain {@link LegacyBatchFormat} instead.
  */
 final class BucketContents {
 

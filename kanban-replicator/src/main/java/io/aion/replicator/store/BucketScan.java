@@ -20,9 +20,10 @@ import org.jspecify.annotations.Nullable;
  * up to a minute. Each kanban belongs to a {@linkplain LogSection section}, chosen by a hash of its machine's name.
  * Buckets are indexed by the sections of their kanban, so a scan for one machine can skip most buckets.
  *
- * <p>This class merges several lists of buckets by time: one for each of the scan's sections, one for buckets that
- * older AION releases wrote without sections, and one for <em>late</em> kanban, which were measured before the end of
- * the time range but sent after it.
+ * <p>This class merges several lists of buckets by time. There is one list for each of the scan's sections, and one for
+ * the buckets that older AION releases wrote without sections. A last list holds the buckets with <em>late</em> kanban.
+ * A kanban is late if it was measured before the end of the time range, but its send time, {@code at()}, is after that
+ * end.
  */
 final class BucketScan {
 

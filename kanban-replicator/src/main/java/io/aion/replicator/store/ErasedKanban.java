@@ -25,9 +25,9 @@ import org.springframework.data.mongodb.core.mapping.Document;
 import org.springframework.data.mongodb.core.query.Query;
 
 /**
- * The collection {@code erased}, which records the IDs of erased kanban until their erasure (a request to delete
- * personal data) is complete. The IDs are still needed, because descendants of these kanban may arrive later, and
- * RabbitMQ's stream may deliver the kanban themselves again.
+ * The collection {@code erased}, which records the IDs of erased kanban. An <em>erasure</em> is a request to delete
+ * personal data, and its records are kept until it is complete. The IDs are needed that long, because descendants of
+ * these kanban may arrive later, and RabbitMQ's stream may deliver the kanban themselves again.
  */
 public final class ErasedKanban {
 
@@ -46,8 +46,8 @@ public final class ErasedKanban {
      *
      * @param erasure the ID of the erasure
      * @param kanban the ID of the kanban
-     * @param waits true if the kanban stays in the log because its files are in use. Otherwise null instead of false,
-     *     which keeps the record out of the sparse index
+     * @param waits whether removal is pending: true if the kanban stays in the log because its files are in use.
+     *     Otherwise null instead of false, which keeps the record out of the sparse index
      */
     @Document("erased")
     private record Note(

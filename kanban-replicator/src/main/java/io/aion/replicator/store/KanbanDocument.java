@@ -114,8 +114,8 @@ public record KanbanDocument(RawKanban raw, String bodyError) {
 
         Builder(Trail trail, LogEntry entry, String key, long nowMicros, int expectedBytes) {
             this.trail = trail;
-            // A microservice with "traced: yes" sends to a queue that it names itself. Store that queue as the key,
-            // regardless of the connection key in the body.
+            // A microservice with "traced: yes" in services.yml sends to a queue that it names itself. Store that
+            // queue's name as the key, regardless of the connection key in the body.
             TracedRoute traced =
                     TracedRoute.parse(entry.exchange(), entry.routingKey()).orElse(null);
             service = traced == null ? serviceOf(trail, entry.exchange()) : traced.service();

@@ -22,16 +22,16 @@ public final class KanbanFields {
     /** The connection key. */
     public static final String KEY = "key";
     /**
-     * The time used for ordering, ranges and retention. It equals {@link #SENT}, unless that time is implausible. Then
-     * it is the time at which the replicator read the kanban.
+     * The timestamp used for ordering, ranges and retention. It normally equals {@link #SENT}. If the send time is
+     * implausible, this field holds the time at which the replicator read the kanban.
      */
     public static final String AT = "at";
 
     /** When the kanban was first published. */
     public static final String SENT = "sent";
-    /** When the handler that produced the kanban started. */
+    /** The start time of the handler that produced the kanban. */
     public static final String ENTERED = "entered";
-    /** When that handler returned. */
+    /** The end time of the handler that produced the kanban. */
     public static final String LEFT = "left";
 
     /** The {@code nextDeviceName} in the kanban's body, whether or not it was used for routing. */
@@ -58,7 +58,10 @@ public final class KanbanFields {
     public static final String TRACEPARENT = "traceparent";
     /** Whether the message body was not in kanban format. The metadata then holds that body. */
     public static final String FOREIGN = "foreign";
-    /** The reason why the body could not be stored. Such a document has only the fields from the message properties. */
+    /**
+     * The error message if the body could not be stored. Such a document has only the fields from the message
+     * properties.
+     */
     public static final String BAD = "bad";
 
     private KanbanFields() {}

@@ -15,7 +15,8 @@ import org.bson.BsonDocument;
 import org.bson.BsonValue;
 
 /**
- * Reads a legacy format of a {@link Bucket} (many kanban stored together), which AION wrote only at commit 33a86859.
+ * Reads a legacy format of a {@link Bucket}, the unit in which many kanban are stored together. Only an early
+ * development version of AION (commit 33a86859) wrote this format.
  *
  * <p>A microservice with a high rate logs many kanban in one RabbitMQ message, here called a batch. A batch holds
  * either copies of outputs, or a list of the kanban that were handled without an output. The legacy format stores each

@@ -10,10 +10,10 @@ import org.bson.Document;
  *
  * @param flow the ID of a flow (a chain of kanban that derive from each other), or empty for any flow
  * @param services the microservices, or empty for any
- * @param from the lower bound of {@link KanbanFields#AT}, inclusive
- * @param to the upper bound of {@link KanbanFields#AT}, exclusive
- * @param includesReceipts whether to include entries that have no connection key (routing key). An example is a receipt, which
- *     only records that a handler finished without an output
+ * @param from the earliest {@linkplain KanbanFields#AT timestamp} in epoch microseconds, inclusive
+ * @param to the end of the time range in epoch microseconds, exclusive
+ * @param includesReceipts whether to include receipts, and any other entry that has no connection key. A receipt only
+ *     records that a handler finished without an output
  * @param metadataConditions the conditions on the metadata
  */
 public record LogSelection(

@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A kanban's undecoded BSON document, with the few fields that searches need. Most kanban are never decoded further.
  *
- * @param at the timestamp, as defined by {@link KanbanFields#AT}
+ * @param at the timestamp in epoch microseconds, as defined by {@link KanbanFields#AT}
  * @param hasLinks whether the kanban was produced from several kanban. Its links are the IDs of all these parents
  *     except the first
- * @param precomputedSection the precomputed result of {@link #section}, or null for a document that was read from the store
+ * @param precomputedSection the precomputed result of {@link #section}, or null for a document that was read from the
+ *     store
  */
 record RawKanban(
         RawBsonDocument bson,

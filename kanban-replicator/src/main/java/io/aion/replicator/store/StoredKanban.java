@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param instanceNumber the instance number of the sender
  * @param key the connection key
  * @param at the timestamp that orders the log; see {@link KanbanFields#AT}
- * @param sent when the kanban was first published
- * @param entered when the handler that produced the kanban started
- * @param left when that handler returned
+ * @param sent the time at which the kanban was first published
+ * @param entered the start time of the handler that produced the kanban
+ * @param left the end time of that handler
  * @param device the {@code nextDeviceName} in the body, whether or not it was used for routing
  * @param toDevice the remote device that the kanban itself addressed, or empty if it was routed by {@code services.yml}
  * @param toService the microservice that the kanban was sent to directly, or empty if it was routed by
