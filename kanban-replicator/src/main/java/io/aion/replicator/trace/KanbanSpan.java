@@ -20,7 +20,8 @@ import java.util.Optional;
  * @param context the trace and span IDs
  * @param trail the kanban's IDs and timestamps
  * @param service the microservice that produced the kanban
- * @param key the connection key, or the target queue if the microservice named one itself ({@link TracedRoute})
+ * @param key the connection key, which selects the next microservice. If the sender chose the target queue itself, this
+ *     is that queue; see {@link TracedRoute}
  */
 record KanbanSpan(TraceContext context, Trail trail, String service, String key) {
 
@@ -69,6 +70,7 @@ record KanbanSpan(TraceContext context, Trail trail, String service, String key)
 
     /** Returns whether the kanban was produced while handling another one. */
     boolean isFromHandler() {
+        // Trail.entered() is when the handler started, and Trail.left() is when the handler returned.
         return trail.entered() > 0;
     }
 

@@ -23,17 +23,18 @@ final class AlarmScan implements LogScan {
     /**
      * One page of alarm events, in no particular order.
      *
-     * @param reached the time back to which the log was searched
+     * @param reached the start of the searched range. The next, older page ends at this time
      * @param oldest the time of the oldest kanban in the log
+     * @param now the server's current time
      */
     record LoggedAlarms(List<LoggedAlarm> events, long reached, long oldest, long now) {}
 
     /**
      * One output of an alarm rule.
      *
-     * @param sent when the rule sent the kanban
-     * @param at when the alarm changed
-     * @param measured when the reading was measured, if the reading comes from a machine's history; otherwise 0
+     * @param sent the send time of the rule's kanban
+     * @param at the time at which the alarm changed its state
+     * @param measured the measurement time of the reading, if the reading comes from a machine's history; otherwise 0
      * @param fields the values of the requested metadata fields, by path
      */
     record LoggedAlarm(String id, String rule, long sent, long at, long measured, Map<String, Object> fields) {}

@@ -22,14 +22,18 @@ final class TagScan implements LogScan {
 
     private static final int MAX_VALUE_LENGTH = 200;
 
-    /** The tags of one machine, sorted by name. */
+    /**
+     * The tags of one machine, sorted by name.
+     *
+     * @param now the server's current time in epoch milliseconds
+     */
     record MachineTags(String machine, long now, List<TagValue> tags) {}
 
     /**
      * The newest value of a tag.
      *
      * @param value the value, truncated after 200 characters
-     * @param at when a reading last contained or confirmed the value, in epoch milliseconds
+     * @param at the time of the last reading that contained or confirmed the value, in epoch milliseconds
      * @param quality {@code good}, {@code uncertain}, {@code bad} or {@code offline}
      */
     record TagValue(String field, @Nullable Object value, long at, String quality) {}

@@ -43,10 +43,10 @@ public final class TrendController {
      * Returns the logged values of one field of one machine.
      *
      * @param by the metadata field that tells machines apart
-     * @param thing the value of the field named by {@code by}, such as a machine's name; defaults to the machine that
-     *     sent last
+     * @param thing the machine, identified by its value in the field that {@code by} names; defaults to the machine
+     *     that sent last
      * @param from the start in epoch milliseconds; defaults to 30 minutes before {@code to}
-     * @param to the end in epoch milliseconds; defaults to now, which is also the maximum
+     * @param to the end in epoch milliseconds; defaults to the current time, which is also the maximum
      * @param hold the longest normal silence, in milliseconds, of a source that sends only changes; 0 for other sources
      * @param rules the comma-separated alarm rules whose events to include
      * @param exact whether to return the newest readings (about 5,000) individually, instead of aggregating all
@@ -87,13 +87,13 @@ public final class TrendController {
     }
 
     /**
-     * Returns the newest logged outputs of alarm rules. For older ones, pass the response's {@code reached} as
-     * {@code to}.
+     * Returns the newest logged outputs of alarm rules. The response's field {@code reached} is the start of the
+     * searched range. Pass it as {@code to} to get older outputs.
      *
      * @param rules the comma-separated names of the rules
      * @param fields the comma-separated paths of the fields to return
      * @param from the start, in epoch milliseconds
-     * @param to the end, in epoch milliseconds; defaults to now
+     * @param to the end, in epoch milliseconds; defaults to the current time
      */
     @GetMapping("/api/kanban/alarms")
     AlarmScan.LoggedAlarms alarms(
@@ -113,8 +113,8 @@ public final class TrendController {
      * Returns the newest logged value of each tag of one machine.
      *
      * @param by the metadata field that tells machines apart
-     * @param thing the value of the field named by {@code by}, such as a machine's name; defaults to the machine that
-     *     sent last
+     * @param thing the machine, identified by its value in the field that {@code by} names; defaults to the machine
+     *     that sent last
      * @param to the time of the machine's last reading in epoch milliseconds, if known
      */
     @GetMapping("/api/kanban/tags")

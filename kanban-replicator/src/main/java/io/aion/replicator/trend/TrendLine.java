@@ -24,6 +24,7 @@ final class TrendLine {
     /**
      * One reading of a tag.
      *
+     * @param at the time of the reading
      * @param value the number, or NaN if the tag had none
      * @param unchanged whether the reading omitted the tag, which confirms its last value
      * @param state the value of a text or boolean tag, if the request has a {@code step}
