@@ -37,8 +37,9 @@ import org.springframework.context.annotation.Import;
 
 /**
  * Declares the beans of send-anything, the service that exchanges kanban (messages) and files with other devices. Both
- * the standalone process and all-in-one import this class. "Original" refers to aion-core, the original AION, whose
- * devices use a separate port.
+ * the standalone process and all-in-one import this class.
+ *
+ * <p>In names, "original" refers to the original AION, aion-core. Devices that run it connect to a separate port.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(SendAnythingProperties.class)

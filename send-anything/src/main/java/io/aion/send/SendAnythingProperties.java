@@ -19,11 +19,11 @@ import org.springframework.util.unit.DataSize;
  *     default of 4 MB takes about 2 s on a 20 Mbit/s link
  * @param connectWithin connection timeout. The default of 5 s suffices even over satellite, where a round trip takes
  *     less than 1 s
- * @param silence how long a connection may be silent before it counts as lost. Each side sends three heartbeats within
+ * @param silence idle timeout, after which a silent connection counts as lost. Each side sends three heartbeats within
  *     this time
- * @param longestPause maximum pause between two attempts to connect or to listen
- * @param fileEvery how often send-anything checks services.yml for a change. A check is cheap, because it only reads
- *     the modification time
+ * @param longestPause maximum backoff between two attempts to connect or to listen
+ * @param fileEvery polling interval at which send-anything checks services.yml for a change. A check is cheap, because
+ *     it only reads the modification time
  * @param brokerUrl HTTP address of this device's service-broker. Masters and workers need it; otherwise it may be empty
  * @param apiUrl HTTP address of this device's complete API, which avis-backend serves. A worker uses it for its health
  *     checks and for calls from its master
@@ -86,11 +86,11 @@ public record SendAnythingProperties(
      * @param maxQueues maximum number of remote queues to receive from at once. Each gets its own RabbitMQ channel, so
      *     that a full queue blocks only its own senders
      * @param buffer maximum total size of the received kanban that RabbitMQ has not confirmed. The default of 12 MB is
-     *     three times a sender's {@code window-bytes}. One device may use only as much of the buffer as it leaves free,
-     *     so that its full queue does not block other devices
-     * @param greetWithin timeout for a new connection to identify itself, which a device normally does immediately
-     * @param remembered number of kanban IDs to remember per queue, to detect duplicates. The default of 1,000 is about
-     *     fifteen times a sender's {@code window}
+     *     three times a sender's {@code window-bytes}. A device's share may not exceed the buffer's remaining free
+     *     space, so that one device cannot block the others
+     * @param greetWithin handshake timeout, within which a new connection must identify itself
+     * @param remembered number of recent kanban IDs that are kept per queue to detect duplicates. The default of 1,000
+     *     is about fifteen times a sender's {@code window}
      * @param keepFree disk space that incoming files must leave free; otherwise they wait. The default is 2 GB, because
      *     RabbitMQ accepts no kanban while less than 1 GB is free
      */

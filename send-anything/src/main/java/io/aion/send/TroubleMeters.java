@@ -53,9 +53,9 @@ final class TroubleMeters implements MeterSource {
     }
 
     /**
-     * Returns the tags of an alert's gauge. The code comes from {@link DeviceTrouble#identity}, which reports
-     * {@code crashing} as {@code down}. A crash loop alternates between these two codes. If the tag changed with them,
-     * an alerting rule in the monitoring system would restart its timer each time.
+     * Returns the tags of an alert's gauge. The alert code comes from {@link DeviceTrouble#identity}, which maps the
+     * code {@code crashing} to {@code down}. A crash loop alternates between these two codes. Without the mapping, each
+     * change would restart the timer of an alerting rule in the monitoring system.
      */
     private static List<String> gaugeTags(DeviceTrouble alert) {
         PipelineTrouble kind = PipelineTrouble.ofCode(alert.identity().getFirst());

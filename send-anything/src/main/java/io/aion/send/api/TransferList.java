@@ -51,7 +51,7 @@ public final class TransferList {
      *
      * @param state {@code paused}, {@code waiting}, {@code crossing} (data is being transferred) or {@code idle}; the
      *     first that applies
-     * @param why the reason why kanban are waiting; empty if they are not
+     * @param why the reason why kanban are waiting; empty if none are waiting
      * @param queued number of kanban that the device has not accepted yet; null if unknown
      * @param limit maximum bytes per second sent to the device; null for no limit
      * @param rate bytes per second in both directions, over the last few seconds
@@ -77,9 +77,9 @@ public final class TransferList {
      * @param direction {@code out} if this device sends, {@code in} if it receives
      * @param files number of files; 0 while unknown
      * @param bytes total size of the files
-     * @param done bytes sent or received so far
+     * @param done number of bytes sent or received so far
      * @param rate bytes per second, over the last few seconds
-     * @param left estimated seconds remaining; null if unknown
+     * @param left estimated remaining time in seconds; null if unknown
      * @param since the start time
      * @param why the reason why the transfer is waiting; empty if it is not
      */

@@ -61,7 +61,7 @@ public final class TrustController {
      *
      * @param allowed the microservices that the device may send to, or {@code all}
      * @param connected whether the device is connected now
-     * @param seen when the device was last connected; null if never
+     * @param seen the time of the device's last connection; null if never
      * @param manages whether the device may replace the local services.yml
      * @param masterFault if the device is this worker's master, the reason why there is no connection to it; otherwise
      *     empty

@@ -20,12 +20,12 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Manages the files that other devices are sending. They are written to a staging folder, which AION's disk cleanup
- * (data-sweeper) never touches, and then moved to {@code Data/<owner>/received}. The owner is the microservice instance
- * that receives them. {@link FilePlacement} chooses the staging folder.
+ * Manages the files that other devices are sending. The files are first written to a staging folder, which
+ * {@link FilePlacement} chooses. AION's disk cleanup, the data-sweeper, never touches that folder. Complete files move
+ * to {@code Data/<owner>/received}, where the owner is the receiving microservice instance.
  *
- * <p>A <em>transfer</em> carries the files of one kanban. Its folder is named by its {@link #transferKey}, and contains a
- * {@link ProgressFile}, from which an interrupted transfer resumes.
+ * <p>A <em>transfer</em> carries the files of one kanban. The name of its folder is its {@link #transferKey}. The
+ * folder contains a {@link ProgressFile}, from which an interrupted transfer resumes.
  */
 public final class IncomingFileStore implements AutoCloseable {
 
@@ -37,8 +37,8 @@ public final class IncomingFileStore implements AutoCloseable {
     /** How long a completed transfer is remembered, in case its kanban is resent after a lost connection. */
     private static final Duration COMPLETED_TTL = Duration.ofHours(1);
     /**
-     * How long an incomplete transfer is kept. The sender may be offline for days, and keeps a kanban's payloads
-     * equally long.
+     * How long an incomplete transfer is kept. The sender may be offline for days, and it keeps a kanban's payloads for
+     * the same period.
      */
     private static final Duration INCOMPLETE_TTL = Duration.ofDays(7);
 

@@ -40,7 +40,10 @@ public final class IncomingFiles implements AutoCloseable {
     private final ReceivingDisk disk;
     private final ProgressFile progress;
     private volatile long announcedBytes;
-    /** The chunk number below which an earlier attempt may already have created a chunk's files. */
+    /**
+     * Chunks with a lower number than this may have been partly written by an earlier attempt, so their files may
+     * already exist.
+     */
     private final long partialChunksBelow;
 
     private DiskSyncer.SyncBatch batch;

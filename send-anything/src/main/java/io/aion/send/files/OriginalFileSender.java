@@ -169,8 +169,9 @@ public final class OriginalFileSender implements AutoCloseable {
     }
 
     /**
-     * Sends one file. Only the last message may name the subfolder. The server builds the file's path from the
-     * {@code relDir} of both the last and the first message, but it creates only the folder that the last one names.
+     * Sends one file. The server builds the file's path by joining the {@code relDir} of the last and the first
+     * message, but it creates only the folder that the last message names. Therefore, only the last message may name
+     * the subfolder.
      */
     private void sendFile(MessageSink sink, HashedFile file, String subfolder, String name)
             throws IOException, UnsendableException, InterruptedException {

@@ -94,9 +94,9 @@ final class ProgressFile implements AutoCloseable {
     }
 
     /**
-     * Returns the chunk number below which an earlier attempt may already have created a chunk's files. After a process
-     * crash, that range covers the written chunks and one more. After a reboot, it covers every chunk. Returns 0 for a
-     * transfer that starts from the beginning.
+     * Returns the number of the first chunk that no earlier attempt can have written to disk, even in part. After a
+     * process crash, only the chunk after the written ones may be partly on disk. After a reboot, any chunk may be, so
+     * the result is {@link Long#MAX_VALUE}. Returns 0 for a transfer that starts from the beginning.
      */
     long partialChunksBelow() {
         return writtenChunks() == 0 ? 0 : Files.exists(rebootMarker) ? Long.MAX_VALUE : writtenChunks() + 1;

@@ -7,9 +7,9 @@ import java.util.Map;
 
 /**
  * A limited resource, such as buffer memory or concurrent calls, that all sending devices share. No device can starve
- * the others: a request is granted only if the device would then hold no more than is free before the request. For
- * example, with a budget of 100, a device that acquires 1 at a time and releases nothing stops at 50. A single large
- * request can take more than half.
+ * the others. A request is granted only if the device's current share plus the requested amount does not exceed the
+ * amount that is currently free. For example, with a budget of 100, a device that acquires 1 at a time and releases
+ * nothing stops at 50. A single large request can take more than half.
  */
 final class FairBudget {
 

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves one connection on which another device sends kanban (messages) or files. After the greeting, it passes each
- * kanban on for publishing, and answers once RabbitMQ has confirmed it or it is refused.
+ * Serves one connection on which another device sends kanban (messages) or files. After the greeting, this class queues
+ * each kanban for publishing to RabbitMQ. The sender gets an answer once the kanban is confirmed or refused.
  *
  * <p>Normally the sending device opens the connection. A reverse connection is one that the receiving device opens.
  */

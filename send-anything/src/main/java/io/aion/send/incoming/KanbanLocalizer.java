@@ -45,7 +45,7 @@ record KanbanLocalizer(IncomingFileStore fileStore) {
             return message.body();
         }
         Kanban kanban = decoded.kanban();
-        // The file owner is the instance whose folder received the files. It is empty if no files were transferred.
+        // fileOwner names the instance whose folder received the files. It is empty if no files were transferred.
         if (message.fileOwner().isEmpty()) {
             String folder = fileStore.instanceFolder(owner).toString();
             return KanbanCodec.withPaths(

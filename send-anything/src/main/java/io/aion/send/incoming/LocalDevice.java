@@ -9,8 +9,8 @@ import java.util.Set;
  * The configuration by which this device accepts and routes incoming kanban.
  *
  * @param name this device's name
- * @param formerNames the names that this device had when other devices joined it. They differ from {@code name} after a
- *     rename
+ * @param formerNames the names that this device had when other devices joined it, that is, paired with it. They differ
+ *     from {@code name} after a rename
  * @param permits the microservices that each device may send to
  * @param servicesFile this device's services.yml
  * @param isWorker whether a master manages this device

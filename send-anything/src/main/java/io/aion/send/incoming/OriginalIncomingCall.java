@@ -205,9 +205,9 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
     }
 
     /**
-     * Publishes the kanban like any other, by wrapping it in a frame of AION's own protocol. The frame needs no
-     * sequence number. Its paths are already local, so the frame marks none for rewriting. {@code SERVICE.NUMBER}
-     * stands in for the sender's queue name.
+     * Wraps the kanban in a frame of AION's own protocol, and publishes it like any other. The frame needs no sequence
+     * number. The kanban's paths are already local, so the frame does not ask for them to be rewritten. aion-core sends
+     * no queue name, so {@code SERVICE.NUMBER} of the target is used instead.
      */
     private void publish(CallState call) throws ProtocolViolationException {
         Kanban kanban = call.kanban();

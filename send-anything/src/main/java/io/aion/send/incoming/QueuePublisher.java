@@ -31,10 +31,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes the kanban (messages) from one queue of one sending device to RabbitMQ, in order. The publisher outlives
- * connections and remembers recent IDs, so a kanban that is resent after a reconnect is answered but not published
- * again. The order also holds while an old and a new connection overlap, because each connection delivers its kanban in
- * order.
+ * Publishes the kanban (messages) from one queue of one sending device to RabbitMQ, in order.
+ *
+ * <p>The publisher outlives connections, and remembers recent IDs. If a kanban is resent after a reconnect, the sender
+ * gets an answer, but the kanban is not published again. The order also holds while an old and a new connection
+ * overlap, because each connection delivers its kanban in order.
  */
 final class QueuePublisher implements AutoCloseable {
 
@@ -195,7 +196,7 @@ final class QueuePublisher implements AutoCloseable {
         String id = properties.getMessageId() == null ? "" : properties.getMessageId();
         CompletableFuture<@Nullable Void> earlierResult = recentResults.get(id);
         if (earlierResult != null && !earlierResult.isCompletedExceptionally()) {
-            // The kanban is a duplicate, so it is not new (false), and gets the result of its first copy.
+            // The kanban is a duplicate, so it gets the result of its first copy, with isNew set to false.
             answerWhenDone(kanban, earlierResult, false);
             return;
         }

@@ -26,8 +26,8 @@ public final class RefusalDelay {
     /**
      * Creates a delay.
      *
-     * @param isInSameFleet whether the named device may belong to the same fleet (a master and its workers) as this
-     *     device
+     * @param isInSameFleet whether the named device may belong to this device's fleet, which consists of a master and
+     *     its workers
      * @param delay how long the kanban for a microservice may wait
      */
     public RefusalDelay(Predicate<String> isInSameFleet, Duration delay) {
@@ -37,8 +37,8 @@ public final class RefusalDelay {
 
     /**
      * Returns whether an unroutable kanban from the device should wait instead of being refused. The delay starts with
-     * the first such kanban for the microservice. Once it has passed, further kanban are refused at once, until none
-     * has come for the length of the delay.
+     * the first such kanban for the microservice. After the delay, further kanban are refused at once. A new delay can
+     * start only after no such kanban has arrived for the length of the delay.
      */
     synchronized boolean shouldWait(String device, String service) {
         if (!isInSameFleet.test(device)) {

@@ -4,9 +4,11 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Throttles the backlog of one queue. When a device reconnects, a million old kanban may be waiting. They are sent
- * slowly to leave processor time for local kanban, but always faster than they were produced, so that the queue drains.
- * Not thread-safe.
+ * Throttles the backlog of one queue. When a device reconnects, a million old kanban (messages) may be waiting. They
+ * are sent slowly to leave processor time for local kanban, but always faster than they were produced, so that the
+ * queue drains.
+ *
+ * <p>A <em>schedule</em> assigns a due time to each kanban of the backlog, counted from the first one. Not thread-safe.
  */
 final class BacklogPacer {
 

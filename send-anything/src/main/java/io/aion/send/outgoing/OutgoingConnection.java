@@ -42,8 +42,8 @@ final class OutgoingConnection implements AutoCloseable {
      * A kanban in flight.
      *
      * @param windowBytes the bytes that it occupies in the window
-     * @param connectionKey copied from the kanban, like {@code hasFiles} and {@code hasDataPath}, to avoid decoding the
-     *     kanban again
+     * @param connectionKey the kanban's routing key. This and the following components are stored here so that the
+     *     kanban need not be decoded again
      */
     private record UnansweredKanban(
             Delivery delivery,
@@ -169,6 +169,7 @@ final class OutgoingConnection implements AutoCloseable {
 
     /** Returns whether a kanban references files or payloads. A foreign message, which is not a kanban, has neither. */
     private static boolean hasFiles(Delivery delivery) {
+        // Payloads.handedOn returns null if the kanban refers to no payloads.
         return !delivery.isForeign()
                 && (!delivery.kanban().fileList().isEmpty() || Payloads.handedOn(delivery.kanban()) != null);
     }
@@ -219,8 +220,8 @@ final class OutgoingConnection implements AutoCloseable {
                         .correlationId(trail.flow())
                         .build();
         Map<String, @Nullable Object> packedProperties = MessagePropertiesCodec.pack(properties);
-        // If several devices get this kanban for the same microservice, mark it as a copy. Each worker (a device that a
-        // master manages) then gives its copy a new ID.
+        // If several devices get this kanban for the same microservice, mark it as a copy. Each receiving worker device
+        // then gives its copy a new ID.
         long receiverCount = InstanceRoutes.of(context.servicesFile().get())
                 .destinations(trail.service(), kanban.connectionKey(), Math.max(1, trail.number()))
                 .stream()

@@ -28,9 +28,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the files of each kanban (message) to another device, ahead of the kanban, and holds the resources that these
- * transfers share. A kanban's payloads (data stored outside its body) are sent like files. Small transfers are
- * pipelined. The large transfers of a queue run one at a time.
+ * Sends the files of each kanban (message) to another device, ahead of the kanban. Payloads, the large data that is
+ * stored outside a kanban's body, are sent like files. This class also holds the resources that the transfers share.
+ *
+ * <p>Small transfers are pipelined: the next one starts without waiting for the answer. The large transfers of a queue
+ * run one at a time.
  */
 final class OutgoingTransfers implements AutoCloseable {
 
@@ -108,11 +110,11 @@ final class OutgoingTransfers implements AutoCloseable {
     /** Creates the progress entry for a transfer that starts now. */
     static Transfer newTransfer(Peer.DeviceQueue queue, Trail trail, Clock clock) {
         return new Transfer(new Transfer.Identity(
-                // True marks the transfer as outgoing.
                 trail.id(),
                 trail.flow(),
                 routingService(queue, trail),
                 routingInstanceNumber(queue, trail),
+                // True marks the transfer as outgoing.
                 true,
                 clock.instant()));
     }
@@ -197,6 +199,7 @@ final class OutgoingTransfers implements AutoCloseable {
 
     /** Frees the local payloads of a kanban that the other device has accepted. */
     void freePayloads(Peer.DeviceQueue queue, Kanban kanban) {
+        // Payloads.handedOn returns null if the kanban refers to no payloads.
         if (Payloads.handedOn(kanban) != null) {
             payloadsFor(queue).free(Payloads.unused(kanban, List.of()));
         }

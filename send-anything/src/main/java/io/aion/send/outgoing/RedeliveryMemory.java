@@ -47,8 +47,8 @@ final class RedeliveryMemory {
      * @param window the maximum number of unacknowledged kanban per queue
      */
     RedeliveryMemory(int window) {
-        // A kanban whose acknowledgement was lost still takes up a place in the window. At most one more window of
-        // kanban can therefore follow it, so two windows of IDs are enough.
+        // A kanban whose acknowledgement was lost still occupies a place in the window. Until it is redelivered, at
+        // most one more window of kanban can follow it, so two windows of IDs are enough.
         maxAcceptedIdsPerQueue = 2 * window;
     }
 
@@ -83,8 +83,8 @@ final class RedeliveryMemory {
     }
 
     /**
-     * Returns the kanban's trail (its ID, origin and times). If AION assigned an ID during an earlier delivery, the
-     * trail has that ID again.
+     * Returns the kanban's trail, which holds its ID, origin and times. If AION assigned an ID during an earlier
+     * delivery, the returned trail reuses that ID.
      */
     private Trail trailWithStableId(String queue, Delivery delivery) {
         Trail trail = delivery.trail();

@@ -48,7 +48,7 @@ public record Peer(String name, String host, int port, Set<DeviceQueue> queues) 
      * route incoming kanban itself.
      *
      * @param file this device's services.yml
-     * @param toDeviceQueue the queue that held the kanban
+     * @param deviceQueue the queue that held the kanban
      * @param trail identifies the sending microservice
      * @param connectionKey the connection key
      * @return the target microservices; empty if the file defines none

@@ -144,8 +144,8 @@ public final class TransferPaths {
     }
 
     /**
-     * Validates a path from another device, which must start with {@link #FILES_FOLDER} or {@link #PAYLOAD_FOLDER}. Returns the
-     * error, or an empty string if the path is valid.
+     * Validates a path from another device, which must start with {@link #FILES_FOLDER} or {@link #PAYLOAD_FOLDER}.
+     * Returns the error, or an empty string if the path is valid.
      */
     public static String validationError(String path) {
         String[] parts = path.split("/", -1);

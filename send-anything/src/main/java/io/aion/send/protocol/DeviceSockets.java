@@ -21,8 +21,8 @@ public interface DeviceSockets {
     Socket connect(String device, String host, int port, Duration timeout) throws IOException;
 
     /**
-     * Returns whether a device has joined (been paired with) this one. Kanban to and from a joined device may use only
-     * authenticated connections.
+     * Returns whether a device has joined this one, that is, whether the two have exchanged keys. Kanban to and from a
+     * joined device may use only authenticated connections.
      */
     boolean hasJoined(String device);
 

@@ -32,7 +32,8 @@ public sealed interface Frame {
      * @param from the name of the greeting device
      * @param to the name by which the greeting device knows the other device
      * @param maxVersion the newest supported version
-     * @param processId 0 from a sender. From a receiver, a random ID that distinguishes devices with the same name
+     * @param processId the receiver's random ID, which distinguishes devices with the same name; 0 if the greeting
+     *     comes from a sender
      */
     record Hello(int minVersion, String from, String to, int maxVersion, long processId) implements Frame {
 
@@ -46,7 +47,7 @@ public sealed interface Frame {
      * Accepts a greeting.
      *
      * @param version the newest version that both sides support
-     * @param processId the receiver's random ID, as in {@link Hello}; 0 from an older AION
+     * @param processId the receiver's random ID, as in {@link Hello}; 0 if an older AION answers
      */
     record Welcome(int version, long processId) implements Frame {}
 
@@ -106,8 +107,8 @@ public sealed interface Frame {
      * @param fingerprint a hash of the files' names, sizes and timestamps
      * @param totalBytes the total size of the files
      * @param isPipelined whether this is a first attempt, whose chunks follow without waiting for {@link Resume}
-     * @param flowId the kanban's flow ID; empty from an older AION
-     * @param fileCount the number of files; 0 from an older AION
+     * @param flowId the kanban's flow ID; empty if an older AION is sending
+     * @param fileCount the number of files; 0 if an older AION is sending
      */
     record Offer(
             long transferId,

@@ -26,12 +26,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pools the reverse connections, which other devices open so that this device can send to them. They serve devices that
- * have no address in services.yml, or can't be reached at that address. {@link #addAndAwaitClose} keeps a connection idle until a
- * local sender calls {@link #take} and greets the other device.
+ * Pools the reverse connections, which other devices open so that this device can send to them. Such connections are
+ * needed for devices that have no address in services.yml, or can't be reached at that address.
  *
- * <p>All connections under one device name must lead to the same process. A second device with that name is refused
- * until the first disconnects.
+ * <p>{@link #addAndAwaitClose} keeps a connection idle until a local sender calls {@link #take} and greets the other
+ * device. All connections under one device name must lead to the same process. A second device with that name is
+ * refused until the first disconnects.
  */
 public final class ReverseConnections {
 
@@ -253,7 +253,7 @@ public final class ReverseConnections {
     /**
      * Takes an idle connection to the device that the greeting names, and performs the handshake.
      *
-     * @param requireAuthentication whether to discard unauthenticated connections. Set it if the device has joined (been paired with)
+     * @param requireAuthentication whether to discard unauthenticated connections. Set it if the device is paired with
      *     this one
      * @param timeout the handshake timeout for each connection
      * @param onOpen receives the socket before the handshake, so that the caller can abort it

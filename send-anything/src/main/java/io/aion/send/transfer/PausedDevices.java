@@ -10,7 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the devices to which an operator has paused sending. The file has a format line, and then one device per line.
+ * Stores the names of the devices for which an operator has paused sending. The file's first line identifies the
+ * format, and each further line names one device.
  */
 public final class PausedDevices {
 

@@ -38,8 +38,8 @@ public final class Admissions {
      *
      * @param id a fingerprint of its key, which the device also writes to its own log
      * @param host the device name that it reports for itself
-     * @param address the address from which it applied
-     * @param asked when it last applied
+     * @param address the address from which its request came
+     * @param asked the time of its last request to join
      * @param name the name under which an operator has admitted it; empty until then
      */
     public record Applicant(String id, String host, String address, Instant asked, String name) {}
@@ -47,9 +47,9 @@ public final class Admissions {
     /**
      * The invitation as it is stored in JSON.
      *
-     * @param letters the secret
+     * @param letters the secret, a string of random letters and digits
      * @param until the expiry time
-     * @param left how many more devices may join
+     * @param left the remaining number of devices that may join
      */
     private record Invitation(String letters, Instant until, int left) {}
 

@@ -38,9 +38,7 @@ final class DeviceTls {
     /** The ALPN protocol for joining two devices. */
     static final String ALPN_JOIN = "aion-join/1";
 
-    /**
-     * The ALPN protocol by which a worker reports to its master (the device that manages it) and gets its services.yml.
-     */
+    /** The ALPN protocol by which a worker device reports to its master, and gets its services.yml. */
     static final String ALPN_WORKER = "aion-worker/1";
 
     /** How long a certificate stays valid after its creation, in renewal periods. */

@@ -10,9 +10,9 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Enrols this device as a worker, if it was cloned from a disk image that contains an invitation code. The device keeps
- * asking to join until the master (the device that will manage it) admits it. The device then adopts the name that the
- * master has assigned.
+ * Enrols this device as a worker, if it was cloned from a disk image that contains an invitation code. A worker is a
+ * device that another one, its master, manages. This device keeps asking to join until the master admits it, and then
+ * adopts the name that the master has assigned.
  */
 public final class Enrolment implements AutoCloseable {
 

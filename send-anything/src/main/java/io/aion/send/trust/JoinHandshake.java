@@ -120,9 +120,9 @@ record JoinHandshake(String ownKey, String ownName, TrustedDevices devices) {
     }
 
     /**
-     * Runs the joining side with a shared invitation, which is for many devices. The secret is part of these devices'
-     * disk image, so it does not prove who the inviting device (the master) is. This device verifies the master by its
-     * key instead.
+     * Runs the joining side with a shared invitation, which a master device has issued for many devices. The secret is
+     * part of their common disk image, so it does not prove the master's identity. This device therefore verifies the
+     * master by its key.
      *
      * @param masterFingerprint the fingerprint of the master's key, from the invitation code
      * @return the master, including the name that it has assigned to this device

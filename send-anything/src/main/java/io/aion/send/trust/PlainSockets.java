@@ -16,7 +16,7 @@ final class PlainSockets {
     }
 
     /**
-     * Closes all unencrypted connections. Call this when a device joins (pairs its key with this device), because any
+     * Closes all unencrypted connections. Call this when another device joins this one by exchanging keys, because any
      * of these connections may belong to that device or to an impostor. Devices that have not joined reconnect
      * automatically.
      */
