@@ -58,7 +58,7 @@ public final class OutputController {
      *
      * @param instance the instance name, such as {@code load-watch-001}
      * @param reached the position at which to resume after this chunk
-     * @param at when the chunk was printed, in epoch milliseconds; 0 for now
+     * @param at the time at which the chunk was printed, in epoch milliseconds; 0 means the current time
      * @param text complete lines
      */
     public record Output(String instance, String service, int number, String reached, long at, String text) {

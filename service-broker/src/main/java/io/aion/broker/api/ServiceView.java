@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name its name
  * @param instances its instances, including each running copy
- * @param nextService the names of the next services by connection key; {@code name@device} for one on another device
+ * @param nextService the names of the next services, by connection key (routing key). A service on another device is
+ *     written as {@code name@device}
  * @param nextByQueue the output queues that its {@code env} names, each with the microservices that read the queue
  * @param removed whether it has been removed from services.yml
  * @param readyMade the built-in connector or rule that it configures; null for none

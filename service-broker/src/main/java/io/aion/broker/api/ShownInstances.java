@@ -34,8 +34,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lists the instances that the API shows: those known to the reconciler, and removed ones whose queues still hold
- * kanban.
+ * Lists the microservice instances that the API shows. These are the instances that the reconciler knows, and removed
+ * instances whose queues still hold kanban.
  */
 public final class ShownInstances {
 

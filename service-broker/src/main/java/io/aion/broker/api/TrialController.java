@@ -49,7 +49,7 @@ public final class TrialController {
      *
      * @param since the start of the period, as an age or a time
      * @param device on a master, the worker whose configuration and log are used
-     * @param run the user programs that may run; by default only rules run
+     * @param run the names of the user's programs that may run. By default, only rules run, which are built into AION
      */
     @PostMapping("/api/file/trial")
     @ResponseType(mediaType = "application/x-ndjson")

@@ -48,7 +48,8 @@ public final class Drain {
      * @param queue the name of the queue
      * @param to the destination of its kanban
      * @param moved the number of kanban moved
-     * @param trouble why some kanban were not moved; empty if all were, except for any that arrived meanwhile
+     * @param trouble the reason why some kanban were not moved. It is empty if the move was complete, even if new
+     *     kanban have arrived since
      */
     public record QueueResult(String queue, String to, int moved, String trouble) {}
 

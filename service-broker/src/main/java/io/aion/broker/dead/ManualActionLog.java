@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records in the message history (the kanban log) that an operator has resent or dropped a parked kanban, that is, a
- * dead letter. Not thread-safe.
+ * Records in the kanban log (the message history) that an operator has resent or dropped a dead letter, also called a
+ * parked kanban. Not thread-safe.
  */
 final class ManualActionLog {
 

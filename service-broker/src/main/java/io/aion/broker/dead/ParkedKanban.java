@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param from the queue that it came from, or the exchange and routing key that had no route
  * @param service the microservice that failed on it; empty if none did
  * @param number the instance that failed on it; 0 if none did
- * @param at when it was parked; null if unknown
+ * @param at the time at which it was parked; null if unknown
  * @param bytes the size of its body
  * @param trail its origin and flow
  * @param kanban the decoded kanban; null if the body is not a kanban

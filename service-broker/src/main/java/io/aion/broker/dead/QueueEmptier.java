@@ -47,8 +47,8 @@ public final class QueueEmptier {
     /**
      * The progress of the last emptying of a microservice's queues.
      *
-     * @param count the number of kanban removed; 0 while it is running
-     * @param trouble why some kanban are left; empty if none are
+     * @param count the number of kanban removed; 0 while the emptying is running
+     * @param trouble the reason why some kanban are left; empty if none are left
      */
     public record EmptyingProgress(boolean running, int count, String trouble) {
         private static final EmptyingProgress RUNNING = new EmptyingProgress(true, 0, "");

@@ -33,7 +33,7 @@ public record Explanation(String name, List<Instance> instances) {
      * A {@link Cause} as the HTTP API shows it.
      *
      * @param code a code from docs/reference/explain.md
-     * @param what the problem
+     * @param what the description of the problem
      * @param todo the advice on how to fix it
      */
     public record CauseView(String code, String what, String todo) {

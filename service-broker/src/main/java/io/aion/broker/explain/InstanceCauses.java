@@ -103,8 +103,8 @@ public final class InstanceCauses {
     }
 
     /**
-     * Diagnoses a stalled rule, which is a built-in microservice that runs inside the status-kanban service. The
-     * stall's {@code outage} is the problem that the rule reports itself, if any.
+     * Diagnoses a stalled rule. A rule is a built-in microservice that runs inside the status-kanban service. The
+     * stall's {@code outage} is the problem that the rule itself reports, if any.
      */
     private static Cause stalledRuleCause(InstanceId id, InstanceStall stall, String problem, RabbitFacts rabbit) {
         if (!rabbit.fullDownstream().isEmpty()

@@ -12,8 +12,8 @@ import java.util.function.UnaryOperator;
  * The facts about one instance of a microservice, as known to the reconciler, which starts and stops instances.
  *
  * @param status its current status
- * @param launch whether it can be started; empty if it was removed from services.yml
- * @param queue its queue, or empty if it has none
+ * @param launch whether it can be started and, if not, why; empty if it was removed from services.yml
+ * @param queue the name of its queue, or empty if it has none
  * @param backlog the state of its queue
  * @param isEvaluating whether its last run has ended, and AION does not know yet if that run acknowledged a kanban
  */

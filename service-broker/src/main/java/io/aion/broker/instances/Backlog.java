@@ -8,7 +8,7 @@ public sealed interface Backlog {
      *
      * @param ready the number of kanban that have not been delivered
      * @param consumers the number of consumers, active or not
-     * @param unacked the number of delivered but unacknowledged kanban. The figure may be up to 5 s old, and is -1 if
+     * @param unacked the number of delivered but unacknowledged kanban. The count may be up to 5 s old, and is -1 if
      *     RabbitMQ has not counted them yet
      */
     record Known(int ready, int consumers, long unacked) implements Backlog {

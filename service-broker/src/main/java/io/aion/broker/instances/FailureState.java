@@ -6,8 +6,10 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The backoff state of one microservice instance. It also remembers the head, the first kanban in the instance's queue,
- * which is suspected of causing the failures. A run is one process or pod of the instance.
+ * The backoff state of one microservice instance. A run is one process or pod of the instance.
+ *
+ * <p>The state also remembers the <em>head</em>, the first kanban in the instance's queue. That kanban is suspected of
+ * causing the failures.
  *
  * @param failures the number of consecutive failures
  * @param firstFailureAt the time of the first failure

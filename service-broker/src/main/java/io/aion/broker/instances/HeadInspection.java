@@ -1,12 +1,14 @@
 package io.aion.broker.instances;
 
 /**
- * The result of {@link Action.InspectHead}, which inspects the first kanban of an instance's queue after a run (its
- * process or pod) has ended. This detects a kanban that keeps crashing the instance.
+ * The result of {@link Action.InspectHead}. That action inspects the first kanban of an instance's queue after the
+ * instance's process or pod has ended. The inspection detects a kanban that keeps crashing the instance.
  */
 public sealed interface HeadInspection {
 
-    /** Returns the run that prompted the inspection. Results for other runs are ignored. */
+    /**
+     * Returns the ID of the run (process or pod) whose end prompted the inspection. Results for other runs are ignored.
+     */
     String runId();
 
     /** The first kanban was inspected and requeued at the head. */

@@ -83,7 +83,7 @@ public final class InstancePlan {
      * @param actions the actions to perform, in order
      * @param plannerState the state to pass to the next plan
      * @param statuses the status of every desired or remaining instance
-     * @param wakeUpAt when to plan again even without an event; empty for never
+     * @param wakeUpAt when to plan again even without an event; empty if only an event triggers the next plan
      * @param evaluating the instances whose last run is still being evaluated. Their queues must be read again
      */
     public record PlanOutcome(

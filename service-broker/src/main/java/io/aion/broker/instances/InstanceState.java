@@ -27,8 +27,8 @@ public sealed interface InstanceState {
     String reason(Instant now);
 
     /**
-     * Returns whether the instance is in services.yml and its process is up, healthy or not. {@link NotConnected}
-     * overrides this method with its record component of the same name.
+     * Returns whether the instance is in services.yml and its process is up, healthy or not. In {@link NotConnected},
+     * the record component {@code runs} supplies this value.
      */
     default boolean runs() {
         return this instanceof Running || this instanceof Crashing || this instanceof NotHandling;

@@ -6,13 +6,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The observed state from which {@link InstancePlan} decides which microservice instances to start and stop. A run is
- * one process or pod of an instance, and a backlog is the state of its input queue. The backlogs must be read after the
- * runs, so that they reflect the work of ended runs.
+ * The observed state from which {@link InstancePlan} decides which microservice instances to start and stop.
+ *
+ * <p>A run is one process or pod of an instance. A backlog is the state of the instance's input queue. The backlogs
+ * must be read after the runs, so that they reflect the work of ended runs.
  *
  * @param runs the live or last ended run of each instance, or of each concurrent copy with {@code multiple: yes}
- * @param backlogs the queue states of desired and running instances; a missing entry means unknown
- * @param inspections the result of inspecting the first kanban of an instance's queue, if the previous plan requested that
+ * @param backlogs the queue states of desired and running instances; a missing entry means that the state is unknown
+ * @param inspections the result of inspecting the first kanban of an instance's queue, if the previous plan requested
+ *     that
  * @param stalls the stalls of the instances that handle none of their waiting kanban
  * @param interventions the operator actions since the previous plan; each is passed to one plan only
  */

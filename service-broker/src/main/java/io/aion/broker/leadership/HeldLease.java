@@ -3,12 +3,15 @@ package io.aion.broker.leadership;
 import java.time.Duration;
 
 /**
- * Tracks whether this service broker holds the lease, and so may act as the leader. It may act until the renew
- * deadline, counted from when it <em>sent</em> the last successful renewal. Other service brokers take over only after
- * they have seen the lease unchanged for the lease duration, which is longer than that deadline. Leaders therefore do
- * not overlap, despite slow responses, process pauses or clock changes.
+ * Tracks whether this service broker holds the lease, and so may act as the leader.
  *
- * @param term the number of times that this service broker has become the leader
+ * <p>The leader may act until the renew deadline. That deadline is counted from the moment at which the leader
+ * <em>sent</em> its last successful renewal. Other service brokers take over only after they have seen the lease
+ * unchanged for the lease duration, which is longer than the deadline. Leaders therefore do not overlap, despite slow
+ * responses, process pauses or clock changes.
+ *
+ * @param term the number of the latest term, or period of leadership. It counts how often this service broker has
+ *     become the leader
  * @param isHeld whether this service broker held the lease according to the last response
  * @param renewalSentAt when the last successful renewal was sent
  */

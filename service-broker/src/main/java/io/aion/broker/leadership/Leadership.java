@@ -2,7 +2,9 @@ package io.aion.broker.leadership;
 
 /**
  * Decides which service broker of a namespace is active. Only that one, the leader, modifies RabbitMQ, runs instances
- * and accepts changes, while the others stand by. Running instances and kanban do not depend on any service broker.
+ * and accepts changes. The others stand by. Instances keep running, and kanban keep flowing, even without a leader.
+ *
+ * <p>A <em>term</em> is one uninterrupted period of leadership.
  */
 public interface Leadership extends AutoCloseable {
 
@@ -10,8 +12,8 @@ public interface Leadership extends AutoCloseable {
     long NO_TERM = 0;
 
     /**
-     * Returns the current term, which increases each time this service broker becomes active, or {@link #NO_TERM} on
-     * standby. A term can expire silently, so check it before each action. Never blocks.
+     * Returns the number of the current term, or {@link #NO_TERM} on standby. The number increases each time this
+     * service broker becomes active. A term can expire silently, so check it before each action. Never blocks.
      */
     long term();
 

@@ -17,10 +17,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Plans the bridges in one virtual host. If services.yml sets {@code traced} for a microservice, AION logs the messages
- * that the microservice sends to the queues named in its {@code env}. To make this possible, the microservice writes to
- * a <em>bridge</em>, a queue that stands in for the real output queue (the target). The bridge passes each message to
- * an exchange, which delivers the message to the target and a copy to the kanban log.
+ * Plans the bridges in one virtual host.
+ *
+ * <p>If services.yml sets {@code traced} for a microservice, AION logs the messages that the microservice sends to the
+ * queues named in its {@code env}. The microservice then writes to a <em>bridge</em> instead of its real output queue,
+ * the <em>target</em>. A bridge is a queue that passes each message to an exchange. The exchange delivers the message
+ * to the target, and a copy to the kanban log.
  *
  * <p>The objects are created from the receiving end backwards, with the bridges last. Nothing is deleted, so an unused
  * bridge still forwards its remaining messages.

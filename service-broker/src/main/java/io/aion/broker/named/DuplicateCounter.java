@@ -4,9 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Numbers identical messages in queue order. When AION logs a message that has no ID, it derives an ID from the
- * message's fingerprint (its route, its time in seconds and a hash of its body) and from this number. Identical
- * messages thus get distinct IDs, and a redelivered message gets the same ID again.
+ * Numbers identical messages in queue order. Messages are identical if they have the same fingerprint, which consists
+ * of the route, the time in seconds and a hash of the body.
+ *
+ * <p>When AION logs a message that has no ID, it derives an ID from the fingerprint and this number. Identical messages
+ * thus get distinct IDs, and a redelivered message gets the same ID again.
  *
  * <p>The counts are kept in memory only. After a restart, two identical messages from the same second may therefore
  * become one log entry.

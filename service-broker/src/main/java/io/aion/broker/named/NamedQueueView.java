@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param deliverRate delivered messages per second, according to RabbitMQ
  * @param state {@code ok}, {@code unread} (no microservice reads it), {@code unused} (services.yml no longer names it),
  *     {@code elsewhere} (on another RabbitMQ), {@code bridge} (forwards the output of a traced microservice),
- *     {@code full} or {@code fault} (can't be used as configured)
+ *     {@code full} or {@code fault} (does not exist yet, or can't be used as configured)
  * @param reason the explanation of {@code fault}, {@code full} or {@code elsewhere}; otherwise empty
  */
 public record NamedQueueView(

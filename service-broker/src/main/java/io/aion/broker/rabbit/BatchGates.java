@@ -67,8 +67,9 @@ public final class BatchGates {
     }
 
     /**
-     * Executes one kind of action: the first of the following that has work to do. The kinds are closing unwanted
-     * routes, maintenance (such as unpacking the batches in a queue), and opening missing routes.
+     * Executes one kind of action. The kinds are, in order of priority: closing unwanted routes, maintenance such as
+     * unpacking the batches in a queue, and opening missing routes. Only the first kind that has work to do is
+     * executed.
      *
      * @param mayAct whether this service broker may still change RabbitMQ
      * @return whether the topology must be observed again before any other change
@@ -86,6 +87,7 @@ public final class BatchGates {
         queuesWithBatches = Optional.of(BatchPlan.markedQueues(observed));
         List<TopologyAction> actions =
                 closeActions.isEmpty() ? plan.planMaintenance(now.minus(STATISTICS_DELAY), lastClosedAt) : closeActions;
+        // The plan calls a route for batches a shortcut.
         if (actions.isEmpty() && plan.hasMissingShortcuts()) {
             actions = plan.planAdditions(observer.batchCapableQueues()::contains);
         }

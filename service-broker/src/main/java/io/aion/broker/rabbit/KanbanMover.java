@@ -69,7 +69,7 @@ public final class KanbanMover {
      * Creates a mover.
      *
      * @param confirmTimeout the maximum wait for publisher confirms
-     * @param timeLimit the time limit of one move after its first 2,000 kanban; the rest is left for the next call
+     * @param timeLimit the time limit of one move after its first 2,000 messages; the rest is left for the next call
      */
     public KanbanMover(ConnectionFactory connectionFactory, Duration confirmTimeout, Duration timeLimit) {
         this.connectionFactory = connectionFactory;
@@ -189,7 +189,8 @@ public final class KanbanMover {
         int messageCount = 0;
         int emptyPolls = 0;
         boolean isBypassOpen = false;
-        // Always move the whole first prefetch, so that the next call does not have to fetch it again.
+        // Always move all messages that were prefetched at the start, so that the next call does not have to fetch them
+        // again.
         while (messageCount < prefetchedCount
                 || System.nanoTime() < deadline + (isBypassOpen ? timeLimit.toNanos() : 0)) {
             List<Delivery> batch = buffer.nextBatch(POLL_INTERVAL, BATCH_SIZE);
@@ -221,8 +222,8 @@ public final class KanbanMover {
             }
             channel.basicAck(batch.getLast().getEnvelope().getDeliveryTag(), true);
             if (messageCount < prefetchedCount) {
-                // Start the time limit only after the first prefetch has been moved. That leaves time for the kanban
-                // that arrive while the bypass opens.
+                // Start the time limit only after the messages that were prefetched at the start have been moved. That
+                // leaves time for the kanban that arrive while the bypass opens.
                 deadline = System.nanoTime() + timeLimit.toNanos();
             }
             messageCount += batch.size();

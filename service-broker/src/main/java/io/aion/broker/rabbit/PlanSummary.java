@@ -10,9 +10,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Summarizes the planned changes to RabbitMQ's exchanges, queues, policies and bindings in one log line. The prefixes
- * mean: {@code +} declared, {@code -} deleted, {@code =} policy set, {@code +>} bound, and {@code ->} unbound. {@code a
- * => b} means that kanban move from queue a to queue b.
+ * Summarizes the planned changes to RabbitMQ's exchanges, queues, policies and bindings in one log line.
+ *
+ * <p>The prefixes mean: {@code +} declared, {@code -} deleted, {@code =} policy set, {@code +>} bound, and {@code ->}
+ * unbound.
+ *
+ * <p>The form {@code a => b} means that kanban move from queue {@code a} to queue {@code b}.
  */
 final class PlanSummary {
 

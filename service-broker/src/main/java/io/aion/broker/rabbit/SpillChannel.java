@@ -18,9 +18,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The RabbitMQ operations of one spill, a disk buffer for a stalled receiver. New kanban arrive in the spill's intake
- * queue, and are stored in a second queue as packs (compressed batches). Unacknowledged messages are requeued in order
- * when the channel closes. Not thread-safe.
+ * Performs the RabbitMQ operations of one spill. A spill is a disk buffer for a stalled receiver.
+ *
+ * <p>New kanban arrive in the spill's intake queue. They are then stored in a second queue as packs, which are
+ * compressed batches. Unacknowledged messages are requeued in order when the channel closes. Not thread-safe.
  */
 final class SpillChannel {
     /**

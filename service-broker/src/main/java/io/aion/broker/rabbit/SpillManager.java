@@ -34,10 +34,11 @@ import org.slf4j.LoggerFactory;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 
 /**
- * Starts, controls and ends a {@linkplain SpillPlan spill} (a disk buffer) for each stalled receiver. The receiver's
- * kanban are diverted to an intake queue. A pump thread compresses them into packs, each of which is one message with
- * many kanban. The packs wait in a RabbitMQ queue of their own, and the pump feeds their kanban to the receiver when it
- * recovers.
+ * Starts, controls and ends a {@linkplain SpillPlan spill} (a disk buffer) for each stalled receiver.
+ *
+ * <p>The receiver's kanban are diverted to an intake queue. A pump thread compresses them into packs. A pack is one
+ * message with many kanban. The packs wait in a RabbitMQ queue of their own. When the receiver recovers, the pump
+ * forwards the kanban to the receiver's queue, the spill's target.
  *
  * <p>Each call of {@link #reconcile} gets a fresh plan, derived from the observed queues and bindings, so a spill
  * resumes after a crash. Only the topology thread uses this class, except where noted.

@@ -23,10 +23,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.amqp.rabbit.connection.ConnectionFactory;
 
 /**
- * The thread of one spill, a disk buffer for a stalled receiver. New kanban arrive in the intake queue, and the pump
- * stores them as packs (compressed batches). Whenever the receiver's queue (the target) is nearly empty, the pump
- * refills it, first from the packs and then from the intake queue. A kanban is acknowledged only after RabbitMQ has
- * confirmed its copy.
+ * The thread of one spill. A spill is a disk buffer for a stalled receiver.
+ *
+ * <p>New kanban arrive in the intake queue, and the pump stores them as packs, which are compressed batches. The
+ * <em>target</em> is the receiver's queue. Whenever the target is nearly empty, the pump refills it, first from the
+ * packs and then from the intake queue. A kanban is acknowledged only after RabbitMQ has confirmed its copy.
  *
  * <p>Times in {@code long} fields are {@link System#nanoTime()} values.
  */

@@ -37,15 +37,18 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Reconciles the topology of AION's virtual host with services.yml. A single thread observes, plans and executes. One
- * reconciliation (a pass) repeats these three steps in rounds until nothing changes. A pass runs on each change of the
- * file, and also periodically (a resync), because RabbitMQ does not report changes made by others.
+ * reconciliation, or <em>pass</em>, repeats these three steps in rounds until nothing changes. A pass runs on each
+ * change of the file. It also runs periodically, as a <em>resync</em>, because RabbitMQ does not report changes made by
+ * others.
  *
  * <p>A restart is safe: it only resets the measurements of how long each queue has existed and been empty. Of several
- * service brokers, only the leader reconciles, and the others stand by.
+ * service brokers, only the leader reconciles, and the others stand by. Each period of leadership has a number, its
+ * <em>term</em>.
  *
- * <p>The same thread manages the spills (disk buffers for stalled receivers), and moves edges (routes between
- * microservices). A file that moves an edge is pending until the old route has drained. Meanwhile, {@link SourceHold}
- * holds back new kanban.
+ * <p>The same thread manages the spills, which are disk buffers for stalled receivers.
+ *
+ * <p>The thread also moves edges. An edge is a route between two microservices. A file that moves an edge is pending
+ * until the old route has drained. Meanwhile, {@link SourceHold} holds back new kanban.
  */
 public final class TopologyReconciler implements AutoCloseable {
 

@@ -10,12 +10,13 @@ import java.util.List;
  * @param reachable whether RabbitMQ responded to the last poll
  * @param inPlace whether everything that the current services.yml needs is declared and bound
  * @param draining the queues that were removed from services.yml, and still exist
- * @param refused the objects that can't be created, with the reason
+ * @param refused the errors: one message for each object that can't be created or changed, with the reason
  * @param pending the changes in progress
- * @param settings one sentence for each RabbitMQ setting that differs from AION's recommended configuration
- * @param settingsNotSeen one sentence for each RabbitMQ setting that AION can't check
- * @param trouble why RabbitMQ is unreachable; otherwise empty
- * @param alarm why RabbitMQ accepts no messages, such as a full disk or an outage; otherwise empty
+ * @param settings the deviating settings: one sentence for each RabbitMQ setting that differs from AION's recommended
+ *     configuration
+ * @param settingsNotSeen the unchecked settings: one sentence for each RabbitMQ setting that AION can't read
+ * @param trouble the reason why RabbitMQ is unreachable; empty if it is reachable
+ * @param alarm the reason why RabbitMQ accepts no messages, such as a full disk or an outage; empty if it accepts them
  */
 public record TopologyStatus(
         Instant at,

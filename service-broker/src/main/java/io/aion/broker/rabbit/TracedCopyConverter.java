@@ -22,9 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Converts the copies of traced messages from one virtual host to entries of the kanban log, AION's message history. A
- * microservice with {@code traced: yes} publishes to bridges. A bridge is a queue that forwards each message to its
- * real queue, and a copy to this route's {@link #source}.
+ * Converts the copies of traced messages from one virtual host to entries of the kanban log, AION's message history.
+ *
+ * <p>A microservice with {@code traced: yes} publishes to bridges. A bridge is a queue that forwards each message to
+ * its real queue. The bridge also sends a copy to the queue that {@link #source} returns.
  */
 final class TracedCopyConverter implements QueueRelay.RelayRoute {
 
