@@ -10,8 +10,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Caches the state of each instance's queue and refreshes only the entries that may affect the next decision to start
- * or stop an instance. A run is one execution of an instance's program.
+ * Caches the state of each instance's queue. Refreshes only the entries that may affect the next decision to start or
+ * stop an instance.
+ *
+ * <p>A {@link Run} is one execution of an instance's program.
  */
 final class BacklogCache {
 

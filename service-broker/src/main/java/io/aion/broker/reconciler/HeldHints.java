@@ -12,12 +12,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Schedules queue checks for activation hints, and decides when to release (acknowledge) each hint. A hint signals that
- * a kanban was sent to a service. The service gets no further hint until the last one is released. A hint may arrive
- * milliseconds before its kanban, which is written to disk first, so the queue is checked several times.
+ * Schedules the queue checks that activation hints trigger. A hint signals that a kanban was sent to a service. It may
+ * arrive milliseconds before the kanban, which is written to disk first, so the queue is checked several times.
  *
- * <p>A hint is released after the last check, or as soon as it has caused a start. If a service has no instance left to
- * start, its hint is not released, so that its kanban trigger no further checks.
+ * <p>A service gets no further hint while its last hint is <em>held</em>, that is, unacknowledged. The hint is
+ * <em>released</em> (acknowledged) after the last check, or as soon as it has caused a start. If the service has no
+ * instance left to start, the hint stays held, so that further kanban trigger no checks.
  */
 final class HeldHints {
 

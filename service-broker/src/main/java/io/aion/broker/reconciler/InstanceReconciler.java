@@ -47,13 +47,17 @@ import org.slf4j.LoggerFactory;
  * Starts and stops the microservice instances of this device to match services.yml. A <em>run</em> is one execution of
  * an instance, as a process or a pod.
  *
- * <p>A single thread works in <em>passes</em>. In each <em>round</em> of a pass, it observes the runs, computes an
- * {@link InstancePlan} and executes it. The thread wakes on a changed file, an ended run, a scheduled time, or a
- * <em>hint</em>, a signal that a kanban was sent to a microservice that may have to start. A <em>full pass</em> checks
- * everything. A full pass runs after {@link #wake}, and also periodically as the <em>resync</em>.
+ * <p>A single thread works in <em>passes</em>. A pass observes the runs, computes an {@link InstancePlan} and executes
+ * it. It repeats these steps for a few rounds, until nothing is left to do.
  *
- * <p>Of several service brokers, only the leader acts, and the others stand by. A <em>term</em> identifies one period
- * of leadership.
+ * <p>A pass starts when the file changes, a run ends, a scheduled time is reached or a hint arrives. A <em>hint</em>
+ * signals that a kanban was sent to a microservice that may have to start.
+ *
+ * <p>A <em>full pass</em> also rereads the file and checks every queue. It follows each call of {@link #wake}, and also
+ * runs periodically, which is called the <em>resync</em>.
+ *
+ * <p>If there are several service brokers, only the leader acts. A <em>leader term</em> is a number that identifies one
+ * period as the leader.
  */
 public final class InstanceReconciler implements AutoCloseable {
 
@@ -83,7 +87,7 @@ public final class InstanceReconciler implements AutoCloseable {
     private final Interventions interventions = new Interventions();
     private final Thread thread;
 
-    /** The leadership term of the last pass, or -1 before the first. */
+    /** The leader term of the last pass, or -1 before the first. */
     private long lastTerm = -1;
 
     private PlannerState plannerState = PlannerState.empty();
@@ -104,7 +108,7 @@ public final class InstanceReconciler implements AutoCloseable {
      * Creates the reconciler, which does nothing until {@link #start} is called.
      *
      * @param desiredFile supplies the last valid file; without one, running instances are left alone
-     * @param leaderTerm supplies the current leadership term, or 0 on standby
+     * @param leaderTerm supplies the current leader term, or 0 on standby
      */
     public InstanceReconciler(
             Supplier<Optional<ServicesFile>> desiredFile,

@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
  * @param state {@code running}, {@code starting}, {@code waiting}, {@code stopped}, {@code backing-off},
  *     {@code draining}, {@code no-command} or {@code failed}
  * @param reason one sentence that explains the state; empty if it runs normally
- * @param pid its process ID
+ * @param pid its process ID, if known
  * @param up whether its process or container is known to be running
  * @param since when the current run began or the last one ended
  * @param restarts the number of starts after an unrequested exit
  * @param failures the number of consecutive failed runs; reset when a run succeeds, or lasts clearly longer than the
  *     failed runs
- * @param stuck the details if the instance runs, but handles none of its waiting kanban or waits for its remote system;
- *     otherwise null
+ * @param stuck the details if the instance is stuck; otherwise null. A running instance is stuck if it handles none of
+ *     its waiting kanban, or if it is waiting for its remote system
  * @param skipped the number of scheduled starts that were skipped because it was still running
  * @param lastExit how its last run ended
  * @param nextTry the time of the next automatic start, if known
@@ -56,7 +56,7 @@ public record InstanceView(
      *
      * @param code the exit code; null if unknown
      * @param at when the run ended
-     * @param how a readable description
+     * @param how a description of the exit, for display
      * @param failed whether it ended by itself with an error
      */
     public record LastExit(@Nullable Integer code, Instant at, String how, boolean failed) {

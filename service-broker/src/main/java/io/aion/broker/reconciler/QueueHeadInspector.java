@@ -33,8 +33,8 @@ import org.slf4j.LoggerFactory;
  * queue ("parked"). The caller then closes the channel, which requeues the other fetched kanban.
  *
  * <p>When a run ends, RabbitMQ requeues its unacknowledged kanban. Fetching only the first of them would change their
- * order (see {@link #FETCH_SIZE}). Further kanban are therefore fetched in steps, until the last kanban of a step is
- * one that was never delivered before.
+ * order (see {@link #FETCH_SIZE}). This class therefore fetches in several steps, until it reaches a kanban that was
+ * never delivered before.
  */
 final class QueueHeadInspector {
 

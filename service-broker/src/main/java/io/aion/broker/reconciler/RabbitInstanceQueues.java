@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
  * Accesses the queues of instances over AMQP. Depths come from passive declarations, which are exact, whereas the
  * management API lags by up to 5 s.
  *
- * <p>To inspect the first kanban, this class consumes on a temporary channel and then closes the channel. No other
- * method requeues at the head of the queue on both RabbitMQ 3.10 and 4.3. A nack requeues at the tail on 3.10, and
+ * <p>To inspect the first kanban, this class consumes on a temporary channel and then closes the channel. Only closing
+ * the channel requeues at the head of the queue on both RabbitMQ 3.10 and 4.3. A nack requeues at the tail on 3.10, and
  * {@code basic.get} is not allowed with a single active consumer.
  */
 public final class RabbitInstanceQueues implements InstanceQueues {

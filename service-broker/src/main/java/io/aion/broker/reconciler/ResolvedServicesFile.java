@@ -26,7 +26,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A valid services.yml with the launch of each instance: the complete definition with which it is started.
+ * A valid services.yml, together with the launch of each instance. A launch is the complete definition with which an
+ * instance is started.
  *
  * @param file the parsed file
  * @param launches the launch of every instance, or the reason why the instance can't be started
@@ -78,7 +79,10 @@ record ResolvedServicesFile(ServicesFile file, Map<InstanceNumber, ResolvedLaunc
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Returns the services for which a kanban could start a stopped instance or another copy. */
+    /**
+     * Returns the services that a kanban could start: those with an instance that is not running, and those that allow
+     * concurrent copies ({@code multiple}).
+     */
     Set<String> startableServices(Collection<InstanceStatus> statuses) {
         return statuses.stream()
                 .filter(status -> !status.isUp()

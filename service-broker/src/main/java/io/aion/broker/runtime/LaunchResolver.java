@@ -17,9 +17,11 @@ public interface LaunchResolver {
     ResolvedLaunch resolve(ServicesFile file, Microservice service, int instanceNumber);
 
     /**
-     * Returns the environment variables of an instance. The variables name the instance's real output queues, even with
-     * {@code traced: yes}. Only {@link #resolve} replaces those names, with queues that log and forward each message.
-     * This method can be called before RabbitMQ has a user for microservices.
+     * Returns the environment variables of an instance. This method can be called before RabbitMQ has a user for
+     * microservices.
+     *
+     * <p>The variables always name the instance's real output queues. For a microservice with {@code traced: yes},
+     * {@link #resolve} replaces those names with queues that log and forward each message, but this method does not.
      *
      * @throws IOException if a secret is missing
      */

@@ -46,7 +46,7 @@ final class Launcher {
      * Creates the launcher and writes the wrapper script.
      *
      * @param runsFolder the folder for the script
-     * @param setsidPath the path of {@code setsidPath}, if available
+     * @param setsidPath the path of the setsid program, if available
      * @param javaHome the Java installation for microservices, if it is not inherited
      */
     Launcher(Path runsFolder, Optional<String> setsidPath, Optional<Path> javaHome) throws IOException {

@@ -286,8 +286,8 @@ final class LocalRun {
     }
 
     /**
-     * Returns the run's live processes, except the wrapper: those with the marker and, unless the run is
-     * {@link #isOrphaned}, those in the wrapper's session. The session ID -1 matches none.
+     * Returns the run's live processes, except the wrapper. They are the processes with the marker, plus those in the
+     * wrapper's session. If the run {@link #isOrphaned}, the session ID -1 is passed instead, which matches no process.
      */
     private List<ProcessInfo> members() {
         long wrapperPid = wrapperProcess.map(ProcessIdentity::pid).orElse(-1L);

@@ -198,8 +198,8 @@ public final class OutputLog implements InstanceLog {
     }
 
     /**
-     * Returns the last lines after the given offset. If the file is shorter than that, it has been rotated and is read
-     * from its start.
+     * Returns the last lines after the given offset. If the file is shorter than the offset, it has been rotated and is
+     * read from its start.
      */
     String lastSince(long from, int maxLines) {
         try (LastLines reader = new LastLines()) {

@@ -15,16 +15,19 @@ import java.util.stream.Stream;
 /**
  * Orders the changes of RabbitMQ bindings, so that new kanban do not overtake older ones.
  *
- * <p>A microservice, the sender, publishes to its {@code after} exchange. That exchange is bound to the log and to the
- * sender's routes, which are further exchanges. The bindings from the routes to the receivers' queues are the edges.
- * All exchanges of one sender form a path ({@link Ownership#pathOf}), whose bindings change together or not at all.
+ * <p>A sending microservice publishes to its {@code after} exchange. That exchange is bound to the log and to the
+ * sender's <em>routes</em>, which are further exchanges. An <em>edge</em> is a binding from a route to a receiver's
+ * queue.
  *
- * <p>A path is frozen while a target queue is missing, or so new that a crash of RabbitMQ could lose its messages
- * ({@link NewQueues}). A move transfers all kanban from one queue to another. A path that will lead to the target of a
- * move changes right after that move. The move and the change together are a hand-over.
+ * <p>All exchanges of one sender form a <em>path</em> ({@link Ownership#pathOf}). The bindings of a path change
+ * together or not at all. A path is <em>frozen</em> while one of its target queues is missing or {@linkplain NewQueues
+ * too new} to receive kanban safely.
  *
- * <p>A new sender gets its edges before the move, and only the bindings of its {@code after} exchange wait. RabbitMQ
- * therefore still has the edges if the sender is removed during the move.
+ * <p>A <em>move</em> transfers all kanban from one queue to another, for example after a rename. A path to the move's
+ * target queue is changed right after the move. The move and that change together are a <em>hand-over</em>.
+ *
+ * <p>A new sender gets its edges before the move, so that RabbitMQ has them even if the sender is removed during the
+ * move. Only the bindings of its {@code after} exchange wait for the move.
  */
 final class BindingPlan {
 
@@ -127,9 +130,9 @@ final class BindingPlan {
     }
 
     /**
-     * Returns whether to skip the move because a rule (a microservice inside AION) reads the source queue and can empty
-     * it. A rule is absent only while AION starts or stops. A move in that time could end half done, and the rule would
-     * then read newer kanban before older ones.
+     * Returns whether to skip the move and let a rule empty the source queue. A rule is a microservice that runs inside
+     * AION, so its queue lacks a consumer only while AION starts or stops. A move in that short time could end half
+     * done, and the rule would then read newer kanban before older ones.
      */
     private boolean isLeftToRule(Move move) {
         return move.leaveToReader() && desired.ruleQueues().contains(move.from());

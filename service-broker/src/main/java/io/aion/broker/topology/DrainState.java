@@ -23,9 +23,10 @@ import java.util.stream.Stream;
  * removed instance finishes its backlog, and keeps its output bindings until its queues are gone.
  *
  * <p>A draining queue may be deleted once it is quiet and no draining instance can still send to it. A queue is
- * <em>quiet</em> once it has stayed empty without a consumer. A <em>replaced</em> queue is being recreated while its
- * consumer keeps running. It also counts as quiet once it is <em>idle</em>, which means unbound and empty for long
- * enough.
+ * <em>quiet</em> once it has stayed empty without a consumer.
+ *
+ * <p>A <em>replaced</em> queue is one that is being recreated while its consumer keeps running. Such a queue counts as
+ * quiet despite its consumer once it is <em>idle</em>: unbound and empty for long enough.
  *
  * @param drainingQueues AION's queues that services.yml no longer defines
  * @param deletableQueues the draining queues that may be deleted

@@ -135,10 +135,11 @@ public final class HoldPlan {
     }
 
     /**
-     * Returns the backlog (the number of kanban) of each microservice whose queues have not stayed empty since the
-     * given time. Covers the microservices in {@code oldRouteServices}, and removed microservices that still have a consumer.
+     * Returns the number of waiting kanban by microservice name. Omits queues that have stayed empty since the given
+     * time. Covers only the given microservices, and removed microservices that still have a consumer.
      *
-     * @param oldRouteServices the microservices on the old route, which must finish their backlog before the route moves
+     * @param oldRouteServices the microservices on the old route, which must finish their backlog before the route
+     *     moves
      */
     public Map<String, Long> backlogs(Set<String> oldRouteServices, ServicesFile file, Instant since) {
         Map<String, Long> backlogs = new TreeMap<>();

@@ -11,8 +11,10 @@ import java.util.Optional;
  * microservices.
  *
  * <p>With {@code traced: yes}, AION also logs what a microservice sends to such a queue. The microservice then
- * publishes to an intermediate queue, a bridge, from which RabbitMQ forwards each message to both the target and the
- * log. The log is in AION's own virtual host. In other virtual hosts, the copies for the log first wait in a separate
+ * publishes to an intermediate queue, called a <em>bridge</em>. RabbitMQ forwards each message from the bridge to both
+ * the target queue and the log.
+ *
+ * <p>The log is in AION's own virtual host. In other virtual hosts, the copies for the log first wait in a separate
  * queue.
  */
 public final class NamedPolicies {

@@ -34,8 +34,9 @@ final class Policies {
     private Policies() {}
 
     /**
-     * Returns the policies by name: for input queues ("before"), queues for other devices, wake-up signals
-     * ("activate"), dead letters ("parked"), the log, and each instance's bridge queue ("to").
+     * Returns the policies by name. There is one each for input queues ("before"), queues for other devices ("device"),
+     * wake-up signals ("activate"), dead and unrouted kanban ("parked") and the log. Each sending instance gets one for
+     * its bridge queue ("to"). Classic input queues, if there are any, get the policy "fast".
      */
     static Map<String, Policy> of(TopologyLimits limits, Collection<Microservice> services) {
         Map<String, Policy> policies = new LinkedHashMap<>();

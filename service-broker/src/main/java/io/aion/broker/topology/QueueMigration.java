@@ -16,12 +16,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans the moves of kanban for renamed services and for queues whose type changes. RabbitMQ can't change a queue's
- * type. A second queue therefore collects the kanban while the first queue is emptied and recreated. The kanban are
- * then moved back. The next step is derived from the observed state, so the change resumes after a crash.
+ * Plans the moves of kanban for renamed services and for queues whose type changes. The next step is derived from the
+ * observed state, so a change resumes after a crash.
  *
- * <p>A queue takes the same detour if it may hold batches (several kanban in one message) and a user's program is about
- * to read it. Such a program can't read batches, and moving them unpacks them.
+ * <p>RabbitMQ can't change a queue's type. A temporary <em>second queue</em> therefore collects the kanban while the
+ * original queue is emptied and recreated. The kanban are then moved back.
+ *
+ * <p>A second queue is also used to unpack batches, which are messages that contain several kanban. A user's program
+ * can't read batches, so its queue's content is first moved to the second queue and back. Moving a batch unpacks it.
  *
  * @param topology the interim topology, with a second queue in place of each replaced queue
  * @param replacedQueues the queues that have the wrong type or must be unpacked, which are deleted once empty

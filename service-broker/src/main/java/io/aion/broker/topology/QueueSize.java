@@ -1,6 +1,9 @@
 package io.aion.broker.topology;
 
-/** The size or size limit of named queues. Bytes cost disk space, and each message costs memory in RabbitMQ. */
+/**
+ * The size or size limit of a queue that a user names in services.yml. Bytes cost disk space, and each message costs
+ * memory in RabbitMQ.
+ */
 public record QueueSize(long bytes, long messages) {
 
     /** The size of an empty queue. */

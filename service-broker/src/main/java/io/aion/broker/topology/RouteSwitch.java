@@ -75,9 +75,8 @@ public record RouteSwitch(
                 .distinct()
                 .forEach(route -> {
                     Exchange source = observed.exchanges().get(route.source());
-                    // Switch only on a microservice's route exchange that already exists as desired. Its alternate must
-                    // exist
-                    // too, because the switch may bind to it.
+                    // Switch only on a microservice's route exchange that already exists as desired. Its alternate
+                    // exchange must exist too, because the switch may bind to it.
                     if (source != null
                             && source.name().startsWith(Names.ROUTE_PREFIX)
                             && source.equals(desired.exchanges().get(source.name()))

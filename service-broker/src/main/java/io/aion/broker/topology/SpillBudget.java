@@ -1,10 +1,9 @@
 package io.aion.broker.topology;
 
 /**
- * The space on RabbitMQ's disk in bytes, from which the budget for spills (disk buffers for stalled receivers) is
- * computed.
+ * Computes the budget for spills on RabbitMQ's disk. A spill is a disk buffer for the kanban of a stalled receiver.
  *
- * @param freeBytes the free space; 0 if it can't be measured
+ * @param freeBytes the free space on the disk; 0 if it can't be measured
  * @param reserveBytes the free space below which RabbitMQ blocks all senders
  * @param totalBytes the size of the disk; 0 if unknown
  */
@@ -25,11 +24,12 @@ public record SpillBudget(long freeBytes, long reserveBytes, long totalBytes) {
     }
 
     /**
-     * Returns the bytes that all spills together may use, including the bytes in use.
+     * Returns the bytes that all spills together may use, including the bytes in use. The result never exceeds
+     * {@code limitBytes}.
      *
      * <p>Spills get half of the space that can be filled before the data-sweeper deletes files or RabbitMQ blocks
-     * senders. That half is 0 on a disk that has reached the data-sweeper's threshold, so spills get at least a tenth
-     * of the space above {@code reserveBytes}. They never get more than {@code limitBytes}.
+     * senders. On a disk that has reached the data-sweeper's threshold, that would be nothing. Spills therefore get at
+     * least a tenth of the space above {@code reserveBytes}.
      */
     public long budgetBytes(long usedBytes, long limitBytes) {
         long available = freeBytes + usedBytes;

@@ -132,8 +132,9 @@ public final class TopologyCompiler {
             routes.otherDevices().forEach(device -> addDeviceRoute(service, device));
             if (!service.nextService().containsKey(Kanban.DEFAULT_KEY)) {
                 // Without a default entry, a kanban with the default key ends its flow and must not count as unrouted.
-                // Route it to the log. Bind each instance number instead of a wildcard, because a removed instance may
-                // still be working off its queue with the default entry of an earlier file.
+                // Route it to the log. Bind each instance number instead of a wildcard, because a wildcard would also
+                // match removed instances. Those may still be emptying their queues, and must keep the default route of
+                // the earlier services.yml.
                 for (int instanceNumber = 1; instanceNumber <= service.scale(); instanceNumber++) {
                     bindings.add(Binding.queue(
                             Names.routeExchange(service.name()),

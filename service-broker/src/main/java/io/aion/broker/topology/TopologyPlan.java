@@ -84,9 +84,9 @@ public final class TopologyPlan {
     }
 
     /**
-     * Adds the missing exchanges and the binding changes. Senders wait for a missing exchange, but an exchange without
-     * bindings would pass their kanban to {@code unrouted}. A client may send to a direct exchange right after
-     * services.yml is applied, so such an exchange is declared immediately before its first binding.
+     * Adds the missing exchanges and the binding changes. A direct exchange is declared only immediately before its
+     * first binding, because a client may send to it as soon as services.yml is applied. While the exchange is missing,
+     * the client waits. If it existed without bindings, the client's kanban would go to {@code unrouted}.
      */
     private void addRoutes(BindingPlan bindingPlan) {
         Map<String, TopologyAction> deferredDeclarations = new HashMap<>();
@@ -180,8 +180,8 @@ public final class TopologyPlan {
                 .filter(this::isOwned)
                 .filter(binding -> !drainState.needs(binding))
                 .toList();
-        // Besides the desired bindings, removed instances need their own copies of obsolete wildcard bindings, and any
-        // output bindings that they never got.
+        // Removed instances need two more kinds of binding: a per-instance replacement for each obsolete wildcard
+        // binding, and any output bindings that they never got.
         List<Binding> missing = Stream.of(
                         desired.bindings().stream(),
                         obsolete.stream().flatMap(drainState::narrowWildcard),
