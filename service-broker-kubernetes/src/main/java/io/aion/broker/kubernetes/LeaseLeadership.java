@@ -22,10 +22,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Leader election with a Kubernetes Lease and Fabric8's elector. The elector notices a lost lease only at its next
- * poll, which a hanging request can delay. Therefore {@link HeldLease} decides whether this process is the leader (the
- * log says that it "acts"), and the elector only acquires and renews the lease. A term is the number of one period of
- * leadership.
+ * Leader election with a Kubernetes Lease and Fabric8's elector. The elector only acquires and renews the lease. It
+ * notices a lost lease only at its next poll, which a hanging request can delay. Therefore {@link HeldLease} decides
+ * whether this process is the leader.
+ *
+ * <p>A <em>term</em> is a number that identifies one period of leadership. In log messages, the leader is said to
+ * "act".
  */
 public final class LeaseLeadership implements Leadership {
 

@@ -37,7 +37,10 @@ final class PageServices implements PublishedPorts {
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
-    /** The statuses of a definite rejection: 403 (such as an exceeded quota) and 422 (such as a node port in use). */
+    /**
+     * The HTTP statuses that mean a definite rejection: 403, as for an exceeded quota, and 422, as for a node port that
+     * is in use.
+     */
     private static final Set<Integer> REJECTION_STATUSES = Set.of(403, 422);
 
     private final KubernetesClient client;

@@ -89,8 +89,8 @@ public final class PodLaunchResolver implements LaunchResolver {
         HostVariables.referencedBy(file, service)
                 .forEach(other ->
                         environment.put(HostVariables.nameFor(other.name()), ObjectNames.service(other.name(), 1)));
-        // Leave AION_SERVICES_DIR unset while a legacy database exists. The database's path then stays unexpanded, and
-        // keeps pointing to the legacy file.
+        // Leave AION_SERVICES_DIR unset while an SQLite file exists at its legacy location (see legacyDatabase). The
+        // variable then stays unexpanded in the database's path, which keeps pointing to that file.
         if (NamedFiles.isMountNeeded(service)
                 && legacyDatabase(settings.home(), service, instanceNumber).isEmpty()) {
             environment.put(NamedFiles.DIR_VARIABLE, PodSettings.SERVICES_DIR);

@@ -170,8 +170,8 @@ final class RequestSender implements AutoCloseable {
                         .filter(candidate -> candidate.getMetadata().getUid().equals(request.uid()))
                         .findFirst();
                 workload.ifPresent(cluster::delete);
-                // A stop request carries a launch (pod definition) only if its object was created but was not visible
-                // yet. Throw, so that the request is retried until the informer reports the object.
+                // A stop request has a pod definition only if its Deployment or Job was just created, and the informer
+                // had not reported it yet. Throw, so that the request is retried until the informer has.
                 if (workload.isEmpty() && request.launch().isPresent()) {
                     throw new IllegalStateException("it was made and is to be ended, and is not seen yet");
                 }

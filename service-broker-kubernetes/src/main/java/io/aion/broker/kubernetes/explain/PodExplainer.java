@@ -109,8 +109,8 @@ public final class PodExplainer implements CauseSource {
     }
 
     /**
-     * Extracts why a start request failed: Kubernetes rejected it, or another owner's object has the name. Otherwise
-     * returns an empty string.
+     * Returns why the start request failed, if Kubernetes rejected it or if the name belongs to an object that AION did
+     * not create. Otherwise returns an empty string.
      */
     private static String startRefusal(InstanceState state) {
         if (!(state instanceof InstanceState.Starting(String detail))) {

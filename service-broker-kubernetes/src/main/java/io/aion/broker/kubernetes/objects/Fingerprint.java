@@ -32,7 +32,7 @@ final class Fingerprint {
                 .endSpec()
                 .build();
         Mac mac = Hmac.sha256(key);
-        // "kept" and "runs" are arbitrary markers for the flag. Changing them would replace every pod.
+        // "kept" and "runs" are arbitrary markers for alwaysOn. Changing them would replace every pod.
         addField(mac, alwaysOn ? "kept" : "runs");
         addField(mac, Serialization.asJson(hashedTemplate));
         new TreeMap<>(secretData).forEach((name, value) -> {

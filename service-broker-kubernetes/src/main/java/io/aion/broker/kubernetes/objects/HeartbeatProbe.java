@@ -10,9 +10,11 @@ import io.fabric8.kubernetes.api.model.ProbeBuilder;
 final class HeartbeatProbe {
 
     /**
-     * The probe's script. It fails once the heartbeat counter has been unchanged for five probes. If the process is
-     * computing or waiting for the disk, it allows 25 probes. To achieve both, an unchanged counter adds 5 or 1 to
-     * {@code still}, and the script fails at 25. A process without a counter is still starting.
+     * The probe's script. It fails once the heartbeat counter has been unchanged for 5 probes, or for 25 probes if the
+     * process is computing or waiting for the disk. A process without a counter is still starting, and passes.
+     *
+     * <p>The script's variable {@code still} implements both limits. Each probe without a heartbeat adds 5 to it, or
+     * only 1 if the process is busy. The script fails when it reaches 25.
      *
      * <p>The script is inline, because a node may have the image of an earlier AION version.
      */

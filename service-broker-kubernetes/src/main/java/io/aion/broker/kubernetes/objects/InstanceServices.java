@@ -46,8 +46,8 @@ final class InstanceServices {
 
     /**
      * Returns the ports to expose, which are normally the declared {@code ports} of services.yml. A built-in connector
-     * without any exposes its {@code listen} port, provided that it listens on all interfaces and its Service name is
-     * valid (at most 63 characters, starting with a letter).
+     * that declares no ports exposes its {@code listen} port instead. For that, it must listen on all interfaces, and
+     * its Service name must be valid: at most 63 characters, starting with a letter.
      */
     static List<Port> exposedPorts(Microservice service) {
         Map<String, Object> settings =

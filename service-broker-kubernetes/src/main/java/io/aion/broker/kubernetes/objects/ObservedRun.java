@@ -4,10 +4,10 @@ import io.aion.broker.instances.Run;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
 /**
- * One execution of a microservice instance (a run), together with its Deployment or Job.
+ * A run, which is one execution of a microservice instance, together with its Deployment or Job.
  *
- * @param run its state, in the form that AION uses for both processes and pods
- * @param object the object as Kubernetes last reported it
+ * @param run the run's state, in the form that AION uses for both processes and pods
+ * @param object the Deployment or Job, as Kubernetes last reported it
  */
 public record ObservedRun(Run run, HasMetadata object) {
 

@@ -14,14 +14,14 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The observed runs (executions of instances), adjusted for requests whose effect is not visible yet. Without this, the
- * planner, which decides what to start and stop, would repeat those requests.
+ * Adjusts the observed runs for requests whose effect is not visible yet. A run is one execution of an instance.
+ * Without this adjustment, the planner would ask for the same start or stop again.
  *
  * <p>A rejected start appears as a run that is still starting, with the reason. If it appeared as failed, the planner
  * would blame the first kanban in the instance's queue for the failure.
  *
- * <p>A run's object is its Deployment or Job, identified by its UID. A fingerprint is a hash of a pod definition, so a
- * run is up to date if its fingerprint equals the requested one.
+ * <p>A run's <em>object</em> is its Deployment or Job, identified by its UID. A run is <em>up to date</em> if its
+ * fingerprint, the hash of its pod definition, equals the requested one.
  *
  * @param runs the runs for the planner
  * @param completedRequests the requests that have taken effect or have timed out
@@ -80,8 +80,8 @@ public record PendingRequestOverlay(List<Run> runs, List<PendingRequest> complet
 
     private static Optional<Run> runWhileStopping(PendingRequest request, @Nullable ObservedRun observed) {
         if (observed == null || !observed.uid().equals(request.uid())) {
-            // A stop request carries a launch (pod definition) only if its object was created but was not visible yet.
-            // Such a request stays pending. For any other stop, a missing object means that it has been deleted.
+            // A stop request has a pod definition only if its object was just created and was not visible yet. Such a
+            // request stays pending. For any other stop, a missing object means that it has been deleted.
             return request.launch().map(launch -> asStopping(placeholderRun(request)));
         }
         return observed.run().isStopping() ? Optional.empty() : Optional.of(asStopping(observed.run()));

@@ -52,8 +52,8 @@ public final class PodWarnings {
     }
 
     /**
-     * Returns the warnings for the part of services.yml that a worker (a device that this one manages) runs. The worker
-     * is assumed to run pods only if it addresses this device by its Kubernetes Service name.
+     * Returns the warnings for a worker's services.yml. A worker is a device that this device manages. It is assumed to
+     * run pods only if it addresses this device by its Kubernetes Service name; otherwise there are no warnings.
      */
     public static List<Fault> ofWorker(ServicesFile workerFile, PodSettings settings) {
         String masterServiceName = "aion-sendanything." + settings.namespace();
