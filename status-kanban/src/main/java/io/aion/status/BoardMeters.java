@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exposes the numbers of the board (the live status of all instances) as metrics. A hop is the time from sending a
- * kanban until the next handler is called.
+ * Exposes the numbers of the board, which is the live status of all instances, as metrics. Each {@link Line} of the
+ * board describes one instance. A <em>hop</em> is the time from sending a kanban until the next handler is called.
  */
 final class BoardMeters implements MeterSource {
 
