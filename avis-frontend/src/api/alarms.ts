@@ -11,8 +11,11 @@ export interface ListedAlarm extends RaisedAlarm {
   device?: string;
   /** The number of the rule's instance. */
   number?: number;
+  /** The microservice whose kanban raised the alarm, or empty if unknown. */
   sender?: string;
+  /** The number or boolean that raised the alarm. */
   value?: unknown;
+  /** The time at which `value` was measured, in epoch milliseconds. */
   measured?: number | null;
   state?: "raised" | "cleared" | "shelved";
   priority?: ShowAlarm["priority"];
@@ -22,7 +25,7 @@ export interface ListedAlarm extends RaisedAlarm {
   shelved?: { user: string; until: string; reason: string } | null;
 }
 
-/** A tile or row of a dashboard, such as one machine's, whose next value is overdue. */
+/** A "thing" whose next value is overdue. A thing is the item, such as a machine, that a dashboard shows as one tile or row. */
 export type SilentThing = Api.PagesSilentThing;
 
 const ALL_ALARMS_PATH = "api/board/alarms?all=true";

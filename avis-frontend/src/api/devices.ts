@@ -2,12 +2,27 @@ import { sendChange, nullIfNotFound, fetchJson } from "./calls";
 import type * as Api from "./schemas";
 import type { View } from "./view";
 
-/** The API for other devices. The Java records of the send-anything service document the fields. */
+/**
+ * A kanban whose files are being transferred.
+ *
+ * @property kanban the kanban's id
+ * @property done the number of bytes transferred so far
+ * @property rate the speed, in bytes per second
+ * @property left the estimated remaining time in seconds, or null if unknown
+ * @property why the reason why the transfer is waiting, or empty
+ */
 export type Transfer = View<Api.TransferListOneTransfer, "kanban" | "flow" | "service" | "number" | "files" | "bytes" | "done" | "rate" | "left" | "since" | "why", {
   direction: "out" | "in";
 }>;
 
-/** The traffic between this device and another one. `crossing` means that a transfer is in progress. */
+/**
+ * The traffic between this device and another one.
+ *
+ * @property why the reason why kanban are waiting, or empty
+ * @property queued the number of kanban that the other device has not accepted yet, or null if unknown
+ * @property limit the bandwidth limit in bytes per second, or null if there is none
+ * @property state the link's state; `crossing` means that a transfer is in progress
+ */
 export type Traffic = View<Api.TransferListOneDevice, "device" | "why" | "queued" | "limit" | "rate", {
   state: "crossing" | "idle" | "waiting" | "paused";
   transfers: Transfer[];

@@ -23,8 +23,8 @@ export type PipelineEntry = Api.PipelineEntry;
 export type Difference = View<Api.Applied, "changed", {
   faults: FileFault[];
   /**
-   * This device's changes. The list also has one entry with the key `part` for each of `workers`. Such an entry only says that the worker's
-   * file changes.
+   * The changes on this device. For each entry of `workers`, the list also has a marker entry with the key `part`, which only says that the
+   * worker's services.yml changes.
    */
   changes: FileChange[];
   workers?: { name: string; changes: FileChange[] }[];

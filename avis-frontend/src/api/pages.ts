@@ -4,7 +4,7 @@ import { setTimeZone } from "../words/plantTime";
 import { fetchJson, fetchExactJson } from "./calls";
 import type * as Api from "./schemas";
 
-/** An alarm that a rule has raised and not cleared. */
+/** An alarm that a rule has raised and not cleared. `by` identifies its subject, as in `{ machine: "press1" }`. */
 export type RaisedAlarm = Pick<Api.AlarmAlarm, "service" | "text" | "since" | "by">;
 
 export const fetchRaisedAlarms = () => fetchJson<RaisedAlarm[]>("api/board/alarms");
@@ -19,8 +19,8 @@ export async function fetchPlant() {
 /**
  * Fetches the settings of a machine's tags (its variables). `thing` names the machine if the service reads several.
  *
- * In the result, `settingsOf(tag)` returns a tag's alarm limits and unit. `hold` applies to a service that sends only changes: it is the
- * longest time between two readings, in milliseconds.
+ * In the result, `settingsOf(tag)` returns a tag's alarm limits and unit. For a service that sends only changes, `hold` is the maximum
+ * interval between two readings, in milliseconds.
  */
 async function fetchTagFacts({ service, thing }: MachineName) {
   const { hold, limits, units } = await fetchJson<Api.TagTagFacts>(`api/board/tags/${encodeURIComponent(service)}?${toQueryString({ machine: thing || service })}`);

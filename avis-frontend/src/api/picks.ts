@@ -38,6 +38,7 @@ export type Rules = View<Api.PickRulesContent, "text", {
   faults: RuleFault[];
 }>;
 
+/** The result of a dry run of the rules: the picks that they would have produced, and their errors. */
 export type RuleTrial = Omit<Picks, "other"> & Pick<Rules, "faults">;
 
 export const fetchRules = () => fetchJson<Rules>("api/picks/rules");

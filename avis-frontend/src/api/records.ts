@@ -6,10 +6,17 @@ import type { View } from "./view";
  * Overrides>` takes the fields `Keys` from the generated type `T` unchanged, and gives the fields in `Overrides` more precise types.
  */
 
+/**
+ * The state of one instance of a microservice.
+ *
+ * @property number the instance number, from 1
+ * @property copy the number of this process among the instance's concurrent copies, from 1
+ * @property waiting the queue length, or null if it is unknown or the instance has no queue
+ */
 export type Instance = View<Api.InstanceView, "number" | "copy" | "reason" | "since" | "restarts" | "failures" | "nextTry" | "waiting", {
   mode: "always" | "on-demand" | "interval" | "startup";
   state: "running" | "starting" | "waiting" | "stopped" | "backing-off" | "draining" | "no-command" | "failed";
-  /** Set if the instance runs but handles nothing. `flow` is that of its current kanban, or empty if unknown. */
+  /** Set if the instance runs but handles nothing. `flow` is the flow id of its current kanban, or empty if unknown. */
   stuck: { since: string; flow: string } | null;
   lastExit: { code: number | null; at: string; how: string } | null;
 }>;
@@ -24,7 +31,15 @@ export type Service = View<Api.ServiceView, "name" | "nextService", {
   readyMade?: string | null;
 }>;
 
-/** One instance's live counters. `in` counts input kanban, and `out` output kanban. */
+/**
+ * One instance's live counters.
+ *
+ * @property in the number of input kanban
+ * @property out the number of output kanban
+ * @property waiting the queue length
+ * @property growth the change of the queue length per second
+ * @property unreported the number of kanban consumed by an instance that does not report its work
+ */
 export type BoardLine = View<Api.BoardStateLine, "service" | "number" | "in" | "out" | "inRate" | "outRate" | "hopP50Ms" | "waiting" | "growth" | "growingSince" | "unreported", {
   lastIn: { id: string; flow: string; at: string } | null;
   lastOut: { id: string; flow: string; key: string; toDevice: string; at: string } | null;
@@ -33,7 +48,16 @@ export type BoardLine = View<Api.BoardStateLine, "service" | "number" | "in" | "
 
 export type CycleDelays = Api.CycleStateDelays;
 
-/** One instance's cycle statistics for the last 60 steps of `stepSeconds`. `goal` and `onTime` are percentages. */
+/**
+ * One instance's cycle statistics for the last 60 steps of `stepSeconds`. A cycle is the period within which the instance must send or
+ * handle each kanban.
+ *
+ * @property source whether the instance sends on its own timer
+ * @property onTime the percentage of cycles that were on time
+ * @property goal the required percentage
+ * @property rival the busiest other program when the instance last waited for a CPU core, or empty
+ * @property processSeen whether AION can monitor the instance's process
+ */
 export type Cycle = View<Api.CycleState, "service" | "number" | "source" | "cycleMs" | "goal" | "onTime" | "belowGoal" | "seconds" | "late" | "rival" | "processSeen" | "stepSeconds" | "lateByStep" | "clockJumpedAt", {
   /** The causes of late cycles, most frequent first. */
   causes: { cause: string; late: number }[];
@@ -56,13 +80,17 @@ export type Explanation = View<Api.Explanation, "name", {
   instances: { number: number; copy: number; state: string; causes: { code: string; what: string; todo: string }[] }[];
 }>;
 
+/** A kanban from the log. `bad` is the reason why the log lacks its body, or empty. */
 export type LoggedKanban = Pick<Api.KanbanView, "id" | "flow" | "service" | "number" | "key" | "at" | "toDevice" | "fileList" | "metadata" | "size" | "bad">;
 
 /** How far the log store lags behind the live traffic. */
 export type LogLag = Pick<Api.LogLag, "behind" | "seconds">;
 
 /**
- * A page of search results from the kanban log. `next` is the cursor for older results, and `reached` the time back to which AION searched.
+ * A page of search results from the kanban log.
+ *
+ * @property next the cursor for older results, or null at the end
+ * @property reached the time back to which AION has searched, or null if the search is complete
  */
 export type KanbanResults = View<Api.KanbanViewPage, "next" | "reached", {
   kanban: LoggedKanban[];
@@ -76,7 +104,7 @@ export type LogLine = View<Api.LineView, "id" | "at" | "service" | "number" | "s
   level: "error" | "warning" | "info" | "debug" | "";
 }>;
 
-/** A page of search results from the log lines, newest first. */
+/** A page of search results from the log lines, newest first. `next` and `reached` are as in `KanbanResults`. */
 export type LineResults = View<Api.LineViewPage, "next" | "reached", {
   lines: LogLine[];
 }>;
@@ -89,7 +117,13 @@ export type LogSection = View<Api.LineViewAround, "older" | "newer", {
 /** A service that has stored log lines. */
 export type LogWriter = Pick<Api.LineViewShare, "service" | "lines" | "oldest" | "newest">;
 
-/** A pick: a group of similar, important log lines. */
+/**
+ * A pick: a group of similar, important log lines.
+ *
+ * @property numbers the instances that wrote the lines; `number` is set if there is exactly one
+ * @property counts the occurrences in each of 60 equal intervals of the time range
+ * @property merged the patterns of the groups that a user has merged into this one
+ */
 export type LogPick = View<Api.PickView, "id" | "group" | "service" | "number" | "numbers" | "count" | "first" | "last" | "pattern" | "text" | "counts" | "acknowledged" | "muted" | "mutedUntil" | "merged", {
   severity: "error" | "warning" | "notice";
   reason: PickReason;
@@ -103,6 +137,7 @@ export type PickReason = View<Api.PickViewWhy, "code", {
   values: { times?: number; code?: number | null; since?: string; factor?: number; rule?: string; text?: string; onTime?: number; goal?: number; cause?: string };
 }>;
 
+/** The picks of a time range. `lines` is the total number of log lines, and `other` is the number that belong to no pick. */
 export type Picks = View<Api.PickViewPage, "since" | "until" | "lines" | "other", {
   picks: LogPick[];
 }>;
@@ -115,7 +150,13 @@ export type KanbanDetail = View<Api.KanbanViewDetail, never, {
   files: { name: string; link: string }[];
 }>;
 
-/** One step of a flow: the output kanban of a microservice. */
+/**
+ * One step of a flow: the output kanban of a microservice.
+ *
+ * @property entered the time at which the handler started
+ * @property left the time at which the handler returned
+ * @property hopMs the time from sending the input kanban until the handler started
+ */
 export type Hop = Pick<Api.TraceHop, "id" | "flow" | "parents" | "service" | "number" | "key" | "toDevice" | "sent" | "entered" | "left" | "hopMs" | "workMs" | "metadata" | "files"> & {
   /** Only in a flow across devices. */
   device?: string;

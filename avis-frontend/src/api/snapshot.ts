@@ -10,11 +10,15 @@ import { pollBoard, watchBoard } from "./watch";
 import { fetchWorkers, type WorkerStatus } from "./workers";
 
 /**
- * An immutable snapshot of the device's live status. This module builds a new one about once a second. It combines the streamed "board"
- * (the live counters of all instances) with the polled services, workers, alarms and health alerts ("troubles").
+ * An immutable snapshot of the device's live status. This module builds a new one about once a second.
+ *
+ * The live counters of all instances (the `board`) arrive as a stream. The services, workers, alarms and health alerts (`troubles`) are
+ * polled.
  */
 export interface DeviceSnapshot {
-  /** `asking` before the first response, `silent` if that never comes, and `lost` if the updates have stopped. */
+  /**
+   * The connection state: `asking` before the first response, `silent` if no first response arrives, and `lost` if updates have stopped.
+   */
   phase: "asking" | "silent" | "live" | "lost";
   /** The time of the last update, by the device's clock. */
   updatedAt: number | null;

@@ -1,12 +1,16 @@
 import type { UntriedReason } from "../model/kinds";
 import { sendChange } from "./calls";
 
-/** Outputs of a dry run (a "trial") that differ in the same way. `Findings` in aionctl documents the fields in this file. */
+/** A group of outputs that differ in the same way between the log and a dry run (a "trial"). */
 export interface TrialDifference {
+  /** The kind of difference. `KEY` is a changed connection key, `FIELD` a changed value, and `GIVEN_UP` a dead-lettered input. */
   type: "NEW" | "MISSING" | "KEY" | "FIELD" | "GIVEN_UP" | "OTHER";
+  /** The connection key, field name or rejection reason, depending on `type`. */
   subject: string;
+  /** The previous connection key if the key has changed, and otherwise empty. */
   earlier: string;
   count: number;
+  /** The time of the first such output. */
   first: string;
   example: string;
 }
@@ -20,25 +24,31 @@ export interface TrialPeriod {
   added: number;
 }
 
-/**
- * The result for one service. `finished` counts its logged outputs, and `wouldFinish` its outputs with the change. `givenUp` lists the
- * kanban that it would dead-letter.
- */
+/** The result for a service that the dry run executed. */
 export interface TriedService {
   name: string;
+  /** The number of outputs in the log. */
   finished: number;
+  /** The number of outputs with the change. */
   wouldFinish: number;
   differences: TrialDifference[];
+  /** The kanban that would be dead-lettered with the change, grouped by reason. */
   givenUp: TrialDifference[];
+  /** The number of kanban that are dead-lettered without the change. */
   gaveUpBefore: number;
+  /** The number of outputs that were skipped at the start and end of the time range. */
   notCompared: number;
+  /** The mean processing time per kanban in the log, or 0 if unknown. */
   tookMicros: number;
+  /** The mean processing time per kanban with the change. */
   wouldTakeMicros: number;
   timeline: TrialPeriod[];
 }
 
 export interface TrialResult {
+  /** The number of logged kanban that the dry run used. */
   kanban: number;
+  /** The number of kanban that were skipped because their files or payloads are gone. */
   leftOut: number;
   from: string;
   to: string;
@@ -46,7 +56,13 @@ export interface TrialResult {
   differs: boolean;
   /** The services that the dry run executed. */
   ran: TriedService[];
-  /** The services that did not run. Only their input was compared. */
+  /**
+   * The services that did not run. Only their input was compared.
+   *
+   * @property got the number of inputs in the log
+   * @property wouldGet the number of inputs with the change
+   * @property changedProgram whether the service is a program that would have run, had the user allowed it
+   */
   watched: { name: string; got: number; wouldGet: number; changedProgram: boolean; givenUp: TrialDifference[]; gaveUpBefore: number }[];
   /** The services for which the dry run is inconclusive. */
   untried: { name: string; reason: UntriedReason }[];
@@ -54,11 +70,11 @@ export interface TrialResult {
 
 export interface TrialRequest {
   text: string;
-  /** An age, such as `24h`. */
+  /** How far back to read the log, such as `24h`. */
   since: string;
   /** A worker; empty for this device. */
   device: string;
-  /** The user's programs that may run. */
+  /** The names of the user's programs that the dry run may execute. */
   run: string[];
 }
 

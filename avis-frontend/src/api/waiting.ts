@@ -3,7 +3,13 @@ import type { LoggedKanban } from "./records";
 import type * as Api from "./schemas";
 import type { View } from "./view";
 
-/** The kanban that are queued for a microservice, as reconstructed from the log. */
+/**
+ * The kanban that are queued for a microservice, as reconstructed from the log.
+ *
+ * @property behind the number of further queued kanban that were found in the log but are not listed
+ * @property missing the number of queued kanban that were not found in the log
+ * @property workMs the microservice's median processing time, or null if unknown
+ */
 export type QueueContents = View<Api.WaitingSearchWaitingKanban, "behind" | "missing" | "workMs" | "arrivalsPerMinute", {
   /** Oldest first. `since` is when a kanban entered the queue. */
   kanban: { kanban: LoggedKanban; since: string }[];

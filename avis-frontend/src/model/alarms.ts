@@ -11,8 +11,8 @@ export const PRIORITIES: readonly ShowAlarm["priority"][] = ["high", "normal", "
 export const isActive = ({ cleared, shelved }: ShowAlarm) => !cleared && !shelved;
 
 /**
- * Returns an alarm's text, and appends its subject (`by`) unless the text starts with it. Only the start counts, because a subject such as
- * "80" may also occur later as a limit.
+ * Returns an alarm's text, followed by its subject (`by`), such as a machine's name. Omits the subject if the text already starts with it.
+ * A later occurrence is ignored, because a subject such as "80" could match a limit in the text.
  */
 export function alarmText({ text, by }: Pick<ShowAlarm, "text" | "by">, { alarms }: Words) {
   // An alarm for a limit's second ("trip") level has a `by` such as "press1, temp, trip". Ignore the level when comparing.
@@ -55,8 +55,8 @@ export const acknowledgingSince = (alarms: readonly ShowAlarm[], now: number) =>
     .reduce((since, at) => (Math.min(since, now) - at < REORDER_DELAY_MS ? at : since), Infinity);
 
 /**
- * Returns a sort key: active alarms first, then unacknowledged ones, then by priority. Ignores acknowledgements (`seen`) from `frozenSince`
- * on.
+ * Returns a sort key: active alarms first, then unacknowledged ones, then by priority. An acknowledgement (`seen`) made at or after
+ * `frozenSince` is ignored.
  */
 export function urgencyOf(alarm: ShowAlarm, frozenSince = Infinity) {
   const isAcknowledged = alarm.seen !== undefined && alarm.seen.at < frozenSince;

@@ -22,8 +22,8 @@ export function timeTicks({ from, to }: TimeRange, maxTicks: number) {
 export function valueAxis(values: readonly number[], language: string) {
   const [low, high] = [Math.min(...values), Math.max(...values)];
   const magnitude = Math.max(-low, high);
-  // The smallest usable step: 2 % of a constant value, or else a share of the range that floating point can still resolve. Divide before
-  // subtracting, to avoid an overflow.
+  // Find the smallest usable step. For a constant value, it is 2 % of that value. Otherwise it is the range per interval, but no less than
+  // floating point can resolve. Dividing before subtracting avoids an overflow.
   const minStep = low === high ? magnitude / 50 || 0.2 : Math.max(high / AXIS_INTERVALS - low / AXIS_INTERVALS, magnitude * 1e-13, 1e-300);
   const unit = 10 ** Math.floor(Math.log10(minStep));
   const step = [1, 2, 2.5, 4, 5, 10].map((factor) => factor * unit).find((size) => Math.ceil(high / size) - Math.floor(low / size) <= AXIS_INTERVALS) ?? 20 * unit;

@@ -1,9 +1,11 @@
 import type { Cycle } from "../api/records";
 
 /**
- * Returns the statistics of the least punctual instance. A cycle is the period within which an instance must send or handle each kanban,
- * and its goal is the percentage of cycles that must be on time. Instances below their goal rank worst, then those with the lowest
- * percentage. Unmeasured instances count as 101 %, so they rank best.
+ * Returns the statistics of the least punctual instance.
+ *
+ * A cycle is the period within which an instance must send or handle each kanban. `onTime` is the percentage of cycles that were on time.
+ * Instances below their required percentage (`belowGoal`) rank worst, and ties go to the lowest `onTime`. An unmeasured instance gets the
+ * value 101, so it ranks best.
  */
 export const worstCycleOf = (cycles: readonly Cycle[]): Cycle | undefined =>
   [...cycles].sort((a, b) => Number(b.belowGoal) - Number(a.belowGoal) || (a.onTime ?? 101) - (b.onTime ?? 101))[0];

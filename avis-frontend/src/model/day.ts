@@ -16,7 +16,7 @@ export function trimUnrecorded(day: LastDay): LastDay {
   return { ...day, from: new Date(periodStart(day, skipCount)).toISOString(), watched: trim(day.watched), services };
 }
 
-/** Returns a microservice's input rates, or its output rates if it is a source. */
+/** Returns a microservice's input rates (`handled`), or its output rates (`finished`) if it has had no input. */
 export const throughputOf = ({ handled, finished }: ServiceDay) => (handled.some(Boolean) ? handled : finished);
 
 /** Sums a value over all microservices, for each period. */

@@ -33,8 +33,8 @@ export function peersOf(traffic: readonly Traffic[], trusted: readonly TrustedDe
 /** Returns a device's most important state. `crossing` means transferring, `away` unreachable, and `strange` not joined. */
 export function stateOfPeer({ trusted, traffic }: Peer): PeerState {
   if (traffic?.state === "paused" || traffic?.state === "crossing") return traffic.state;
-  // Check the traffic before the pairing, because a device that runs the original AION (this project's predecessor) exchanges kanban
-  // without joining. The state is `waiting` only if kanban are queued or a reason is reported.
+  // Check the traffic before the pairing, because a device that runs this project's predecessor exchanges kanban without joining. The state
+  // is `waiting` only if kanban are queued or AION reports a reason (`why`).
   if (traffic?.state === "waiting") return traffic.why || traffic.queued ? "waiting" : "away";
   if (trusted === undefined) return "unknown";
   return trusted === null ? "strange" : trusted.connected ? "connected" : "away";

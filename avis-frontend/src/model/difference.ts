@@ -8,7 +8,8 @@ export interface ChangedGraph extends Graph {
 }
 
 /**
- * The changes to services.yml for a set of workers (devices that this one manages). If `workers` is empty, the changes are this device's.
+ * A group of changes to services.yml. `workers` names the managed devices to which the changes apply. If it is empty, the changes apply to
+ * this device.
  */
 export interface DevicePlan {
   workers: string[];
@@ -78,8 +79,10 @@ const RESTART_KEYS = /^(command|env\..*|directoryPath|position|order|withoutKanb
 const POD_RESTART_KEYS = /^(tag|ports|volumeMountPathList|privileged|serviceAccount|resources\..*|runtimeClass|gpu|supplementalGroups|targetNode)$/;
 
 /**
- * Returns a change's effect on running microservices, or null. `moves` is a restart that moves the queued kanban to the new name, `pauses`
- * briefly delays new kanban, and `endsNumbers` stops surplus instances. An empty `key` means the whole microservice.
+ * Returns a change's effect on running microservices, or null. An empty `key` means that the change concerns the whole microservice.
+ *
+ * The effect `moves` restarts a renamed service and moves its queued kanban. `ends` stops a removed service, and `endsNumbers` stops
+ * surplus instances. `pauses` briefly delays new kanban.
  */
 function effectOf({ kind, subject, key, before, after }: FileChange): ChangeEffect | null {
   if (subject === "file") return "restartsAll";

@@ -4,7 +4,10 @@ import type { Words } from "../words/words";
 import type { Headline, Tone } from "./headline";
 import type { WorkerTrouble } from "./kinds";
 
-/** The display level of each problem that a master's worker device can have, most severe first. `away` means unreachable. */
+/**
+ * The display level of each problem that a worker (a managed device) can have, most severe first. `gives-up` means that it dead-letters
+ * kanban, `cant-judge` that a rule can't be evaluated, and `away` that it is unreachable.
+ */
 export const TROUBLE_LEVELS: Record<WorkerTrouble, "bad" | "warn" | "away"> = {
   "gives-up": "bad",
   lost: "bad",
@@ -30,8 +33,8 @@ const TROUBLES_BY_SEVERITY = Object.keys(TROUBLE_LEVELS) as WorkerTrouble[];
 const MAX_REPORT_AGE_MS = 60_000;
 
 /**
- * Returns whether a worker can't get the services.yml that the master generates for it. Either the worker has refused the file, or the
- * master holds the file back, or the worker was removed.
+ * Returns whether a worker can't get the services.yml that the master generates for it. The worker has rejected the file (`refused`), the
+ * master withholds the file (`held`), or the worker was `removed`.
  */
 export const isDeploymentProblem = (state: string): state is "refused" | "held" | "removed" => ["refused", "held", "removed"].includes(state);
 

@@ -18,7 +18,9 @@ export interface DeviceFacts {
   hasQueueCounts: boolean;
   /** The kanban that were sent, but are neither queued nor handled. */
   lost: number;
+  /** The number of kanban in the dead-letter queue. */
   dead: number;
+  /** The number of kanban that matched no route. */
   unrouted: number;
   /** How far the log is behind; 0 while it is current. */
   logLagMs: number;

@@ -7,7 +7,7 @@
 export const withoutRemoved = <K extends { id: string }>(kanban: readonly K[], hiddenUntil: ReadonlyMap<string, number>, receivedAt: number): K[] =>
   kanban.filter(({ id }) => receivedAt > (hiddenUntil.get(id) ?? -Infinity));
 
-/** Returns the microservice that rejected or sent a dead letter. If AION names none, returns the dead letter's origin `from`. */
+/** Returns a dead letter's owner: the microservice that rejected or sent it. Falls back to its origin, `from`, if AION names no service. */
 export const ownerOf = ({ service, from }: { service: string; from: string }) => service || from;
 
 /** Returns the distinct owners, sorted by name. */

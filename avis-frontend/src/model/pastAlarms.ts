@@ -1,7 +1,10 @@
 import type { AlarmEvent } from "@aion/page";
 import type { TimeRange } from "./trend";
 
-/** One alarm with its events by state. `since` and `until` are the times of the readings, so that they match the trend chart. */
+/**
+ * An alarm from the history. It has one property for each of its events, such as `raised` or `cleared`. `since` and `until` are the times
+ * of the readings that raised and cleared it, so that they match the trend chart.
+ */
 export type PastAlarm = Pick<AlarmEvent, "id" | "text" | "by" | "since" | "trend"> & Partial<Record<AlarmEvent["state"], AlarmEvent>> & { until: number; value: string };
 
 /** Joins the events of each alarm. The newest alarm comes first. */

@@ -19,6 +19,7 @@ export function rolloutHeadline(rollout: Rollout, { rollout: words, format }: Wo
     case "none":
       return headline("rest", words.none);
     case "running":
+      // `untried` means that the current step has timed out without receiving any kanban.
       if (rollout.untried) return headline("note", words.untried, words.waitsAt(changed, total));
       return headline(
         rollout.evidence.length > 0 ? "ok" : "rest",
@@ -31,6 +32,7 @@ export function rolloutHeadline(rollout: Rollout, { rollout: words, format }: Wo
       const wasPromoted = rollout.steps.some(({ state }) => state === "skipped");
       // The change has reached all steps, but its metrics are still being evaluated.
       const isMonitoring = rollout.endedAt === null;
+      // `away` lists the unavailable workers, which get the change later.
       const awayText = rollout.away.length > 0 ? words.awayCount(rollout.away.length) : "";
       return headline(wasPromoted || isMonitoring ? "rest" : "ok", wasPromoted ? words.promoted : words.done, awayText || (isMonitoring ? words.stillMonitored : ""));
     }
@@ -47,6 +49,7 @@ export function rolloutHeadline(rollout: Rollout, { rollout: words, format }: Wo
 export function metricText(metric: Evidence["figure"], value: number | null, { rollout: words, format }: Words): string {
   if (value === null) return "–";
   switch (metric) {
+    // The share of dead-lettered kanban.
     case "givenUp":
       return `${format.amount(value * 100)} %`;
     case "rate":
@@ -61,7 +64,10 @@ export function metricText(metric: Evidence["figure"], value: number | null, { r
 
 const METRIC_ORDER: Evidence["figure"][] = ["givenUp", "rate", "time", "restarts", "errors"];
 
-/** Groups the metrics by microservice, with degraded ones first. The metrics have a fixed order, so that rows stay in place. */
+/**
+ * Groups the metrics (`evidence`) by microservice, with degraded microservices first. `figure` is a metric's name. The metrics have a fixed
+ * order, so that rows stay in place.
+ */
 export function groupByMicroservice(evidence: readonly Evidence[]): { name: string; rows: Evidence[] }[] {
   const degradedRank = ({ rows }: { rows: Evidence[] }) => Number(rows.some(({ worse }) => worse));
   return [...new Set(evidence.map(({ microservice }) => microservice))]

@@ -3,7 +3,7 @@ import type { RuleFault } from "../api/records";
 /** Edited rules for picking important log lines. */
 export interface RulesDraft {
   text: string;
-  /** The stored text from which the editing started. */
+  /** The base text: the stored rules at the time when editing started. */
   known: string;
 }
 

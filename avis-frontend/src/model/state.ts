@@ -7,8 +7,13 @@ import type { DeviceTrouble, Instance, Service } from "../api/records";
 export type StateKind = "running" | "starting" | "waiting" | "asleep" | "retry" | "failed" | "draining" | "ended" | "away" | "stale";
 
 /**
- * The problems of an instance other than being down: it keeps crashing, handles nothing, can't reach its remote system, can't evaluate its
- * rule, or was removed with kanban still queued.
+ * The problems of an instance other than being down.
+ *
+ * - `crashing`: it keeps exiting.
+ * - `stuck`: it runs but handles nothing.
+ * - `outage`: it can't reach its remote system.
+ * - `cant-judge`: it can't evaluate its rule.
+ * - `removed`: it was removed while kanban were still queued.
  */
 export type InstanceTrouble = "crashing" | "stuck" | "outage" | "cant-judge" | "removed";
 
@@ -62,8 +67,8 @@ function reportedState(instance: Instance): DisplayState {
 }
 
 /**
- * Returns an instance's state, refined by the device's health alerts. If an alert affects only some of a service's instances, it names only
- * the worst instance, and applies only to that instance.
+ * Returns an instance's state, refined by the device's health alerts (`troubles`). An alert that affects only some of a service's instances
+ * names just the worst one, so only that instance's state is refined.
  */
 export function stateOfInstance(service: Service, instance: Instance, troubles: readonly DeviceTrouble[] | null): DisplayState {
   const state = reportedState(instance);

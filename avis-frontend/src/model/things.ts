@@ -22,8 +22,12 @@ export function silentSince({ states, tags = [] }: ShowThing): number | null {
 }
 
 /**
- * Returns a tile's style: `raised` (filled) for an unacknowledged alarm, `seen` (outlined) for an acknowledged or low-priority one, `old`
- * while offline or silent, and otherwise `well`.
+ * Returns a tile's style.
+ *
+ * - `raised`: filled, for an unacknowledged alarm.
+ * - `seen`: outlined, for an acknowledged or low-priority alarm.
+ * - `old`: the dashboard is offline, or the tile's values are overdue.
+ * - `well`: normal.
  */
 export function styleOf(thing: ShowThing, isOnline: boolean): "raised" | "seen" | "old" | "well" {
   if (!isOnline) return "old";
@@ -37,7 +41,7 @@ export const byName = (a: string, b: string) => nameCollator.compare(a, b);
 
 /** Sorts tiles by name (m2 before m10), so that they keep their place. Sorts rows by their most urgent alarm first. */
 export function sortThings({ kind, things }: ShowRepeat, now: number) {
-  // Ignore the latest acknowledgements for now, so that no row moves under the user's finger.
+  // Ignore the most recent acknowledgements, so that no row moves under the user's finger.
   const frozenSince = acknowledgingSince(things.flatMap(({ alarms }) => alarms), now);
   const rankOf = ({ alarms }: ShowThing) => Math.min(Number.MAX_SAFE_INTEGER, ...alarms.map((alarm) => urgencyOf(alarm, frozenSince)));
   return [...things].sort((a, b) => (kind === "rows" && rankOf(a) - rankOf(b)) || byName(a.name, b.name));

@@ -46,6 +46,7 @@ export function timelineOf({ hops }: Trace, services: readonly Service[], parked
     // Of several parents, use the one that was sent last.
     const parent = parents.sort((a, b) => (parseTime(hops[b]?.sent) ?? 0) - (parseTime(hops[a]?.sent) ?? 0))[0] ?? null;
     const sentAt = parseTime(hop.sent) ?? 0;
+    // `entered` and `left` are the times at which the handler started and returned.
     const from = parseTime(hop.entered) ?? sentAt;
     const to = Math.max(from, parseTime(hop.left) ?? sentAt);
     // The time at which the parent was sent to this step. Prefer AION's transit time `hopMs`, because it counts from the latest resend.
@@ -112,7 +113,10 @@ function targetsOf({ service, key, toDevice }: Hop, services: readonly Service[]
 /** The sender's name in the log for manual actions. */
 export const MANUAL_SENDER = "(by hand)";
 
-/** Describes a step that records a manual resend or deletion, or returns null. `givenUpBy` is empty for an unrouted kanban. */
+/**
+ * Returns the details of a step that records a manual resend or deletion, or null for any other step. `givenUpBy` is the microservice that
+ * dead-lettered the kanban, and is empty for an unrouted kanban.
+ */
 export function manualActionOf({ service, parents, key, metadata: { givenUpBy } }: Hop): { wasDropped: boolean; givenUpBy: string } | null {
   return service === MANUAL_SENDER && parents.length > 0 ? { wasDropped: key === "dropped", givenUpBy: typeof givenUpBy === "string" ? givenUpBy : "" } : null;
 }

@@ -5,9 +5,12 @@ import { HOUR_MS } from "./curve";
 export type TimeRange = Pick<Trend, "from" | "to">;
 
 /**
- * The URL parameters of a trend chart, which shows the history of up to four tags (measured fields) of one machine: `field`, `second`,
- * `third` and `fourth`. `thing` names the machine, and `by` is the field by which a dashboard groups its machines, if any. If `to` is
- * absent or 0, the chart shows the latest `span` milliseconds.
+ * The URL parameters of a trend chart, which shows the history of up to four tags of one machine. A tag is a measured field.
+ *
+ * @property field the first tag; `second`, `third` and `fourth` are the others
+ * @property thing the machine's name
+ * @property by the field by which a dashboard groups its machines, if any
+ * @property to the end time; if it is absent or 0, the chart shows the latest `span` milliseconds
  */
 export type TrendParams = TrendQuestion & { second?: string; third?: string; fourth?: string; span?: number };
 
@@ -74,8 +77,10 @@ export const CSV_HEADER = "\uFEFFtime,machine,tag,value,unit";
 const csvCell = (text: string) => `"${text.replace(/^[=+\-@\t\r]/, "'$&").replaceAll('"', '""')}"`;
 
 /**
- * Returns CSV rows for the tags, newest first. A response may cover only the newer part of the requested range, from its `reached` time on.
- * The rows go back only as far as all responses do. That time is returned as `reached`, so that the next page can continue there.
+ * Returns one page of CSV rows for the tags, newest first.
+ *
+ * A response may cover only the newer part of the requested range: `reached` is the earliest time that it covers. The page includes only
+ * the time range that all responses cover. The returned `reached` is the start of that range, where the next page must end.
  */
 export function csvPage(machine: string, trends: readonly (Trend & { field: string })[]) {
   const reached = Math.max(...trends.map((trend) => trend.reached));

@@ -2,8 +2,12 @@ import type { CurvePoint, Trend } from "@aion/page";
 import type { TimeRange } from "./trend";
 
 /**
- * The history of one tag (a machine's measured field). A "pass" fetches the visible range in parts, from newest to oldest. The last part
- * was requested for `from` to `to`, and the server got back as far as `reached`.
+ * The history of one tag, which is a measured field of a machine. The visible range is fetched in parts, from newest to oldest. Fetching
+ * the whole range once is called a "pass".
+ *
+ * @property from the start of the most recently requested part; `to` is its end
+ * @property reached the earliest time that the response for that part covers
+ * @property held whether each value applies until the next one, so that the line is drawn as steps
  */
 export interface TrendLine extends Trend {
   field: string;

@@ -16,14 +16,16 @@ export interface Trial {
 export const resultOf = ({ event }: Trial) => (event && "result" in event ? event.result : null);
 export const hasEnded = ({ event }: Trial) => event !== null && !("percent" in event);
 
+/** Returns the number of kanban that a service would dead-letter with the change. `givenUp` lists them, grouped by reason. */
 export const deadLetterCount = ({ givenUp }: Pick<TriedService, "givenUp">) => givenUp.reduce((sum, { count }) => sum + count, 0);
 
 /**
- * Returns the first microservice that would dead-letter ("give up") more kanban with the change. `ran` lists the services that the dry run
- * executed. `watched` lists those for which it only compared the input.
+ * Returns the first microservice that would dead-letter more kanban with the change than without it (`gaveUpBefore`). `ran` lists the
+ * services that the dry run executed. `watched` lists those for which it only compared the input.
  */
 export const firstDegraded = ({ ran, watched }: TrialResult) => [...ran, ...watched].find((service) => deadLetterCount(service) > service.gaveUpBefore);
 
+/** Returns the names of the changed programs that did not run because the user has not allowed it. */
 export const untriedPrograms = ({ watched }: TrialResult) => watched.filter(({ changedProgram }) => changedProgram).map(({ name }) => name);
 
 /** Builds the headline for a dry run. New dead letters take precedence over other differences. */
@@ -34,6 +36,7 @@ export function trialHeadline(trial: Trial, { trial: words, format: { count } }:
   const degraded = firstDegraded(result);
   if (degraded) return headline("bad", words.wouldGiveUp(degraded.name, count(deadLetterCount(degraded))));
   const changedServices = result.ran.filter(({ differences }) => differences.length > 0);
+  // `finished` and `wouldFinish` count a service's outputs without and with the change. `got` and `wouldGet` count its inputs.
   const serviceWithChangedCount = changedServices.find(({ finished, wouldFinish }) => finished !== wouldFinish);
   if (serviceWithChangedCount) return headline("rest", words.wouldFinish(serviceWithChangedCount.name, count(serviceWithChangedCount.wouldFinish), count(serviceWithChangedCount.finished)));
   if (changedServices[0]) return headline("rest", words.otherValues(changedServices[0].name));

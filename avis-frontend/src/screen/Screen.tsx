@@ -58,8 +58,10 @@ function useShow(page: Page) {
 }
 
 /**
- * Renders the dashboard that `show` in services.yml defines, from top to bottom: alarms, tiles and rows, charts, other values, pictures and
- * lookups, and controls. Each tile or row represents a "thing", such as a machine, and opens in the same layout.
+ * Renders the dashboard that `show` in services.yml defines. From top to bottom, it has alarms, tiles and rows, charts, other values,
+ * pictures and lookups, and controls.
+ *
+ * Each tile or row represents a "thing", such as a machine. Selecting one shows that thing's items in the same layout.
  */
 export function Screen({ page }: { page: Page }) {
   const words = useWords();

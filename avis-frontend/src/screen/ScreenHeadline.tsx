@@ -9,8 +9,8 @@ import { useWords, type Words } from "../words";
 type HeadlineParts = [icon: IconName | null, title: string, detail: string];
 
 /**
- * Returns the icon, title and detail of the headline. A raised alarm comes first, then rules that can't evaluate (`blind`), unchecked
- * limits and inactive alarms. `hasAlarms` is whether the screen is configured to show alarms.
+ * Returns the icon, title and detail of the headline. In order of precedence, it reports a raised alarm, rules that can't be evaluated
+ * (`blind`), unchecked limits, and inactive alarms. `hasAlarms` is whether the screen is configured to show alarms.
  */
 function headlinePartsOf(show: Show, hasAlarms: boolean, now: number, words: Words): HeadlineParts {
   const silentThings = show.items.filter(isRepeat).flatMap((repeat) => sortThings({ ...repeat, things: repeat.things.filter((thing) => silentSince(thing) !== null) }, now));
@@ -72,7 +72,8 @@ interface OtherAlarmsProps {
 }
 
 /**
- * Lists the alarms that neither the headline nor a tile shows, and the rules that can't evaluate. Offline, it lists the last known ones.
+ * Lists the alarms that neither the headline nor a tile shows, and the rules that can't be evaluated (`blind`). While offline, it lists the
+ * last known alarms.
  */
 export function OtherAlarms({ show: { alarms = [], inactive = [], blind = [], unlisted = 0 }, openedAlarms, calls, isOnline, now }: OtherAlarmsProps) {
   const words = useWords();

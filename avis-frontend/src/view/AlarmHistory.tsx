@@ -35,7 +35,8 @@ export function PastAlarms({ alarms, failure, complete, reached, limit = PAGE_SI
   const words = useWords();
   const { trend: texts, screen, format } = words;
   const describeEvents = ({ since, until, cleared, seen, shelved }: PastAlarm) => {
-    // If the start is shown with a date, show all other times with a date too. Otherwise they would read as times of the start's day.
+    // If the start is shown with a date, show all other times with a date too. Otherwise they would seem to be on the same day as the
+    // start.
     const formatTime = (at: number) => (format.eventTime(since, now) === format.timestamp(since) ? format.timestamp(at) : format.eventTime(at, now));
     return [
       !cleared ? texts.notCleared(formatTime(since)) : (cleared.reason ? texts.noLongerChecked : texts.alarmPeriod)(formatTime(since), formatTime(until)),

@@ -43,8 +43,8 @@ function defaultHeadline(snapshot: DeviceSnapshot, words: Words): Headline {
 }
 
 /**
- * Reloads an unattended wall screen after an upgrade. The script's file name contains a content hash, so an upgraded start page no longer
- * mentions the running script.
+ * Reloads an unattended wall screen after AION has been upgraded. The script's file name contains a content hash, so the start page of a
+ * new version no longer refers to the running script.
  */
 async function reloadIfUpgraded() {
   const script = document.querySelector("script[type=module]")?.getAttribute("src") ?? "";
@@ -68,6 +68,7 @@ export function App() {
     document.documentElement.style.setProperty("--zoom", `${wallZoom ?? 1}`);
   }, [wallZoom]);
   const session = useSyncExternalStore(onSessionChange, signInState);
+  // `user.here` is true for a local user, who needs no sign-in.
   const user = useSyncExternalStore(onSessionChange, getCurrentUser);
   const languageSwitch = (
     <button

@@ -8,6 +8,7 @@ export function Coverage({ rules = [] }: { rules?: readonly (ShowCoverage & { de
   const sum = (numbers: number[]) => numbers.reduce((total, value) => total + value, 0);
   const limitCount = sum(rules.map((rule) => rule.limits));
   const checkedCount = sum(rules.map((rule) => rule.checked));
+  // A rule's `blind` entries describe its unchecked limits.
   const unchecked = rules.flatMap(({ device, service, blind: unchecked }) => unchecked.map((entry) => ({ ...entry, name: [device, entry.machine || service, entry.tag].filter(Boolean).join(", ") })));
   const unlistedCount = limitCount - checkedCount - sum(unchecked.map((entry) => entry.limits));
   const sentence = alarms.coverage(format.count(checkedCount), format.count(limitCount));

@@ -65,7 +65,7 @@ function optionsOf(curve: Curve | Trend, limit: number | undefined, showsTimeAxi
   const { lows, highs } = limitLines(curve, limit);
   const limits = [...lows, ...highs];
   const [low, high] = rangeOf(curve, ...limits);
-  // A `held` value applies until the next one, so it is drawn as a step.
+  // `held` means that each value applies until the next one, so the line is drawn as steps.
   const stepOptions = "held" in curve && curve.held && UPlot.paths.stepped && { paths: UPlot.paths.stepped({ align: 1 }) };
   // Omit an axis label that a limit's label would overlap.
   const axisValues = [low, high].filter((value) => limits.every((limitValue) => Math.abs(value - limitValue) > (high - low) / 6)).concat(limits);

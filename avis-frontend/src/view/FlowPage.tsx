@@ -89,6 +89,7 @@ const EMPTY_TRACE: Trace = { flow: "", hops: [], complete: true };
 
 interface LoadedFlow {
   trace: Trace | null;
+  /** The flow's dead letters. */
   parked: Parked[];
   /** For a flow across devices: each device's microservices, and the names of the devices that did not respond. */
   devices?: DeviceServices[];

@@ -26,6 +26,7 @@ export function HealthPage() {
   );
 }
 
+/** Shows the health alerts (`troubles`) and the daily disk writes. */
 function Findings({ report: { troubles, writes, callFailure } }: { report: DeviceHealth }) {
   const { health, format } = useWords();
   return (

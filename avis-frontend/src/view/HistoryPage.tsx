@@ -33,7 +33,7 @@ function Day({ day, services }: { day: LastDay; services: readonly Service[] }) 
   const { count } = words.format;
   // The day is divided into equal periods. `watched` has one entry for each: whether AION was running then.
   const lastPeriod = day.watched.length - 1;
-  // Store a time rather than an index, because the periods shift as time passes. Null means now.
+  // Store a time rather than an index, because the periods shift as time passes. Null selects the current period.
   const [selectedTime, setSelectedTime] = useState<number | null>(null);
   const period = selectedTime === null ? lastPeriod : Math.max(0, Math.round((selectedTime - periodStart(day, 0)) / (day.periodSeconds * 1_000)));
   const periodLabel = (index: number) => words.format.timeOrDate(periodStart(day, index), periodStart(day, index));

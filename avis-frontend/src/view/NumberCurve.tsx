@@ -17,7 +17,7 @@ interface NumberCurveProps {
   /** The path to the field in `metadata`. */
   keys: readonly string[];
   metadata: Record<string, unknown>;
-  /** When the kanban was sent. Defaults to now. */
+  /** When the kanban was sent. Defaults to the current time. */
   at: string | null | undefined;
 }
 

@@ -24,7 +24,7 @@ interface PickRowProps {
   children?: React.ReactNode;
 }
 
-/** Renders one pick, which is a group of notable log lines: its count, its message, why it was picked and when it occurred. */
+/** Renders one pick, which is a group of important log lines: its count, its message, why it was picked and when it occurred. */
 export function PickRow({ pick, until, isMultiInstance, href, isExpanded = false, aside, children }: PickRowProps) {
   const words = useWords();
   const link = useRef<HTMLAnchorElement>(null);

@@ -23,7 +23,7 @@ interface PicksPageProps {
 }
 
 /**
- * Lists the picks (groups of notable log lines) with their reasons. If `showsMuted` is set, lists the muted picks instead. `canEdit` is
+ * Lists the picks (groups of important log lines) with their reasons. If `showsMuted` is set, lists the muted picks instead. `canEdit` is
  * whether the user may make changes.
  */
 export function PicksPage({ showsMuted, expandedId, services, canEdit }: PicksPageProps) {

@@ -63,8 +63,8 @@ const MAX_NAMES = 8;
 
 function Step({ step: { name, state, size, devices, note }, rollout }: { step: RolloutStep; rollout: Rollout }) {
   const words = useWords();
-  // Undoing or stopping a rollout reverts all steps that have started. Show them neutrally as `takenBack`, except for the step at which
-  // AION itself stopped the rollout.
+  // Undoing or stopping a rollout reverts all steps that have started. Show those steps in a neutral "reverted" state (`takenBack`), except
+  // for the step at which AION itself stopped the rollout.
   const displayState = state !== "waiting" && (rollout.state === "undone" || (rollout.state === "stopped" && state !== "stopped")) ? "takenBack" : state;
   return (
     <li className={displayState}>
@@ -93,7 +93,12 @@ function Step({ step: { name, state, size, devices, note }, rollout }: { step: R
   );
 }
 
-/** Compares each metric on the changed devices (`now`) with the same devices before the change, and with the unchanged ones (`others`). */
+/**
+ * Renders a table with one row per metric. `figure` is the metric's name, and `worse` marks a regression.
+ *
+ * The columns are the current value on the changed devices (`now`), the value on those devices before the change (`before`), and the
+ * current value on the unchanged devices (`others`).
+ */
 function Comparison({ evidence }: { evidence: readonly Evidence[] }) {
   const words = useWords();
   return (

@@ -61,7 +61,7 @@ function Rules({ stored, services, canEdit }: { stored: api.Rules; services: rea
   const words = useWords();
   const { count } = words.format;
   const [initialDraft] = useState(() => ensureDraft(getDraft<RulesDraft>(EDITOR_ID), stored.text));
-  // The stored rules on which the user's text is based.
+  // The stored rules on which the user's text is based. A draft stores this text as `known`.
   const [baseText, setBaseText] = useState(initialDraft.known);
   const [text, setText] = useState(initialDraft.text);
   const [validation, setValidation] = useState<Validation>(stored);

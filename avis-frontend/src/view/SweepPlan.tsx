@@ -37,6 +37,7 @@ export function SweepPlan({ reloadCount, canEdit, reload }: SweepPlanProps) {
   // `reloadCount` is the current one.
   const [refreshedPlan, setRefreshedPlan] = useState<(TimedPlan & { reloadCount: number }) | null>(null);
   const shownPlan = refreshedPlan?.reloadCount === reloadCount && refreshedPlan.at > (polledPlan?.at ?? 0) ? refreshedPlan : polledPlan;
+  // In a plan, `faults` are the errors in data-sweeper.yml, and `troubles` describe the folders that cannot be swept.
   const plan = shownPlan?.plan;
   // `goes` means that the sweep would delete the line's files.
   const toDelete = plan?.files.filter((line) => line.goes) ?? [];

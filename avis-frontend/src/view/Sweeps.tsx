@@ -13,7 +13,8 @@ export function Sweeps({ reloadCount }: { reloadCount: number }) {
   const words = useWords();
   const { count, bytes, dateTime } = words.format;
   const { value, failure, receivedAt } = usePolled(`sweeps ${reloadCount}`, api.fetchSweeps, POLL_INTERVAL_MS);
-  // Hide empty sweeps. The API lists a manual sweep even if it deleted nothing.
+  // Hide empty sweeps. The API lists a manual sweep even if it deleted nothing. `failed` counts the files and folders that could not be
+  // deleted, and `troubles` holds some of their error messages.
   const sweeps = value?.filter(({ files, failed }) => files > 0 || failed > 0);
   return (
     <section aria-label={words.disk.historyTitle}>

@@ -76,7 +76,7 @@ function StepRow({ step: { hop, wait, work, parent }, index, steps, toPercent, i
   );
 }
 
-/** Renders the row of a kanban that is still waiting, or is "parked" because it failed or matched no route. */
+/** Renders the row of a kanban that is still waiting or has become a dead letter (`parked`). */
 function UnhandledRow({ kanban, row, steps, toPercent }: { kanban: UnhandledKanban; row: number; steps: readonly FlowStep[]; toPercent: (time: number) => string }) {
   const words = useWords();
   const { parent, parked, service, at } = kanban;

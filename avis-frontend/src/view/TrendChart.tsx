@@ -125,8 +125,8 @@ export function TrendChart(props: TrendChartProps) {
 
 /** Draws the mean as a line, on a band from minimum to maximum. The band's outline keeps a short peak visible. */
 function NumericLine({ line, x, y }: { line: TrendLine; x: (at: number) => number; y: (value: number) => number }) {
-  // A `held` value applies until the next one, so it gets a second corner there, which forms a step. Skip that corner within one pixel,
-  // where it would be invisible.
+  // If `line.held` is set, each value applies until the next point. The path then gets an extra corner at that point's time, which forms a
+  // step. The corner is skipped if the two points are at most one pixel apart.
   const corners = (run: CurvePoint[], value: "min" | "mean" | "max") =>
     run.flatMap((point, index) => (line.held && x((run[index + 1] ?? point).at) - x(point.at) > 1 ? [point, run[index + 1] ?? point] : [point]).map(({ at }) => `${x(at).toFixed(1)} ${y(point[value]).toFixed(1)}`));
   // A run is a stretch without gaps. A run of one point is drawn as a small square, since it has no line.

@@ -21,8 +21,10 @@ interface TrendLegendProps {
 }
 
 /**
- * Returns the current values of the machine's tags (measured fields). A charted field may be only a part of a tag, such as one bit or one
- * list element. The tag list lacks such parts, so their values are read from their trends, at the time of the enclosing tag's value.
+ * Returns the current values of the machine's tags (measured fields).
+ *
+ * A charted field may be only a part of a tag, such as one bit or one list element. The tag list omits such fields. Their values are
+ * therefore read from their trends, at the timestamp of the enclosing tag.
  */
 async function fetchCurrentTags(calls: LogCalls, params: TrendParams) {
   const { service, by, thing } = params;

@@ -6,7 +6,8 @@ import { useWords } from "../words";
 /** Shows the result of a dry run, which replays logged kanban through a changed services.yml: when and how the outputs differ. */
 export function TrialFindings({ result }: { result: TrialResult }) {
   const { trial: words, format } = useWords();
-  // The services that were executed (`ran`), those whose input was only compared (`watched`), and those without a conclusive result.
+  // `ran` lists the services that were executed, and `watched` those whose input was only compared. `untried` lists those without a
+  // conclusive result. For a watched service, `got` and `wouldGet` count the inputs without and with the change.
   const { ran, watched, untried } = result;
   const changedServices = ran.filter(({ differences }) => differences.length > 0);
   if (ran.length + watched.length === 0) return <p>{words.noRuleChanged}</p>;
@@ -82,7 +83,10 @@ export function TrialFindings({ result }: { result: TrialResult }) {
   );
 }
 
-/** Draws the timelines of the old and new output, one above the other. Output that occurs in only one is marked darker and taller. */
+/**
+ * Draws two timelines, one above the other: the outputs without and with the change. Periods with missing (`gone`) or new (`added`) outputs
+ * are drawn darker and taller.
+ */
 function OutputTimelines({ service: { name, timeline }, result }: { service: TriedService; result: TrialResult }) {
   const { trial: words } = useWords();
   return (
@@ -105,7 +109,10 @@ function OutputTimelines({ service: { name, timeline }, result }: { service: Tri
   );
 }
 
-/** Lists each kind of difference with an example. Dead letters (`GIVEN_UP`) are highlighted if the change causes more of them. */
+/**
+ * Lists each kind of difference with an example. `earlier` is the previous connection key, and `first` is the time of the first occurrence.
+ * Dead letters (`GIVEN_UP`) are highlighted if the change causes more of them.
+ */
 function Differences({ kinds, hasMoreDeadLetters }: { kinds: TrialDifference[]; hasMoreDeadLetters: boolean }) {
   const { trial: words, format } = useWords();
   return kinds.map((kind, index) => (
@@ -121,6 +128,8 @@ function Differences({ kinds, hasMoreDeadLetters }: { kinds: TrialDifference[]; 
 
 function Row({ service, isUntried }: { service: TriedService; isUntried: boolean }) {
   const { trial: words, format } = useWords();
+  // `finished` and `wouldFinish` count the outputs without and with the change. `givenUp` lists the kanban that would be dead-lettered with
+  // the change, and `gaveUpBefore` counts the dead letters without it.
   const { name, finished, wouldFinish, differences, givenUp, gaveUpBefore, notCompared, tookMicros, wouldTakeMicros } = service;
   const kinds = [...givenUp, ...differences];
   const hasMoreDeadLetters = deadLetterCount(service) > gaveUpBefore;

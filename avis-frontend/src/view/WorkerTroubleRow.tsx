@@ -28,8 +28,8 @@ const LONG_FIGURE_CHARS = 12;
 const NAME_WIDTH_PX = 190;
 
 /**
- * Renders one problem in the fleet: the backlog, the affected workers, the cause and the age of the report. The fleet consists of the
- * devices (workers) that this device, their master, manages.
+ * Renders one problem that affects one or more workers, which are the devices that this device (their master) manages. The row shows the
+ * backlog, the affected workers, the cause and the age of the report.
  */
 export function WorkerTroubleRow({ sharedTrouble, traffic, now, isStale }: WorkerTroubleRowProps) {
   const words = useWords();
@@ -95,13 +95,14 @@ export function WorkerTroubleRow({ sharedTrouble, traffic, now, isStale }: Worke
 
 const newestReportAge = (workers: readonly WorkerStatus[]) => Math.min(...workers.map(({ ageMs }) => ageMs ?? Infinity));
 
-/** Returns the most relevant figure for a problem, and the number of waiting kanban. */
+/** Returns the text of the most relevant number for a problem (`figure`), and the number of waiting kanban. */
 function keyFigureOf({ trouble, workers }: SharedTrouble, traffic: readonly Traffic[], words: Words): { figure: string; waiting: number } {
   const sum = (valueOf: (worker: WorkerStatus) => number | null | undefined) => workers.reduce((total, worker) => total + (valueOf(worker) ?? 0), 0);
   const { compactCount } = words.format;
   const queued = sum(({ name }) => traffic.find(({ device }) => device === name)?.queued);
   const waiting = trouble === "away" ? queued : queued + sum(({ health }) => health?.waiting);
   const [dead, lost] = [sum(({ health }) => health?.dead), sum(({ health }) => health?.lost)];
+  // `gives-up` means that the workers dead-letter kanban.
   if (trouble === "gives-up" && dead > 0) return { figure: words.fleet.givenUp(compactCount(dead)), waiting };
   if (trouble === "lost") return { figure: words.fleet.lost(compactCount(lost)), waiting };
   return { figure: waiting > 0 ? words.waitingCount(words.format.count(waiting)) : "", waiting };

@@ -75,12 +75,14 @@ export function useTrendLines(params: TrendParams, calls: LogCalls) {
  * events show whether an alarm was acknowledged and cleared.
  */
 export function usePastAlarms(calls: LogCalls, thing: string, from: number, hasEnough: (alarms: PastAlarm[]) => boolean = () => false, reloadKey = "") {
-  // The events of a `thing` (such as a machine) are loaded from `newest` back to `reached`. `oldest` is the start of the log.
+  // The loaded events of one `thing`, such as a machine. They cover the time from `reached` to `newest`. `oldest` is the time at which the
+  // log begins.
   type History = { thing: string; events: AlarmEvent[]; reached: number; newest: number; oldest: number; complete: boolean };
   const isComplete = ({ events, reached, oldest }: Omit<History, "complete">) => reached <= Math.max(from, oldest) || events.length >= MAX_EVENTS || hasEnough(toPastAlarms(events));
   const { value, failure } = useLogParts<History>(`${thing} ${reloadKey}`, async (loaded, _isActive, displayed): Promise<History> => {
     const previous = loaded ?? (displayed?.thing === thing ? displayed : undefined);
-    // Page backwards while the history is incomplete. Otherwise fetch new events, with a minute of overlap; `to: 0` means now.
+    // Page backwards while the history is incomplete. Otherwise fetch new events, with a minute of overlap. A `to` of 0 means the current
+    // time.
     const needsOlder = previous && !isComplete(previous);
     const part = await calls.alarms({ thing, from: previous && !needsOlder ? previous.newest - 60_000 : from, to: needsOlder ? previous.reached : 0 });
     const events = [...new Map([...part.events, ...(previous?.events ?? [])].map((event) => [event.id, event])).values()].slice(0, 2 * MAX_EVENTS);

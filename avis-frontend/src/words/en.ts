@@ -20,8 +20,9 @@ const queueSuffix = (waiting: string | null) => (waiting ? `, ${waiting} kanban 
 const nameAndMore = (name: string, more: number) => (more === 0 ? name : `${name} and ${more} more`);
 
 /**
- * The English UI text, whose shape the other languages follow. Counts and times that are passed as strings are already formatted. A kanban
- * is a message between services, and one that was "given up" is in the dead-letter queue.
+ * The English UI text. The other languages have the same keys.
+ *
+ * Counts and times that are passed as strings are already formatted. In these texts, "given up" means moved to the dead-letter queue.
  */
 export const en = {
   language: "en" as "en" | "ja",

@@ -74,7 +74,10 @@ export function createFormat(language: string, units: { ms: string; s: string; m
   const date = dateFormatter({ dateStyle: "medium" });
   const formatDuration = (milliseconds: number, withRemainder = false) => {
     const totalSeconds = Math.max(0, Math.round(milliseconds / 1_000));
-    /** Formats "2 min 30 s", but just "14 min": from 10 of the larger unit on, the remainder is less than a tenth of the total. */
+    /**
+     * Formats an amount in two units, such as "2 min 30 s". From 10 of the larger unit on, the remainder is negligible and is omitted, as
+     * in "14 min".
+     */
     const inUnits = (amount: number, perUnit: number, unit: string, smallerUnit: string) => {
       const [major, remainder] = [Math.floor(amount / perUnit), Math.floor(amount % perUnit)];
       return withRemainder && major < 10 && remainder > 0 ? `${major} ${unit} ${remainder} ${smallerUnit}` : `${major} ${unit}`;

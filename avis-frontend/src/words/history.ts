@@ -1,4 +1,6 @@
-/** Describes the tool with which a change was made, by AION's code for it. `original` is the aionctl of this project's predecessor. */
+/**
+ * The phrases for the tools with which a change can be made, keyed by AION's tool code. `original` is the aionctl of AION's predecessor.
+ */
 const TOOLS_IN_ENGLISH: Record<string, string> = { page: "on the page", aionctl: "with aionctl", api: "by a program", master: "as its master", rollout: "by a roll-out that was taken back", original: "with the original's aionctl", file: "in the file itself" };
 
 /** UI text for the pipeline's last 24 hours and for the change history of services.yml. */

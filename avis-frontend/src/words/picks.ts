@@ -90,7 +90,7 @@ function reasonInJapanese({ code, values }: PickReason, { count, isError, format
   }
 }
 
-/** UI text for picks (groups of notable log lines) and for the rules that select them. */
+/** UI text for picks (groups of important log lines) and for the rules that select them. */
 export const picksInEnglish = {
   pickCount: (count: number, countText: string) => (count === 1 ? "1 thing to read" : `${countText} things to read`),
   noPicks: "Nothing to read",

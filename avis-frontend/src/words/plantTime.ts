@@ -46,8 +46,8 @@ export const offsetText = (at: number) => (offsetAt(at) < 0 ? "-" : "+") + new D
 export const toPlantIso = (at: number) => new Date(at + offsetAt(at)).toISOString().replace("Z", offsetText(at));
 
 /**
- * Returns the instants at which the plant's clocks show `localTime`, a local time encoded as if it were UTC. Daylight saving gives two in a
- * repeated hour, and none in a skipped one.
+ * Returns the instants at which the plant's clocks show `localTime`, which is a local time encoded as if it were UTC. There is normally
+ * one. When daylight saving time changes, a repeated hour has two instants, and a skipped hour has none.
  */
 export const instantsOf = (localTime: number) => [...new Set([localTime - offsetAt(localTime - DAY_MS), localTime - offsetAt(localTime + DAY_MS)])].filter((at) => at + offsetAt(at) === localTime);
 

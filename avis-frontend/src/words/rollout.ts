@@ -1,6 +1,11 @@
 import type { RolloutMetric, RolloutStepName, RolloutStepState } from "../model/kinds";
 
-/** UI text for the rollout page. A rollout deploys a change to the workers in steps, and reverts it if their metrics get worse. */
+/**
+ * UI text for the rollout page. A rollout deploys a change to the workers in steps, and reverts it if their metrics get worse.
+ *
+ * In these texts, "taken back" means reverted, "given up" means dead-lettered, "away" means unreachable, and "held" means pinned to the
+ * current configuration.
+ */
 export const rolloutInEnglish = {
   title: "Roll-out",
   /** Headlines. */
@@ -8,6 +13,7 @@ export const rolloutInEnglish = {
   reached: (changed: number, total: number) => `The change has reached ${changed} of ${total} ${total === 1 ? "device" : "devices"}.`,
   stepEndsIn: (duration: string) => `This step takes at least ${duration} more.`,
   awaitingEvidence: "AION waits for more evidence.",
+  /** Shown when a step has timed out without receiving any kanban. */
   untried: "No kanban has tried the change.",
   waitsAt: (changed: number, total: number) => `It waits at ${changed} of ${total} ${total === 1 ? "device" : "devices"}.`,
   promoted: "A person gave all devices the change.",

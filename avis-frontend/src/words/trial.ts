@@ -1,8 +1,9 @@
 import type { UntriedReason } from "../model/kinds";
 
+/** Describes one kind of difference. `subject` is a connection key, field or reason, and `earlier` is the previous connection key. */
 type DifferenceText = (count: string, subject: string, earlier: string) => string;
 
-/** UI text for the dry run of a change against recorded kanban. */
+/** UI text for a dry run (a "trial"), which tests a change against recorded kanban. To "give up" a kanban is to dead-letter it. */
 export const trialInEnglish = {
   tryIt: "Try",
   title: "Trial",
