@@ -65,6 +65,7 @@ public final class AlarmController {
      * An alarm in the alarm list.
      *
      * @param service the name of the rule
+     * @param number the number of the rule's instance
      * @param state {@code raised}, {@code shelved}, or {@code cleared} if it cleared before it was acknowledged
      * @param priority {@code high}, {@code normal} or {@code low}
      * @param since when the condition began to hold, as in the field {@code alarm.since} of the output
@@ -114,12 +115,18 @@ public final class AlarmController {
             @Nullable String duration,
             @Nullable String reason) {}
 
-    /** The IDs of the kanban that deliver an action to the rule. */
+    /**
+     * The response to an operator action.
+     *
+     * @param ids the IDs of the kanban that deliver the action to the rule
+     */
     public record QueuedAction(List<String> ids) {}
 
     /**
      * The fields that one instance of a {@code compute} rule keeps for one value of {@code by}.
      *
+     * @param number the number of the rule's instance
+     * @param by the rule's {@code by} field and its value
      * @param changed the event time of the last kanban that changed a field
      */
     public record KeptEntry(int number, Map<String, Object> by, Map<String, @Nullable Object> fields, String changed) {}

@@ -70,7 +70,7 @@ public final class BoardController {
      *
      * @param limits the number of limits, one per machine, tag and level
      * @param checked the number of limits that receive valid values
-     * @param blind the unchecked limits and the reasons; at most 200 entries
+     * @param blind the limits that can't be checked, each with the reason; at most 200 entries
      */
     public record RuleCoverage(String service, int limits, int checked, List<Coverage.BlindSpot> blind) {}
 

@@ -25,7 +25,11 @@ public final class SnapshotController {
         return store.list();
     }
 
-    /** Returns the state of every rule in one snapshot. The format of an entry's value depends on the rule. */
+    /**
+     * Returns the state of every rule in one snapshot. The format of an entry's value depends on the rule.
+     *
+     * @param at the timestamp that identifies the snapshot, as listed by {@link #snapshots}
+     */
     @GetMapping("/api/board/snapshots/{at}")
     public List<RuleSnapshot> snapshot(@PathVariable long at) {
         return store.list().stream()

@@ -37,12 +37,19 @@ public final class TagController {
      *
      * @param limits the current limits of the alarm rules that receive the microservice's kanban directly
      * @param units the unit of each field, from the tag list
-     * @param hold how long the microservice may be silent while nothing changes, in milliseconds; 0 without
-     *     {@code onlyChanges}
+     * @param hold the maximum gap between readings over which the last value stays valid, in milliseconds. It is 0
+     *     unless the readings are sent only on a change (the setting {@code onlyChanges})
      */
     record TagFacts(List<TagLimit> limits, Map<String, String> units, long hold) {}
 
-    /** The limits of one alarm. In {@code field}, dots are replaced by underscores. */
+    /**
+     * The limits of one alarm.
+     *
+     * @param rule the name of the alarm rule
+     * @param field the name of the checked field, with dots replaced by underscores
+     * @param low the lower limit, or null if there is none
+     * @param high the upper limit, or null if there is none
+     */
     record TagLimit(
             String rule,
             String field,

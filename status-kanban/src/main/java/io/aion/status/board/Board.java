@@ -25,12 +25,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the live status of the pipeline from the log of finished kanban, the queue depths and the routes in
- * {@code services.yml}. A hop is the time from sending a kanban until the next handler is called. The caller supplies
- * all times, in epoch microseconds. Not thread-safe.
+ * {@code services.yml}. The caller supplies all times, in epoch microseconds. Not thread-safe.
  *
- * <p>Each logged kanban is "expected" at its receivers, which is how losses are detected. A kanban is "unlogged" if a
- * microservice with {@code inMemory} has handled it but the log lacks it. It is "parked" while it is in the queue
- * {@code dead} or {@code unrouted}. A cycle is the period within which an instance must send or handle each kanban.
+ * <p>To detect losses, the board expects each logged kanban to arrive at its receivers. It also counts unlogged kanban,
+ * which a microservice with {@code inMemory} has handled but which are missing from the log.
+ *
+ * <p>The board measures hops and cycles. A hop is the time from sending a kanban until the next handler is called. A
+ * cycle is the period within which an instance must send or handle each kanban.
  */
 public final class Board {
 
@@ -78,8 +79,8 @@ public final class Board {
     /** The instances in {@code services.yml} that have an input queue. */
     private Set<Instance> queuedInstances = Set.of();
     /**
-     * The rules, and the microservices with a next service. When one of them only reports a kanban as handled, that
-     * report does not count as an output.
+     * The names of all rules and of all microservices that have a next service. If such a microservice reports a kanban
+     * as handled without forwarding anything, the report does not count as an output.
      */
     private Set<String> forwarders = Set.of();
 
@@ -236,8 +237,8 @@ public final class Board {
     }
 
     /**
-     * Records that an operator resent a parked kanban. Its hop is measured from now on, to exclude the time for which
-     * it was parked.
+     * Records that an operator resent a dead-lettered or unrouted kanban. Its hop is measured from now on, to exclude
+     * the time that it waited for the operator.
      *
      * @param instance the instance that dead-lettered the kanban and now receives it; its name is empty for an unrouted
      *     kanban

@@ -22,8 +22,9 @@ public record BoardState(String at, List<Line> services, Totals totals, List<Cyc
     /**
      * The state of one instance.
      *
-     * @param in the number of kanban handled since the board started reading the log
-     * @param out the number of kanban finished in the same period
+     * @param number the instance number
+     * @param in the number of input kanban handled since the board started reading the log
+     * @param out the number of output kanban sent in the same period
      * @param workMicros the time spent in handlers in the same period
      * @param inRate kanban handled per second over the last 5 s
      * @param outRate kanban finished per second over the last 5 s
@@ -36,7 +37,8 @@ public record BoardState(String at, List<Line> services, Totals totals, List<Cyc
      * @param growth the change in queue depth per second over the last 10 s; negative while the queue shrinks
      * @param growingSince when the queue began to grow; set after a minute of growth and until the queue recovers
      * @param progress the reported progress on the current kanban
-     * @param unreported the number of kanban consumed by an instance that reports none, such as a plain AMQP consumer
+     * @param unreported the number of kanban that have left the queue, if the instance has never reported handling one
+     *     (a plain AMQP consumer, for example); otherwise 0
      */
     public record Line(
             String service,
@@ -57,13 +59,29 @@ public record BoardState(String at, List<Line> services, Totals totals, List<Cyc
             @Nullable Progress progress,
             long unreported) {}
 
-    /** The progress of an instance. {@code done} ranges from 0 to 1, and {@code text} describes the current step. */
+    /**
+     * An instance's progress on the kanban that it is handling.
+     *
+     * @param done the completed fraction, from 0 to 1
+     * @param text a description of the current step
+     * @param at the time at which the board read the report
+     */
     public record Progress(String id, String flow, double done, String text, String at) {}
 
-    /** The last kanban that an instance received. */
+    /**
+     * The last kanban that an instance received.
+     *
+     * @param at the time at which the handler was called
+     */
     public record LastIn(String id, String flow, String at) {}
 
-    /** The last kanban that an instance finished. {@code toDevice} is the remote device that it addressed, or empty. */
+    /**
+     * The last kanban that an instance finished.
+     *
+     * @param key the connection key
+     * @param toDevice the remote device that the kanban addressed, or empty
+     * @param at the time at which the kanban was sent
+     */
     public record LastOut(String id, String flow, String key, String toDevice, String at) {}
 
     /**
@@ -72,16 +90,17 @@ public record BoardState(String at, List<Line> services, Totals totals, List<Cyc
      * @param kanban the number of finished kanban, without duplicates
      * @param lost the number of kanban that should have arrived but are in no queue
      * @param lostAt when {@code lost} last increased; {@code null} if nothing is lost
-     * @param lossUnknownSince when a queue named in {@code env} became full; set until a day after it recovers.
-     *     {@code lost} does not include the messages that it rejected
+     * @param lossUnknownSince the time since which {@code lost} may be too low, because a queue named in a
+     *     microservice's {@code env} became full and may have rejected messages. It stays set until a day after that
+     *     queue recovers
      * @param waiting the number of kanban in all instance queues, including those of removed instances
      * @param uncountedSince when RabbitMQ stopped reporting queue depths; {@code null} while it reports them
      * @param dead the number of kanban in the dead-letter queue
      * @param unrouted the number of kanban that reached no next service although services.yml defines one
      * @param hopP50Ms the median of the last 4,096 hops
      * @param hopP99Ms the 99th percentile of the same hops
-     * @param hopsAreStarts whether all these hops include waiting for the receiver to start. Such hops are discarded at
-     *     the first regular hop
+     * @param hopsAreStarts whether the percentiles measure only startup hops, which include the wait for the receiver
+     *     to start. Startup hops are discarded once a regular hop has been measured
      * @param reordered the number of kanban that were logged after a later kanban of the same instance and key
      * @param repeated the number of duplicate kanban in the log
      * @param unlogged the number of kanban that were sent in memory and handled, but are missing from the log

@@ -13,7 +13,8 @@ import java.util.List;
  * @param number the instance number, starting at 1
  * @param key the connection key, or empty if the parent was handled without an output
  * @param device the remote device that the kanban addressed, or empty if it is routed by {@code services.yml}
- * @param traced whether the microservice sent it to a queue of its own choice, whose name is then the key
+ * @param traced whether the kanban bypassed the routes of {@code services.yml} and went directly to a queue that the
+ *     microservice chose. In that case, {@code key} is the queue's name
  * @param sentAt when it was published to RabbitMQ
  * @param handlerStartedAt when the handler was called with the parent
  * @param handlerEndedAt when the handler returned

@@ -11,10 +11,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects lost kanban by reading the log of all outputs. Each output is expected at the targets that
- * {@code services.yml} routes it to. It has arrived once an output of the target names it as its input (its parent), or
- * the gRPC gateway reports it as handled. It is overdue if it has not arrived within the grace period after it was
- * sent. A queue's depth is RabbitMQ's count of the kanban in it. Times are in epoch microseconds.
+ * Detects lost kanban by reading the log of all sent kanban. Each kanban is expected at the targets that
+ * {@code services.yml} routes it to. A target's output names the input from which it was produced, called its parent. A
+ * kanban has arrived once the target names it as a parent, or the gRPC gateway reports it as handled. A kanban is
+ * overdue if it has not arrived within the grace period after it was sent. A queue's depth is RabbitMQ's count of the
+ * kanban in it. Times are in epoch microseconds.
  *
  * <p>The number of lost kanban is the sum, over all instances, of the overdue kanban minus the queue depth. Kanban
  * dead-lettered since RabbitMQ's first count are subtracted, and the result is never negative. These rules prevent

@@ -101,8 +101,9 @@ final class QueueHealth {
             return Optional.empty();
         }
         Optional<UnfinishedKanban.TrackedKanban> oldest = unfinished.oldest(lastCount.waiting());
-        // A camera reports as an outage that "a later service" is too slow. Find that service, to put its name into the
-        // text. A camera with N readers has 2N frames in flight, so a reader with more than N frames in its queue is
+        // A camera sends its frames to the next microservices, its readers. When one is too slow, the camera reports an
+        // outage whose reason says "a later service". Find the slow readers, so that their names can replace those
+        // words. A camera with N readers has 2N frames in flight, so a reader with more than N frames in its queue is
         // slow.
         var readers = routes.destinations(instance.service(), "", instance.number());
         String slowReaders = readers.stream()

@@ -14,7 +14,7 @@ public final class RedisConnections {
     private static final int MAX_CONNECTIONS = 8;
     /**
      * The socket timeout of blocking commands. It must be longer than the property {@code static-kanban.recheck}, which
-     * sets how long such a command waits for new static kanban (values that are stored by topic).
+     * sets how long such a command waits for a new static kanban to be stored in Redis.
      */
     private static final int BLOCKING_TIMEOUT_MILLIS = 15_000;
 

@@ -5,9 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How well one instance has met its cycle, the period within which it must send or handle each kanban. The statistics
- * cover the last 60 steps, where a step is usually one minute. A value is {@code null} if it is unknown or the event
- * has not occurred.
+ * The cycle statistics of one instance. A cycle is the period within which the instance must send or handle each
+ * kanban. The statistics cover the last 60 steps, where a step is usually one minute. A value is {@code null} if it is
+ * unknown or the event has not occurred.
  *
  * @param number the instance number
  * @param source whether the instance sends on its own timer; otherwise each kanban that it receives is a cycle
@@ -19,9 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param cycles the number of measured cycles
  * @param late the number of late cycles
  * @param causes the causes of the late cycles, most frequent first
- * @param rival the busiest other program when the instance last waited for a CPU core; empty if unknown
+ * @param rival the name of the competing program that used the most CPU time when the instance last waited for a CPU
+ *     core; empty if unknown
  * @param processSeen whether AION can sample the process, which is required to detect waits for a CPU core and for the
  *     garbage collector
+ * @param delays the statistics of the delays within the cycles
  * @param stepSeconds the length of a step: one minute, or one cycle if that is longer
  * @param lateByStep the number of late cycles in each of the 60 steps, oldest first
  * @param lastLateAt when a cycle was last late

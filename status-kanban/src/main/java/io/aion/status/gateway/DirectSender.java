@@ -86,7 +86,7 @@ public final class DirectSender implements AutoCloseable {
             throws InterruptedException {
         long sentAt = Micros.now(connections.clock());
         long startNanos = System.nanoTime();
-        // The trail is the kanban's identity and timing. Its zeros and empty strings mean "absent".
+        // The trail holds the kanban's IDs and timestamps. A zero or an empty string in it marks an absent value.
         while (!trySend(
                 PublishTarget.forInstance(service, instanceNumber),
                 new OutboundKanban(kanban, UnknownFields.NONE),

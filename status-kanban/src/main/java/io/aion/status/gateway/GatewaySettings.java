@@ -16,8 +16,8 @@ import java.time.Duration;
  * @param maxReceivers the maximum number of open receive streams
  * @param idleTimeout how long to keep an instance that neither receives nor sends
  * @param maxMessageBytes the maximum size of a gRPC message
- * @param dataDir the data directory. A microservice learns its own subdirectory from the kanban that it can request at
- *     startup
+ * @param dataDir the data directory. Each instance has a subdirectory in it. The gateway sends that path in the initial
+ *     kanban, which a microservice can request at startup
  */
 public record GatewaySettings(
         DeliveryLimits deliveryLimits,

@@ -30,9 +30,9 @@ final class MonotonicMicros {
     }
 
     /**
-     * Returns the trail (a kanban's identity and timing) with the start and end of its handler converted to wall-clock
-     * time. These are {@link Trail#entered} and {@link Trail#left}. A start of 0 means that the trail has no such
-     * times.
+     * Converts the handler's start time ({@link Trail#entered}) and end time ({@link Trail#left}) to wall-clock time. A
+     * trail holds a kanban's IDs and timestamps. Returns the trail unchanged if its start time is 0, which means
+     * absent.
      */
     Trail withWallTimes(Trail trail) {
         if (trail.entered() == 0) {

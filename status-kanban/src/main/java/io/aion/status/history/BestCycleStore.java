@@ -8,8 +8,8 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Stores the best on-time percentage that this device has reached for each cycle length, the period within which a
- * microservice must send or handle a kanban. The results are kept in Redis, so they survive a restart.
+ * Stores the best on-time percentage that this device has reached for each cycle length. A cycle is the period within
+ * which a microservice must send or handle a kanban. The results are kept in Redis, so they survive a restart.
  *
  * <p>A source (a microservice that sends on its own timer) and a receiver have separate results, because a receiver's
  * time also includes the kanban's transit from its sender.

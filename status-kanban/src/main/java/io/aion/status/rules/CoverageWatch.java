@@ -26,11 +26,11 @@ import java.util.stream.IntStream;
 
 /**
  * Computes the {@link Coverage} of each alarm rule: which of its {@code limits} are actually being checked. Reports a
- * problem for a rule that has unchecked ("blind") limits, or that mixes the values of several machines.
+ * problem for a rule that has unchecked limits, or that mixes the values of several machines.
  *
  * <p>A limit is the allowed range of a tag, one measured value of a machine. A <em>reader</em> is the microservice that
- * reads the machine. A <em>gap</em> is a set of limits that are unchecked for one cause, such as a machine that sends
- * no values. Problems are reported as {@link StuckQueue}s, because that type also describes an instance's outage.
+ * reads the machine. A <em>blind spot</em> is a set of limits that are unchecked for one cause, such as a machine that
+ * sends no values. Problems are reported as {@link StuckQueue}s, because that type also describes an instance's outage.
  */
 public final class CoverageWatch {
 
@@ -82,8 +82,8 @@ public final class CoverageWatch {
     /**
      * Returns the given stuck queues, plus an entry for each rule that has unchecked limits or mixes machines.
      *
-     * <p>A gap without a tag affects a whole machine. Such a gap is omitted if an upstream microservice, such as the
-     * machine's reader, is already listed as stuck.
+     * <p>A blind spot without a tag affects a whole machine. Such a blind spot is omitted if an upstream microservice,
+     * such as the machine's reader, is already listed as stuck.
      */
     public synchronized List<StuckQueue> withCoverageProblems(List<StuckQueue> stuckQueues) {
         List<StuckQueue> all = new ArrayList<>(stuckQueues);
@@ -95,7 +95,7 @@ public final class CoverageWatch {
                     && RuleGroupPlanner.upstreamOf(services.current(), rule).stream()
                             .anyMatch(stuckServices::contains);
             String summary = coverage.blind().stream()
-                    // A gap is a "trouble" if it deserves a health alert. Name at most three such gaps.
+                    // trouble() is true for a blind spot that deserves a health alert. Name at most three of those.
                     .filter(gap ->
                             gap.trouble() && !(hasUpstreamOutage && gap.tag().isEmpty()))
                     .limit(3)

@@ -28,11 +28,13 @@ import java.util.regex.Pattern;
  * Watches the queues in which kanban are left over after a change of services.yml. Confined to the thread of
  * {@link RuleHost}, except where noted.
  *
- * <p>{@link Leftovers} lists two kinds. The first is the queue of a removed rule (a built-in microservice that runs in
- * this process). That rule is <em>leaving</em>: it keeps running until it has drained the queue. The second is a
- * <em>detour</em>, a queue whose kanban the service broker moves to their receiver. A rename or a change of a queue's
- * type causes a detour. So does a change of a route: the service broker then <em>holds</em> new kanban in the queue
- * {@link Names#HOLD_QUEUE}.
+ * <p>{@link Leftovers} lists two kinds of queue. The first is the queue of a removed rule. A rule is a built-in
+ * microservice that runs in this process. A removed rule is <em>leaving</em>: it keeps running until it has drained its
+ * queue.
+ *
+ * <p>The second is a <em>detour</em>, a queue whose kanban the service broker moves to their receiver. Renaming a
+ * microservice or changing its queue type causes a detour. The queue {@link Names#HOLD_QUEUE} is a detour too. The
+ * service broker holds new kanban there while it changes a route.
  */
 final class LeftoverWatch {
 

@@ -20,8 +20,8 @@ import org.springframework.dao.DataAccessException;
 
 /**
  * Takes a snapshot of all rules' state every hour, and shortly after each start and each change to
- * {@code services.yml}. A dry run (a "trial"), which replays logged kanban through changed rules, starts from such a
- * snapshot.
+ * {@code services.yml}. A dry run starts from such a snapshot, and replays logged kanban through changed rules. Log
+ * messages call a dry run a "trial".
  */
 public final class SnapshotScheduler implements AutoCloseable {
 

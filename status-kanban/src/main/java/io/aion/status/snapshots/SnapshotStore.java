@@ -38,7 +38,8 @@ public final class SnapshotStore {
     /**
      * The stored form of one instance. Entries are encoded as in the live state, which preserves every value exactly.
      *
-     * @param taken for each sender, the send time of the last kanban that the instance consumed
+     * @param taken the consumer position for each sender: the send time of the last kanban consumed from that sender,
+     *     in epoch microseconds
      */
     record StoredRule(String service, int number, String kind, List<String> entries, Map<String, Long> taken) {
 
@@ -113,7 +114,8 @@ public final class SnapshotStore {
 
     /** Encodes the summary in the hash field's name, so that listing the snapshots reads none of their content. */
     private static String fieldName(SnapshotSummary summary) {
-        // The name is, for example, "1760000000000 false true".
+        // The name holds the timestamp, whether the snapshot has no rules (blank), and whether no rule had consumed a
+        // kanban (idle). An example is "1760000000000 false true".
         return summary.at() + " " + summary.blank() + " " + summary.idle();
     }
 

@@ -10,9 +10,10 @@ import java.util.function.ToLongFunction;
  * Identifies one snapshot of the state of all rules (built-in processing steps, such as alarms). A dry run can start
  * from a snapshot.
  *
- * @param at when it was taken, in epoch milliseconds
+ * @param at the timestamp of the snapshot, in epoch milliseconds
  * @param blank whether the snapshot contains no rule at all
- * @param idle whether no rule had consumed a kanban since it started
+ * @param idle whether no rule had consumed a kanban since it started. {@link RuleSnapshot#taken}, which records the
+ *     last kanban consumed from each sender, is then empty for every rule
  */
 public record SnapshotSummary(long at, boolean blank, boolean idle) {
 

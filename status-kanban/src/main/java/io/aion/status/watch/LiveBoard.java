@@ -147,8 +147,10 @@ public final class LiveBoard {
     }
 
     /**
-     * Updates the cycle statistics. Must be called once a second. Times are in microseconds. {@code isReadingLog} says
-     * whether the kanban log is being read; if not, absent kanban don't count as missed cycles.
+     * Updates the cycle statistics. Must be called once a second.
+     *
+     * @param elapsedMicros the time since the last call, measured by a monotonic clock
+     * @param isReadingLog whether the kanban log is being read; if not, absent kanban don't count as missed cycles
      */
     synchronized void tick(
             long nowMicros, long elapsedMicros, boolean isReadingLog, Map<Instance, ProcessWaits> waits) {

@@ -13,17 +13,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Infers which kanban a gRPC client has handled, because that API has no acknowledgements. It tracks the outstanding
- * (delivered but unhandled) kanban of one instance across all its receive streams, oldest first. Unless noted, methods
- * that record an event return the kanban that count as handled as a result. The caller supplies all times, in
- * microseconds. Not thread-safe.
+ * Infers which kanban a gRPC client has handled, because the gRPC API has no acknowledgements. Not thread-safe.
+ *
+ * <p>A kanban is <em>outstanding</em> from its delivery until it is handled. The ledger tracks the outstanding kanban
+ * of one instance across all its receive streams, oldest first. Unless noted otherwise, a method that records an event
+ * returns the kanban that count as handled because of that event. The caller supplies all times, in microseconds.
  *
  * <p>Normally, a kanban counts as handled when RabbitMQ confirms an output for it. Without an output, it counts as
- * handled in two cases: after a timeout, or when the stream has reached its limit of outstanding kanban and no output
- * arrives within the output timeout (see {@link DeliveryLimits}).
+ * handled in two cases. Either its own timeout expires, or the stream has reached its limit of outstanding kanban and
+ * no output arrives within the output timeout. See {@link DeliveryLimits}.
  *
- * <p>A <em>suspect</em> is a kanban that may be crashing the microservice. The throttle then delivers fewer kanban at a
- * time, to narrow down the cause.
+ * <p>A <em>suspect</em> is a kanban that may be crashing the microservice. The {@link RedeliveryThrottle} delivers
+ * fewer suspects at a time, to narrow down the cause.
  *
  * @param <T> the type of the caller's attachment to each kanban
  */
@@ -58,8 +59,8 @@ public final class DeliveryLedger<T> {
     }
 
     /**
-     * Returns whether the stream's window, the limit on the number and size of its outstanding kanban, has room for one
-     * of this size. An empty window takes any size.
+     * Returns whether the stream's window has room for a kanban of this size. The window limits the number and total
+     * size of the stream's outstanding kanban. An empty window accepts any size.
      */
     public boolean hasRoom(long streamId, int bytes) {
         int count = 0;
@@ -155,8 +156,9 @@ public final class DeliveryLedger<T> {
 
     /**
      * Records an output and determines its parent. The parent is the oldest outstanding kanban without a pending
-     * output, or else the newest outstanding one, or else the last handled one. The output starts a new flow if it has
-     * no parent, or if the parent has reached its limit of outputs. The send time is left for the caller to fill in.
+     * output. If all have a pending output, the parent is the newest. If none is outstanding, the last handled kanban
+     * serves as the parent. The output starts a new flow if it has no parent, or if the parent has reached its limit of
+     * outputs. The send time is left for the caller to fill in.
      *
      * @param contentHash the hash of the message, used to recognize retries
      * @param newFlowId generates the ID for a new flow

@@ -131,7 +131,8 @@ final class AlarmPictures {
                 || !(Payloads.usable(kanban).get(payloadName(kanban)) instanceof PayloadReference picture)) {
             return null;
         }
-        // Prefer the directory of the instance that produced the frame, which the reference's of() names.
+        // Prefer the directory of the instance that produced the frame. PayloadReference.of() returns the name of that
+        // directory.
         String producerDir =
                 Payloads.usable(kanban).getOrDefault("frame", picture).of();
         String folder = rule.pictureFolders().contains(producerDir)

@@ -31,14 +31,14 @@ import org.jspecify.annotations.Nullable;
  * <p>Kanban from the preceding rules ({@code previousMembers}) reach it in one of three ways:
  *
  * <ul>
- * <li>Normally they are passed directly, in memory.
- * <li>While it is <em>stalled</em>, they are diverted to its queue, so that the other rules can continue.
- * <li>After a stall or a start it is <em>behind</em>. The preceding rules wait until it has drained its queue, which
- * preserves the order.
+ *   <li>Normally they are passed directly, in memory.
+ *   <li>While it is <em>stalled</em>, they are diverted to its queue, so that the other rules can continue.
+ *   <li>After a stall or a start it is <em>behind</em>. The preceding rules wait until it has drained its queue, which
+ *     preserves the order.
  * </ul>
  *
  * <p>A rule is stalled if it cannot send its outputs, or is paused for being slow. It is <em>ready</em> if it is not
- * stalled, and its outbox and all {@code nextMembers} rules can take an output.
+ * stalled, and its outbox and all following rules ({@code nextMembers}) can take an output.
  *
  * <p>A change of services.yml must preserve the order too. A <em>removed</em> rule keeps running until it has worked
  * off its queue. A <em>detour</em> is a queue from which the service broker is still moving kanban, for example after a

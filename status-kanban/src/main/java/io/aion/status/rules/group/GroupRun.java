@@ -25,15 +25,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a group of connected rules, from loading its state until it stops or fails. A rule is a built-in
- * microservice, such as an alarm. The rules of a group, its members, pass kanban to each other in memory, and write
- * copies to the kanban log. Kanban from RabbitMQ wait in a member's inbox. A poison kanban is one that makes the run
- * fail each time.
+ * One run of a group of connected rules, from loading its state until it stops or fails. Confined to the group's
+ * thread. Times are in milliseconds.
+ *
+ * <p>A rule is a built-in microservice, such as an alarm. The rules of a group, its members, pass kanban to each other
+ * in memory and write copies to the kanban log. Kanban from RabbitMQ wait in a member's inbox. A poison kanban is one
+ * that makes the run fail each time.
  *
  * <p>Each rule records its state changes and outputs in a journal, and a commit stores all journals in Redis. A
  * stateful group works in this order: it writes the log, commits, sends the outputs, and acknowledges the inputs. After
- * a crash, each kanban is therefore either stored or redelivered. Confined to the group's thread. Times are in
- * milliseconds.
+ * a crash, each kanban is therefore either stored or redelivered.
  */
 final class GroupRun implements AutoCloseable {
 
@@ -41,7 +42,7 @@ final class GroupRun implements AutoCloseable {
      * The commit interval while no output leaves the group. Each commit costs a disk sync in both Redis and RabbitMQ.
      */
     private static final long COMMIT_INTERVAL_MILLIS = 5_000;
-    /** The commit interval if a rule has the setting {@code hasInMemoryRule}, with which the user minimizes disk writes. */
+    /** The commit interval if a rule has the setting {@code inMemory}, which minimizes disk writes. */
     private static final long IN_MEMORY_COMMIT_INTERVAL_MILLIS = 15_000;
     /** The commit delay after an output was sent. A crash before that commit repeats the output. */
     private static final long SHORT_COMMIT_DELAY_MILLIS = 20;
@@ -361,9 +362,8 @@ final class GroupRun implements AutoCloseable {
 
     private void onOutputConfirmed(GroupMember member, long sequence) {
         member.journal.markConfirmed(sequence);
-        // Commit soon, so that a crash does not repeat the output. With the setting hasInMemoryRule, only alarms get
-        // this
-        // extra write.
+        // Commit soon, so that a crash does not repeat the output. If a rule has the setting 'inMemory', only alarms
+        // get this extra write.
         if (!hasInMemoryRule || member.definition.has(Trait.RAISES_ALARMS)) {
             commitWithin(SHORT_COMMIT_DELAY_MILLIS);
         }

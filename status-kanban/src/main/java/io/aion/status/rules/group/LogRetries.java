@@ -9,13 +9,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Resends the messages with which rules (built-in processing steps) record their kanban in RabbitMQ's log stream. Such
- * a message fails while the rule's exchange is missing or unbound, as after a change of services.yml. Thread-safe.
+ * Resends the messages with which rules record their kanban in RabbitMQ's log stream. A rule is a built-in
+ * microservice, such as an alarm. Its log messages fail while its exchange is missing or unbound, for example after a
+ * change of services.yml. Thread-safe.
  *
- * <p>Connected rules share one thread ({@link RuleGroup}), and retrying on it could deadlock. For example, when a rule
- * is inserted before another, the service broker first moves the second rule's waiting kanban, and only then binds the
- * new rule's exchange. That move may need the thread to keep handling kanban. The retries therefore run in the
- * background.
+ * <p>The retries run in the background, because retrying on the thread that connected rules share ({@link RuleGroup})
+ * could deadlock. For example, suppose that rule A is inserted before rule B. The service broker binds A's exchange
+ * only after it has moved B's waiting kanban. That move may need the shared thread to keep handling kanban.
  */
 final class LogRetries implements AutoCloseable {
 

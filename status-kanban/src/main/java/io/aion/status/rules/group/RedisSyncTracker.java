@@ -4,11 +4,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Determines which commits Redis has synced to disk. A commit writes the state of AION's built-in rules.
+ * Determines which commits Redis has synced to disk. A commit is one write of the state of AION's built-in rules to
+ * Redis.
  *
- * <p>Redis 7.0 has no command for this question. However, it reports whether a sync is running, and always starts the
- * next sync within a second. A commit is therefore durable once two later polls, more than a second apart, have both
- * found no sync running.
+ * <p>Redis 7.0 cannot report whether a particular write is on disk. However, it reports whether a sync is running, and
+ * always starts the next sync within a second. A commit is therefore durable once two later polls, more than a second
+ * apart, have both found no sync running.
  *
  * <p>Times are {@link Uptime} milliseconds.
  */

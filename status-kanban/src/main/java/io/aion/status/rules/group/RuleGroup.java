@@ -29,14 +29,15 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 
 /**
- * Runs a group of connected rules on one thread. A rule is a processing step built into AION, such as an alarm. Each
- * rule instance is a <em>member</em> of the group. It takes kanban (messages) from its inbox, and records its state
- * changes and outputs in its journal. A <em>commit</em> stores all journals in Redis. A <em>leaving</em> member has
- * been removed from {@code services.yml}.
+ * Runs a group of connected rules on one thread. A rule is a processing step built into AION, such as an alarm.
  *
- * <p>A <em>run</em> lasts from loading the state until the group stops or fails. It works in <em>turns</em>, each of
- * which processes the waiting kanban, timers and commits. Between turns, the thread executes the run's callbacks
- * (tasks) and the requests of other threads (calls).
+ * <p>Each rule instance is a <em>member</em> of the group. A member takes kanban from its inbox, and records its state
+ * changes and outputs in its journal. A <em>commit</em> stores all journals in Redis. A <em>leaving</em> member has
+ * been removed from {@code services.yml}, but still drains its queue.
+ *
+ * <p>A <em>run</em> lasts from loading the state until the group stops or fails. The run is a loop, and each pass is
+ * called a <em>turn</em>. A turn processes the waiting kanban, timers and commits. Between turns, the thread executes
+ * the run's own callback tasks and the pending calls from other threads.
  *
  * <p>Any failure is treated like a crash: the kanban are requeued, and a new run starts from the last commit.
  */

@@ -10,7 +10,8 @@ import java.util.Map;
  *
  * @param kind the type of rule, such as {@code alarm}
  * @param entries the state entries by name. The due times of their timers are wall-clock times
- * @param taken maps each sender ({@code service.number}) to the send time of its last kanban that this instance has
- *     consumed, in epoch microseconds. It covers only the time since the instance started
+ * @param taken the consumer position for each sender: the send time of the last kanban consumed from that sender, in
+ *     epoch microseconds. The key is {@code service.number}. Only kanban consumed since this instance started are
+ *     considered
  */
 public record RuleSnapshot(Instance instance, String kind, Map<String, StateEntry> entries, Map<String, Long> taken) {}

@@ -63,8 +63,8 @@ public final class RuleStore {
 
     /**
      * Assigns a stored hash to a configured rule. KEYS are the hashes for the rule's current and former names. ARGV are
-     * the rule's kind, its form (how it keys the values that it remembers; see {@link RuleDefinition#form}), the key
-     * prefix of set-aside hashes, and its name.
+     * the rule's kind, its {@linkplain RuleDefinition#form form}, the key prefix of set-aside hashes, and the rule's
+     * name. The form names the field by which the rule groups its remembered values, as in "by line".
      *
      * <p>The script picks the most recently used of those hashes, and renames it to the current name. A hash's field
      * "unused" counts the hours since its last use, and is absent while it is in use.

@@ -11,9 +11,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a rule's messages to RabbitMQ in order, on a dedicated channel and thread, so that a full queue does not block
- * the thread that the rule shares with the rules connected to it. A rule is a processing step built into AION, such as
- * an alarm.
+ * Sends a rule's messages to RabbitMQ in order. A rule is a processing step built into AION, such as an alarm.
+ * Connected rules share one thread, which a full queue must not block. The buffer therefore has its own channel and
+ * thread.
  *
  * <p>A message stays in the buffer until RabbitMQ confirms it. The capacity is advisory: callers check {@link #isFull}
  * before they produce more.

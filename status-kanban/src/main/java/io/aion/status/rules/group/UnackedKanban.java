@@ -7,15 +7,18 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Holds the kanban that a {@link RuleGroup} (built-in processing steps that share a thread) has handled but not yet
- * acknowledged, oldest first. RabbitMQ redelivers them after a crash or power failure.
+ * Holds the kanban that a {@link RuleGroup} has handled but not yet acknowledged, oldest first. RabbitMQ redelivers
+ * these kanban after a crash or power failure.
  *
  * <p>A kanban is uncommitted until the group has written its effects to Redis. It is then committed, and is normally
  * acknowledged once Redis has synced that write to disk.
  */
 final class UnackedKanban {
 
-    /** A commit is needed after this many messages, or after {@link #BATCH_BYTES}. Either amount is called a batch. */
+    /**
+     * A commit is needed once this many messages, or {@link #BATCH_BYTES} bytes, are uncommitted. The messages of one
+     * such commit form a batch.
+     */
     private static final int BATCH_MESSAGES = RuleInbox.PREFETCH / 4;
 
     private static final long BATCH_BYTES = 1 << 20;
@@ -41,8 +44,10 @@ final class UnackedKanban {
     }
 
     /**
-     * Adds one of several kanban that arrived in a single RabbitMQ message; {@code isFirst} marks the first of them. They
-     * count as one message, as they do for the prefetch limit, and as 0 bytes, because the body is already freed.
+     * Adds one of several kanban that the sender packed into a single RabbitMQ message. Together they count as one
+     * message, as they do for the prefetch limit. They count as 0 bytes, because the body is already freed.
+     *
+     * @param isFirst whether this is the first kanban of the message
      */
     void addBatched(Runnable ackAction, boolean isFirst) {
         if (isFirst || uncommitted.isEmpty()) {

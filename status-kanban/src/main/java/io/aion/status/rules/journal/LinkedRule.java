@@ -26,16 +26,19 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An instance of a rule (a built-in microservice such as {@code alarm}) that is linked to the downstream rules of its
- * group. A <em>group</em> consists of rules that pass kanban to each other in memory instead of through RabbitMQ.
+ * An instance of a rule that is linked to the downstream rules of its group. A rule is a built-in microservice, such as
+ * {@code alarm}. A <em>group</em> consists of rules that pass kanban to each other in memory instead of through
+ * RabbitMQ.
  *
- * <p>A single call passes a kanban through all of them and changes only their <em>journals</em>, which hold their state
- * and unsent outputs. The {@link RuleRuntime} commits the journals together between calls, so a kanban is never stored halfway
- * through the group.
+ * <p>A single call passes a kanban through all rules of the group. It changes only their <em>journals</em>, which hold
+ * their state and unsent outputs. The {@link RuleRuntime} commits the journals together between calls, so a kanban is
+ * never stored halfway through the group.
  *
- * <p>A rule returns its outputs and state changes as a {@link Step}. Each output gets a {@link Trail}: its ID, parents,
- * times and <em>flow</em>, the chain of kanban that follow from a first one. <em>Payloads</em> are binary data that a
- * kanban refers to. A <em>window</em> is a time span over which a rule aggregates.
+ * <p>A rule returns its outputs and state changes as a {@link Step}. Each output gets a {@link Trail}, which holds its
+ * ID, parents, timestamps and flow. A <em>flow</em> is a first kanban and all kanban derived from it.
+ *
+ * <p>A <em>payload</em> is binary data that a kanban refers to. A <em>window</em> is a time span over which a rule
+ * aggregates.
  */
 public final class LinkedRule {
 

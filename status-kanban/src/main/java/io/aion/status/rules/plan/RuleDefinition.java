@@ -24,6 +24,9 @@ import java.util.Set;
  * @param readyMade the kind of rule and its settings
  * @param formerNames the rule's former names, most recent first
  * @param deviceName the name of this device
+ * @param strictOrder whether the rule has the setting {@code order: strict}
+ * @param receivesInMemory whether the rule has the setting {@code inMemory}, so that its input is sent as transient
+ *     messages
  * @param inMemoryKeys the connection keys whose kanban are sent as transient messages
  * @param targetCountByKey the number of targets of each {@code nextService} entry
  * @param sources the sources, such as cameras, whose data reaches the rule. The rule can't evaluate its input while one
@@ -77,9 +80,10 @@ public record RuleDefinition(
     }
 
     /**
-     * Returns the rule's form, which says how the rule keys the values that it remembers with the setting {@code keep}.
-     * For example, the form is {@code by line} if the rule remembers them per value of the field {@code line}. The form
-     * is empty without {@code keep}. Values that were stored under another form can't be reused.
+     * Returns a description of how the rule groups the values that it remembers with the setting {@code keep}. This
+     * description is called the rule's form. For example, the form is {@code by line} if the rule remembers separate
+     * values for each value of the field {@code line}. The form is empty without {@code keep}. Values that were stored
+     * under another form can't be reused.
      */
     public String form() {
         return readyMade.settings().containsKey("keep")
