@@ -13,11 +13,11 @@ from pathlib import Path
 from plan import Choice, Suite, Times, plan, turn_after
 
 PROJECT = Path(__file__).resolve().parents[1]
-# In seconds. A submission is a series of commits that are tested together. CI is not told its first commit, so assumes this maximum span.
+# CI tests a series of commits at once, but is not told where the series starts. It assumes that a series spans at most this time.
 SUBMISSION = 4 * 3600
 NOT_ON_THIS_MACHINE = 3  # exit code of .ci/install
 SUITE_CANNOT_RUN = 77  # exit code of a suite
-TIME_TO_TIDY = 60  # seconds that a timed-out suite gets to stop its servers
+TIME_TO_TIDY = 60  # the time that a timed-out suite gets to stop its servers
 
 
 def note(text: str) -> None:
@@ -69,6 +69,7 @@ def end_group(process: subprocess.Popen[bytes]) -> None:
         os.killpg(process.pid, signal.SIGTERM)
         while time.monotonic() < end:
             process.poll()
+            # Signal 0 raises ProcessLookupError once the whole group has exited.
             os.killpg(process.pid, 0)
             time.sleep(0.1)
         os.killpg(process.pid, signal.SIGKILL)

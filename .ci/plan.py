@@ -21,13 +21,13 @@ class Suite:
         return any(fnmatchcase(file, pattern) for pattern in self.paths for file in changed)
 
     def nearness(self, file: str) -> int:
-        """Returns the length of the longest path pattern that matches the file, as a measure of specificity, or 0 if none matches."""
+        """Returns the length of the longest path pattern that matches the file, or 0 if none matches."""
         return max((len(pattern) for pattern in self.paths if fnmatchcase(file, pattern)), default=0)
 
 
 @dataclass(frozen=True)
 class Times:
-    """The table `times` of suites.toml, in seconds."""
+    """The table `times` of suites.toml, which explains the fields. All are in seconds."""
 
     budget: int
     whole_run: int
@@ -52,9 +52,10 @@ class Choice:
 
 
 def plan(suites: Sequence[Suite], times: Times, changed: Collection[str], turn: int) -> list[Choice]:
-    """Returns a choice for each suite, in run order. `turn` selects one suite in rotation, which runs regardless of what changed."""
+    """Returns a choice for each suite, in run order. `turn` selects one suite, which runs regardless of what changed."""
     rotating = [suite for suite in suites if not suite.always]
     nearest = {name for file in changed for name in nearest_to(file, suites)}
+    # In order of priority. The first reason that applies to a suite is kept.
     candidates = [
         *((suite, "always") for suite in suites if suite.always),
         (rotating[turn % len(rotating)], "it has the turn"),
