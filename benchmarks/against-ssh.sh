@@ -72,7 +72,7 @@ with() { # PROGRAM FILE
   esac
 }
 
-# compare FILE WHAT PROGRAM...: prints one table row per program, with the medians of all rounds.
+# compare FILE LABEL PROGRAM...: prints one table row per program, with the medians of all rounds.
 compare() {
   local file=$1 what=$2 round program copied
   shift 2

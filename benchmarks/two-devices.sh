@@ -102,9 +102,9 @@ microservices() {
 count() { wc -l <"$state/$1"; }
 # offer FILE: tells the sender on edge-1 to send the file, without waiting.
 offer() { echo "$1" >&5; }
-# The first line of `arrived` is "ready", hence -gt.
+# Succeeds once `offered` kanban have arrived. The first line of the file `arrived` is "ready", hence -gt.
 has_arrived() { [ "$(count arrived)" -gt "$offered" ]; }
-# send FILE [LIMIT]: sends the file and waits for its kanban to arrive. Sets `taken` to the elapsed seconds.
+# send FILE [TIMEOUT]: sends the file and waits for its kanban to arrive. Sets `taken` to the duration of the transfer.
 send() {
   offered=$(($(count sent) + 1))
   offer "$1"

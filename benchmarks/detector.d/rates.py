@@ -14,6 +14,8 @@ WARM_FRAMES, READY_SECONDS = 100, 300
 
 
 class Handled(NamedTuple):
+    """The frames that a microservice has received so far, its total time in the handler, and the monotonic time of the reading."""
+
     frames: int
     micros: int
     at: float

@@ -19,7 +19,7 @@ PERSISTENT = pika.BasicProperties(content_type="application/json", delivery_mode
 
 
 def flood(count: int, size: int) -> int:
-    """Publishes `count` messages of `size` bytes without confirms, and returns how many the queue took."""
+    """Publishes `count` messages of `size` bytes without confirms, and returns how many the queue accepted."""
     with pika.BlockingConnection(RABBITMQ) as connection:
         channel = connection.channel()
         before = channel.queue_declare("cloud", passive=True).method.message_count or 0

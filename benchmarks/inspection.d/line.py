@@ -2,6 +2,7 @@
 
 The example photographs each part on a production line, and tells the PLC whether it is good. This script times CALM_PARTS parts without
 faults, and then injects faults during PARTS more. STATE is the folder of the running AION.
+
 The simulated PLC listens on PORT, the proxy for the camera on PORT + 1, and the camera on PORT + 2.
 """
 
@@ -32,7 +33,7 @@ slow, over = threading.Event(), threading.Event()
 
 
 class Part(NamedTuple):
-    """A part as the simulator reports it. `flaw` is its real defect or "good", and `fate` is the outcome, such as "passed"."""
+    """A part as the simulator reports it. `flaw` is its real defect or "good". `fate` is "passed", "was rejected" or "got no verdict"."""
 
     number: int
     flaw: str

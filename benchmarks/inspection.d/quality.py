@@ -20,6 +20,7 @@ TAUGHT, PIXELS = 20, 224
 
 
 def draw(seed: int, good: list[np.ndarray], bad: list[np.ndarray]) -> str:
+    """Trains on a random sample of the good pictures, scores all other pictures, and returns the table cells."""
     good = random.Random(seed).sample(good, len(good))
     judge = Judge(functools.reduce(GoodPictures.adding, good[:TAUGHT], GoodPictures()))
     goods, bads = (np.array([judge.score(one)[0] for one in some]) for some in (good[TAUGHT:], bad))

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from pathlib import Path
 
 TAGS = [f"t{number:03}" for number in range(100)]
-# Offsets from the first port. RAISED receives Node-RED's alarms over UDP. Node-RED's PLCs follow AION's.
+# Offsets from the first port. Node-RED sends its alarms to RAISED over UDP. The ports of Node-RED's PLCs follow those of AION's.
 DATABASE, RAISED, NODE_RED, SILENT_PLC, FIRST_PLC = 100, 101, 102, 103, 200
 
 SERVICES = """\
@@ -26,7 +26,7 @@ microservices:
     readyMade:
       sql: {url: "postgresql://127.0.0.1:%d/postgres", username: postgres, table: aion, perTag: yes, columns: {plc: "{machine.name}"}}
 """
-# READ, INSERT and JUDGE are the JavaScript of Node-RED's function nodes.
+# The JavaScript of Node-RED's three function nodes.
 READ = """
 let client = context.get("client");
 if (!client) {
@@ -37,7 +37,7 @@ if (!client) {
 return client.readHoldingRegisters(0, 100).then(answer => ({topic: "%s", payload: answer.data}), () => null);
 """
 INSERT = 'await context.get("pool").query("INSERT INTO node_red SELECT $1, $2, unnest($3::text[]), unnest($4::float8[])", msg.params);'
-# Outputs the new alarms, and the changed tags for INSERT. Once a minute, it outputs all tags.
+# Outputs the new alarms, and the changed tags for the database. Once a minute, it outputs all tags.
 JUDGE = """
 const now = Date.now(), plc = context.get(msg.topic) ?? {sent: [], raised: [], fullAt: 0}, full = now >= plc.fullAt;
 const limits = context.get("limits")[msg.topic], tags = [], values = [], alarms = [];

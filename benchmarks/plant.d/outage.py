@@ -25,12 +25,12 @@ from disk_cost import processes
 from files import DATABASE, TAGS
 from row import ALARM_EVERY, ALARMS, PATIENCE, Plant, connect, hear_aion, serve
 
-THREE_DAYS = 13_000_000  # readings
-FRESH = 2  # maximum seconds from a reading to its alarm for the alarm to count as fresh
-AT_ONCE = 20  # copies per transaction, which share one disk sync
+THREE_DAYS = 13_000_000
+FRESH = 2  # an alarm counts as fresh if its reading is at most this old
+AT_ONCE = 20  # these copies share one disk sync
 # The queue of the packs, and the queue of the readings that wait to be packed.
 SPILL, INTAKE = "spill.before.history.001", "before.history.001.next"
-UNPACKED = 2_500  # more readings than the service broker buffers before packing them
+UNPACKED = 2_500  # an upper bound of the readings that the service broker buffers before packing them
 # The settings in services.yml for the normal and the tenfold polling rate.
 LIVE, RAISED = "deadband: 0", "deadband: 0, every: 100ms"
 # Counts missing, repeated and reordered readings. The first tag is a 16-bit counter, so it must grow by 1 or wrap around.

@@ -30,11 +30,11 @@ from aion_run import AionRun
 from disk_cost import measure
 from files import DATABASE, FIRST_PLC, RAISED, SILENT_PLC, TAGS
 
-WITH_NODE_RED = 100  # Node-RED runs only up to this many PLCs, because two cores can't run both systems with 500.
+WITH_NODE_RED = 100  # two cores can't run both systems with 500 PLCs
 ALARMING, ALARM_EVERY, ALARM_SECONDS = 50, 5, 20  # 50 PLCs exceed a limit at every fifth reading for 20 s, which gives 200 alarms
-ANSWER_TIME = (0.002, 0.050)  # seconds; a PLC answers at the end of its scan
-PATIENCE = 300  # seconds allowed for startup
-WARM_UP = 300  # seconds until the JIT compilers have settled, and data-sweeper has finished its check of the queues
+ANSWER_TIME = (0.002, 0.050)  # a PLC responds at the end of its scan
+PATIENCE = 300
+WARM_UP = 300  # until the JIT compilers have settled, and data-sweeper has finished its check of the queues
 # The queue to which AION sends its alarms.
 ALARMS = "before.staff.001"
 

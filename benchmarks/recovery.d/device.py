@@ -74,7 +74,7 @@ def first_start(file: str, **variables: str) -> None:
 
 
 def call(method: str, path: str, body: str, kind: str) -> bool:
-    """Sends a request with the content type `kind` to AION's API, and returns whether it succeeded."""
+    """Sends a request to AION's API, and returns whether it succeeded."""
     try:
         headers = {"Authorization": "Bearer " + (HOME / "token").read_text().strip(), "Content-Type": kind}
         urllib.request.urlopen(urllib.request.Request("http://127.0.0.1:11080/api" + path, body.encode(), headers, method=method), timeout=10).close()

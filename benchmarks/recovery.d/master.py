@@ -14,7 +14,6 @@ aion.send-anything.original.port=12011
 aion.send-anything.device.port=12012
 aion.avis-backend.forward.port=12024
 """
-# The environment for the master's processes.
 OWN = VARIABLES | {"AION_HOME": str(HOME), "AION_SETTINGS": str(HOME / "aion.properties"), "AION_URL": "http://127.0.0.1:12080"}
 
 

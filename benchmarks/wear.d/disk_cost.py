@@ -17,7 +17,7 @@ class Usage(NamedTuple):
     """The resource usage of one process since it started."""
 
     name: str
-    written: int  # bytes, without the file system's journal
+    written: int  # without the file system's journal
     seconds: float
     mebibytes: float
 
@@ -27,6 +27,7 @@ def disk_counters(mount: Path) -> tuple[int, int]:
     subprocess.run(["sync", "--file-system", mount], check=True)
     device = mount.stat().st_dev
     fields = Path(f"/sys/dev/block/{os.major(device)}:{os.minor(device)}/stat").read_text().split()
+    # Field 6 is the number of sectors written, and field 15 the number of flushes.
     return int(fields[6]) * SECTOR, int(fields[15])
 
 

@@ -21,9 +21,9 @@ from typing import Any
 import pika
 from disk_cost import measure
 
-BARE_RATE = 10  # messages per second
-WARM_UP = 180  # seconds; skips a one-time write of RabbitMQ's tables, which is not part of steady operation
-FULL_LENGTH = 120  # seconds; shorter rows are quick checks and skip the long warm-up
+BARE_RATE = 10
+WARM_UP = 180  # skips a one-time write of RabbitMQ's tables, which is not part of steady operation
+FULL_LENGTH = 120  # shorter rows are quick checks and skip the long warm-up
 
 
 class MailSink(socketserver.StreamRequestHandler):
@@ -97,7 +97,10 @@ def fill_log(disk: Path, count: int) -> None:
 
 
 def logged_readings(service: str, seconds: int) -> int:
-    """Returns how many kanban the microservice sent in `seconds`, up to 5 s ago. This exposes a run that writes less by handling less."""
+    """Returns how many kanban the microservice sent in a period of `seconds` that ended 5 s ago.
+
+    The count reveals a run that wrote less only because it handled fewer kanban.
+    """
     since = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() - seconds - 5))
     to = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() - 5))
     path = f"/api/kanban?service={service}&receipts=false&limit=1000&from={since}&to={to}"
