@@ -16,7 +16,7 @@ const (
 	// With this batch size, logging costs RabbitMQ only one message per hundred kanban.
 	fullBatch      = 100
 	fullBatchBytes = 256 << 10
-	// The longest time that a log batch or a receipt waits for more in-memory kanban.
+	// The longest time that a log batch or a receipt waits for more in-memory kanban. A receipt logs a kanban that had no output.
 	inMemoryGather = 100 * time.Millisecond
 	// An in-memory kanban is acknowledged together with its log batch, so prefetch a little more than two batches.
 	inMemoryPrefetch = 256
@@ -37,15 +37,15 @@ type logBatches struct {
 	log    *Logger
 	now    func() time.Time
 
-	begun   chan struct{} // signalled when the open batch gets its first copy
-	due     chan struct{} // signalled when the open batch is full or urgent
+	begun   chan struct{} // signalled when the pending batch gets its first copy
+	due     chan struct{} // signalled when the pending batch is full or urgent
 	closing chan struct{}
 	ended   chan struct{}
 
 	mu    sync.Mutex
 	open  []logCopy
 	bytes int
-	taken chan struct{} // closed when the open batch is taken
+	taken chan struct{} // closed when the pending batch is taken for sending
 }
 
 func newLogBatches(env Environment, log *Logger, now func() time.Time) *logBatches {
@@ -76,7 +76,7 @@ func (b *logBatches) awaitRoom(ctx context.Context) error {
 	}
 }
 
-// add appends a copy to the open batch without blocking.
+// add appends a copy to the pending batch without blocking. If hurry is set, the batch is sent immediately.
 func (b *logBatches) add(one logCopy, hurry bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -138,6 +138,7 @@ func (b *logBatches) send(copies []logCopy) {
 		if err != nil {
 			b.log.Warn(fmt.Sprintf("the log may lack %d kanban that were sent: %v", len(copies), err))
 		}
+		// RabbitMQ would reject a retry too, so treat a rejected batch as logged.
 		if refused := new(BadKanban); errors.As(err, &refused) {
 			err = nil
 		}
@@ -154,7 +155,7 @@ func (b *logBatches) send(copies []logCopy) {
 	}
 }
 
-// batchBody encodes a batch with two lines per kanban: its routing key and trail, and then its body.
+// batchBody encodes a batch with two lines per kanban: its routing key and trail (tracing data), and then its body.
 func batchBody(copies []logCopy) []byte {
 	const usualTrail = 256
 	size := 0

@@ -11,8 +11,9 @@ import (
 )
 
 const (
-	maxReason = 4_000 // bytes; AMQP requires all headers to fit into one frame of 128 KiB
-	// If the headers are too large in total, at most fewHeaders are kept, and only strings of up to smallHeader bytes.
+	maxReason = 4_000 // AMQP requires all headers to fit into one frame of 128 KiB
+	// If the headers are too large in total, at most fewHeaders are kept. Strings longer than smallHeader are dropped, and so are all byte
+	// arrays, tables and lists.
 	smallHeader = 255
 	fewHeaders  = 50
 )

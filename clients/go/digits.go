@@ -41,7 +41,7 @@ func numbersOf(body []byte) asWritten {
 	return all
 }
 
-// mayHaveFractions is a fast check that rules out most bodies.
+// mayHaveFractions is a fast check for a digit that is followed by ".0" or an exponent. It rules out most bodies.
 func mayHaveFractions(body []byte) bool {
 	for i := 1; i+1 < len(body); i++ {
 		if c := body[i]; (c == '.' && body[i+1] == '0' || c == 'e' || c == 'E') && digit(body[i-1]) {
@@ -53,7 +53,7 @@ func mayHaveFractions(body []byte) bool {
 
 func digit(c byte) bool { return '0' <= c && c <= '9' }
 
-// read walks one value of valid JSON and calls number for each number in it.
+// read walks one value of valid JSON and calls `number` for each number in it. name is the JSON name of that value.
 func read(decoder *json.Decoder, name string, number func(string, json.Number)) {
 	switch token, _ := decoder.Token(); value := token.(type) {
 	case json.Number:
@@ -71,7 +71,8 @@ func read(decoder *json.Decoder, name string, number func(string, json.Number)) 
 	}
 }
 
-// next returns the original spelling of a number, or "" if it should be formatted normally.
+// next returns the original spelling of a number, or "" if it should be formatted normally. Each call advances to the next recorded
+// spelling, and the last one repeats.
 func (w asWritten) next(name string, value float64) string {
 	one := member{name, value}
 	all := w[one]

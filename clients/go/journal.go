@@ -17,7 +17,8 @@ const (
 	compactAfter = 1 << 20
 )
 
-// record is one line of the journal; docs/clients/amqp.md specifies it. A nil value deletes an entry or a timer.
+// record is one line of the journal; docs/clients/amqp.md specifies it. A nil value deletes an entry or a timer. Handled is the id of the
+// kanban that caused the changes. Sent is the id of an earlier Unsent whose outputs are now confirmed.
 type record struct {
 	State   map[string]*string `json:"state,omitempty"`
 	Timers  map[string]*string `json:"timers,omitempty"`
@@ -26,7 +27,8 @@ type record struct {
 	Sent    string             `json:"sent,omitempty"`
 }
 
-// unsent holds the outputs of a kanban that RabbitMQ has not confirmed yet. If there are no outputs, a receipt must be sent instead.
+// unsent holds the outputs of a kanban that RabbitMQ has not confirmed yet. Without outputs, a receipt is sent instead, which logs the
+// kanban as handled. Entered and Left are when the handler started and returned, in epoch microseconds.
 type unsent struct {
 	ID          string         `json:"id"`
 	Flow        string         `json:"flow"`
@@ -108,7 +110,7 @@ func (j *journal) append(r record) error {
 	return nil
 }
 
-// compact replaces the file with these records if it has doubled in size since the last compaction.
+// compact replaces the file with these records once it exceeds twice its last compacted size plus compactAfter.
 func (j *journal) compact(records func() []record) {
 	if j.size <= 2*j.compacted+compactAfter {
 		return

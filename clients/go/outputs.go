@@ -55,6 +55,7 @@ func (o *outputSender) begin(ctx context.Context, key string, message func() amq
 	if !o.goesInMemory(key) {
 		return o.sender.send(ctx, &outstanding{exchange: o.exchange, key: key, message: message, done: done})
 	}
+	// Nobody waits for the log's copy, so its batch is not urgent.
 	return o.sendInMemory(ctx, key, message, done, func(error) {}, false)
 }
 

@@ -9,7 +9,7 @@ import (
 	"unicode/utf8"
 )
 
-const maxStateName = 255 // bytes
+const maxStateName = 255
 
 // State holds an instance's named JSON values. They survive a process kill, and are committed atomically with the handler's outputs.
 //
@@ -66,6 +66,7 @@ func (s *State) Get(name string, into any) (found bool, err error) {
 
 // Set stores a copy of the value, encoded as by [json.Marshal]. It returns a *BadKanban if a limit is exceeded.
 func (s *State) Set(name string, value any) error {
+	// 3 is the nesting depth of a value in a kanban's metadata, so that the same depth limit applies.
 	body, err := appendValue(nil, value, 3, name, nil)
 	if err == nil && len(body) > maxSentBytes {
 		err = bad("it has %d bytes, the limit is %d", len(body), maxSentBytes)
@@ -111,6 +112,7 @@ func (s *State) change(changes map[string]*string, name string, value *string) e
 	return nil
 }
 
+// reject remembers the error, so that the kanban is dead-lettered even if the handler ignores it.
 func (s *State) refuse(err error) error {
 	s.refused = err
 	return err

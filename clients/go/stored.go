@@ -8,7 +8,7 @@ import (
 const (
 	maxStateNames = 10_000   // applies to entries and to timers separately
 	maxStateBytes = 16 << 20 // total size of all values as JSON
-	// The number of handled ids to remember. No client has more unacknowledged kanban, so no more are redelivered after a kill.
+	// The number of handled ids kept to detect redeliveries. It equals the largest prefetch, which bounds the redeliveries after a crash.
 	rememberedStored = 2_000
 )
 
@@ -139,6 +139,7 @@ func (s *storedState) growth(changes map[string]*string) (bytes int) {
 	return bytes
 }
 
+// countAfter returns the number of keys that the map would have after the changes.
 func countAfter[T any](all map[string]T, changes map[string]*string) int {
 	count := len(all)
 	for name, value := range changes {
@@ -152,6 +153,7 @@ func countAfter[T any](all map[string]T, changes map[string]*string) int {
 	return count
 }
 
+// records returns the records that recreate the current state, for compacting the journal.
 func (s *storedState) records() []record {
 	all := []record{{State: map[string]*string{}, Timers: map[string]*string{}}}
 	for name := range s.entries {

@@ -8,20 +8,21 @@ import (
 
 const (
 	timerHeader = "aion-timer"
-	// The wall clock fires a timer this much later, to allow for kanban that are still in transit.
+	// When the wall clock fires a timer, it does so this much later, to allow for kanban that are still in transit.
 	timerSlack = time.Second
 	// The interval at which the clock is checked.
 	timerTick = 200 * time.Millisecond
 )
 
-// local creates an empty kanban that did not come from a queue. It represents a timer call or the parent of stored outputs.
+// local creates an empty kanban that did not come from a queue. It represents a timer call, or the input of stored outputs.
 func (r *receiver) local(id, flow string, headers amqp.Table) *held {
 	d := amqp.Delivery{ContentType: jsonType, MessageId: id, CorrelationId: flow, AppId: r.env.Service, Headers: headers, Body: []byte("{}")}
 	// Treat it as redelivered until this process has committed something, because the next timer may be what crashed the previous process.
 	return &held{trail: readTrail(d, r.settings.Now()), message: d, repeated: !r.stored.committed, local: true}
 }
 
-// commit stores the changes with the outputs, if the handler has used the state.
+// commit stores the state changes together with the outputs, if the handler has used the state or was called by a timer. entered and left
+// are when the handler started and returned.
 func (r *receiver) commit(k *held, work *Work, entered, left time.Time) error {
 	if work.state == nil && !k.local {
 		return nil
@@ -87,6 +88,7 @@ func (r *receiver) watchClock() {
 	r.watching = true
 	go func() {
 		for r.wait(timerTick); !r.isStopping(); r.wait(timerTick) {
+			// This channel is the lock that allows one handler call at a time.
 			r.handling <- struct{}{}
 			for r.isQuiet() && r.catchUp(r.settings.Now().Add(-timerSlack).UnixMilli()) {
 				continue

@@ -17,7 +17,7 @@ import (
 	"aion.io/kanban"
 )
 
-// A carrier transports timestamps, in epoch microseconds, to the next process.
+// A carrier carries timestamps, in epoch microseconds, to the next process.
 type carrier interface {
 	send(stamp int64)
 	// receive calls arrived for each timestamp, and forwards a new timestamp if arrived returns true.
@@ -89,7 +89,7 @@ func receive(way carrier, passOn bool, count int) {
 
 type withClient struct{ client *kanban.Client }
 
-// fill pads a kanban to about the size of a bare message.
+// fill brings a kanban to about the size of a bare message.
 var fill = strings.Repeat("x", 220)
 
 func stamped(stamp int64) kanban.Kanban {
