@@ -18,7 +18,7 @@ async function send(): Promise<void> {
   // The first send waits for the connection.
   await client.send({ metadata: { due: micros() } });
   for (let due = micros(); confirms.length < count - 1; due += cycle) {
-    // setTimeout has only millisecond precision.
+    // Atomics.wait on a cell that never changes is a precise sleep. setTimeout has only millisecond precision.
     Atomics.wait(never, 0, 0, (due - micros()) / 1000);
     confirms.push(client.send({ metadata: { due, fill: 'x'.repeat(60) } }));
     // Yield twice, because amqplib writes to the socket in its own setImmediate callback, which runs after our first one.

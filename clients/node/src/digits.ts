@@ -33,6 +33,7 @@ export class Digits {
         else this.#written.set(key, [token]);
       }
     }
+    // Keep only the spellings that JavaScript would not reproduce by itself.
     for (const [key, tokens] of this.#written) if (tokens.every((token) => token === String(Number(token)))) this.#written.delete(key);
   }
 

@@ -2,7 +2,7 @@ import { appendFileSync, closeSync, existsSync, fstatSync, fsyncSync, ftruncateS
 import { open } from 'node:fs/promises';
 import { describe, type Log } from './log.js';
 
-/** Delay before an fsync, in milliseconds. Syncing after every kanban would wear out flash storage and slow down the handler. */
+/** Delay before an fsync. Syncing after every kanban would wear out flash storage and slow down the handler. */
 const SYNC_AFTER = 1_000;
 /** A journal is compacted once it exceeds twice its compacted size plus this many bytes. */
 const COMPACT_AFTER = 1024 * 1024;

@@ -112,8 +112,8 @@ class LogBatches {
   }
 
   /**
-   * Adds a kanban to the open batch. `logged` resolves when RabbitMQ confirms that batch. Await `room` for backpressure: it stays pending
-   * while the last batch can't be written.
+   * Adds a kanban to the pending batch. `logged` resolves when RabbitMQ confirms that batch. Await `room` for backpressure: it does not
+   * resolve until the most recently sent batch has been written to the connection.
    */
   add(lines: Buffer, hurry: boolean): { logged: Promise<void>; room: Promise<unknown> } {
     const batch = (this.#open ??= new Batch());

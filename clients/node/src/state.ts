@@ -2,7 +2,6 @@ import type { Changes } from './journal.js';
 import { KanbanRefused, type Json } from './kanban.js';
 import { ValueCheck, WRITING, checkBytes } from './limits.js';
 
-/** Maximum length of a name, in bytes. */
 const MAX_NAME = 255;
 
 /**
@@ -66,6 +65,7 @@ export function checkedName(name: string): string {
 
 function encoded(name: string, value: Json): string {
   try {
+    // 2 is the nesting depth of a value in a kanban's metadata, so that the same depth limit applies.
     new ValueCheck(WRITING).value(name, value, 2);
     const text = JSON.stringify(value);
     checkBytes(Buffer.byteLength(text), WRITING);
