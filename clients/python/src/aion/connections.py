@@ -18,7 +18,7 @@ class Connections:
     """A thread-safe pool, in which each connection runs one command at a time. Requires redis-py."""
 
     def __init__(self, host: str, port: int, limit: float) -> None:
-        """``limit`` is the timeout in seconds for getting a connection from the pool, for connecting, and for each response."""
+        """``limit`` is in seconds. It applies to getting a connection from the pool, to connecting, and to each response."""
         self._host, self._port, self._timeout = host, port, limit
         self._slots = threading.BoundedSemaphore(MAX_CONNECTIONS)
         self._idle: list[Connection] = []

@@ -13,8 +13,8 @@ from aion.headers import Headers, Long
 from aion.kanban import Kanban
 from aion.sender import PERSISTENT
 
-MAX_REASON = 4_000  # characters; AMQP requires all headers to fit into one frame of 128 KiB
-MAX_KEPT_VALUE = 255  # bytes; if the headers are too large in total, only values up to this size are kept
+MAX_REASON = 4_000  # AMQP requires all headers to fit into one frame of 128 KiB
+MAX_KEPT_VALUE = 255  # if the headers are too large in total, only values up to this size are kept
 MAX_KEPT_HEADERS = 50  # the number of such headers that are kept
 
 
@@ -25,7 +25,7 @@ class DeadMessage:
     """
 
     def __init__(self, here: Environment, now: int, original: BasicProperties, body: bytes, id: str, reason: str) -> None:
-        """``here`` describes this instance, ``now`` is in epoch microseconds, and ``id`` is the kanban's id."""
+        """``now`` is the time since the epoch, and ``id`` is the kanban's id."""
         self.body = body
         self._here = here
         self._now = now

@@ -52,8 +52,9 @@ class DurableState:
         return local(self._here, timer.id, {TIMER: timer.name}, self.stored.restarted) if timer else None
 
     def commit(self, delivery: Delivery, work: Work, entered: int, left: int) -> None:
-        """Stores the changes with the outputs, if the handler has used the state. `entered` and `left` are the call's start and end. Raises
-        Failed.
+        """Stores the state changes together with the outputs, if the handler has used the state or was called by a timer.
+
+        `entered` and `left` are when the handler started and returned, in epoch microseconds. Raises Failed.
         """
         try:
             # A LOCAL delivery is a timer's call. It does not come from RabbitMQ, so its id is not needed to detect redeliveries.
@@ -75,6 +76,7 @@ class DurableState:
             raise Failed(failure) from failure
 
     def _restore_unsent(self, stored: Record) -> Unsent:
+        # `True` marks the input as redelivered, because an earlier process has already handled it.
         parent = local(self._here, stored["id"], {"traceparent": stored["traceparent"]}, True, stored["flow"])
         outputs = [Output(Kanban(), output["key"], output["body"].encode()) for output in stored["outputs"]]
         return Unsent(parent, outputs, stored["entered"], stored["left"])

@@ -21,7 +21,10 @@ def own_frames(error: BaseException) -> str:
 
 
 def _frames(error: BaseException) -> list[traceback.FrameSummary]:
-    """Returns the frames, outermost first, except those of Python and this client. A group continues with its first exception."""
+    """Returns the frames, outermost first, except those of Python and this client.
+
+    For an exception group, appends the frames of its first exception.
+    """
     frames = [frame for frame in traceback.extract_tb(error.__traceback__) if not _is_runtime(frame.filename)]
     return frames + _frames(error.exceptions[0]) if isinstance(error, BaseExceptionGroup) else frames
 

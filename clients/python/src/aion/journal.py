@@ -13,7 +13,7 @@ from typing import Any
 from aion.codec import MIB
 
 Record = dict[str, Any]
-SYNC_AFTER = 1.0  # seconds. Syncing after every kanban would wear out flash storage and slow down the handler
+SYNC_AFTER = 1.0  # syncing after every kanban would wear out flash storage and slow down the handler
 
 log = logging.getLogger("aion")
 

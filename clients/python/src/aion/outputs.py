@@ -25,9 +25,10 @@ from aion.sender import Message, NotConfirmed, Sender, Trail
 
 BATCH = "application/vnd.aion.batch+ndjson"
 FULL_KANBAN = 100  # a log batch is full at this count, so logging costs RabbitMQ only one message per hundred kanban
+# A log batch is also full at this size.
 FULL_BYTES = 256 << 10
-GATHER = 0.1  # maximum seconds that a log batch waits for more in-memory kanban
-SOURCE_GATHER = 0.5  # replaces GATHER for a batch that is not urgent (see _can_wait); cuts flash writes by two thirds
+GATHER = 0.1  # the longest time that a log batch waits for more in-memory kanban
+SOURCE_GATHER = 0.5  # for a batch that is not urgent (see _can_wait); cuts flash writes by two thirds
 PACKED_BYTES = range(1 << 10, 1 << 20)  # a batch that is not urgent is gzipped if its size in bytes is in this range
 PREFETCH = 256  # A little more than two batches, because an input is acknowledged only when the batch with its outputs is confirmed.
 
@@ -81,7 +82,10 @@ class OutputSender:
 
 @dataclass(slots=True)
 class Batch:
-    """Kanban that are written to the log in one message. ``due`` requests sending now, and ``taken`` is set when sending starts."""
+    """Kanban that are written to the log in one message.
+
+    Setting ``due`` sends the batch immediately. ``taken`` is set when sending starts.
+    """
 
     messages: list[Message] = field(default_factory=list)
     size: int = 0
@@ -90,7 +94,7 @@ class Batch:
     logged: asyncio.Future[None] = field(default_factory=lambda: asyncio.get_running_loop().create_future())
 
     def holds(self, times: int) -> bool:
-        """Returns whether the batch has reached ``times`` times its full size."""
+        """Returns whether this batch holds at least as much as ``times`` full batches."""
         return len(self.messages) >= times * FULL_KANBAN or self.size >= times * FULL_BYTES
 
     def answered(self, failure: BaseException | None) -> None:
@@ -105,8 +109,10 @@ class Batch:
 
 
 class LogBatches:
-    """Sends a batch when it is full, or ``GATHER`` (``SOURCE_GATHER`` if not urgent) after the previous one. The first kanban after a pause
-    is logged immediately.
+    """Collects the log's copies of in-memory kanban, and sends them in batches.
+
+    A batch is sent when it is full, or ``GATHER`` after the previous one. A batch that is not urgent waits up to ``SOURCE_GATHER``. The
+    first kanban after a pause is logged immediately.
     """
 
     def __init__(self, here: Environment, now: Callable[[], int]) -> None:
@@ -118,12 +124,12 @@ class LogBatches:
         self._task: asyncio.Task[None] | None = None
 
     async def room(self) -> None:
-        """Waits while the open batch has twice its full size, which means that the log is not accepting messages."""
+        """Waits while the pending batch has twice its full size, which means that the log is not accepting messages."""
         while self._open and self._open.holds(2):
             await self._open.taken.wait()
 
     def add(self, message: Message, hurry: bool) -> asyncio.Future[None]:
-        """Adds a message to the open batch. The returned future completes when RabbitMQ has confirmed that batch."""
+        """Adds a message to the pending batch. The returned future completes when RabbitMQ has confirmed that batch."""
         batch = self._open = self._open or Batch()
         batch.messages.append(message)
         batch.size += len(message.body)
@@ -157,8 +163,8 @@ class LogBatches:
     def _can_wait(self, batch: Batch) -> bool:
         """Returns whether the batch is not urgent.
 
-        It is urgent if it is due, if AION monitors this service's cycle time through the log, or if it holds a handler's output, whose
-        input is not acknowledged until then.
+        A batch is urgent if ``due`` is set, or if AION monitors this service's cycle time through the log. It is also urgent if it holds a
+        handler's output, because the handler's input is acknowledged only when the batch is confirmed.
         """
         return not (batch.due.is_set() or self._here.has_cycle or any(message.trail and message.trail.parents for message in batch.messages))
 

@@ -17,7 +17,7 @@ log = logging.getLogger("aion")
 
 
 class Parking:
-    """Publishes on a separate, lazily opened connection, so that a full dead-letter queue can't block regular outputs."""
+    """Publishes dead letters on a separate, lazily opened connection, so that a full dead-letter queue can't block regular outputs."""
 
     def __init__(self, here: Environment, now: Callable[[], int], stopping: asyncio.Event) -> None:
         self._here = here
@@ -26,7 +26,10 @@ class Parking:
         self._sender: Sender | None = None
 
     async def park(self, delivery: Delivery, reason: str) -> bool:
-        """Retries until RabbitMQ confirms the message. Returns False if the client stops first, and the kanban is then redelivered."""
+        """Dead-letters the kanban, and retries until RabbitMQ confirms.
+
+        Returns False if the client stops first. RabbitMQ then redelivers the kanban.
+        """
         dead = DeadMessage(self._here, self._now(), delivery.properties, delivery.body, delivery.trail.id, reason)
         pauses = Pauses()
         while True:

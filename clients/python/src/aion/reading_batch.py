@@ -25,7 +25,10 @@ _BITS = {f"{ordinal:02x}": 1 << ordinal for ordinal in range(MOST)}
 
 
 def member_id(own: str, first: str, ordinal: int) -> str:
-    """Returns a kanban's id in a batch: the time of its own UUIDv7, and the random digits of the first kanban's."""
+    """Returns a kanban's id in a batch.
+
+    It combines the time from the UUIDv7 ``own``, the random digits from the UUIDv7 ``first``, and the position.
+    """
     return f"{own[: _SHARED.start]}{first[_SHARED]}{ordinal:02x}"
 
 
@@ -42,6 +45,7 @@ def members(properties: BasicProperties, body: bytes) -> list[tuple[BasicPropert
     if properties.content_type != CONTENT_TYPE:
         return [(properties, body)]
     try:
+        # Adding 16 selects the gzip format.
         gzip = zlib.decompressobj(zlib.MAX_WBITS + 16)
         lines = gzip.decompress(body, MAX_BYTES).splitlines()
         service, number = str(properties.app_id or ""), int(str((properties.headers or {})["aion-number"]))

@@ -31,6 +31,7 @@ def stop_by_signals(stop: Callable[[], object]) -> contextlib.ExitStack:
     """
     restore, handler = contextlib.ExitStack(), _StopSignalHandler(stop)
     for number in SIGNALS:
+        # signal.signal installs the handler, and returns the previous one.
         restore.callback(signal.signal, number, signal.signal(number, handler) or signal.SIG_DFL)
     return restore
 

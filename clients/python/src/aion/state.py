@@ -9,7 +9,7 @@ from typing import Any
 
 from aion.codec import Refused, encode_value
 
-MAX_NAME = 255  # bytes
+MAX_NAME = 255
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 MILLISECOND = timedelta(milliseconds=1)
 

@@ -47,8 +47,8 @@ class Subscription:
     def __init__(self, here: Environment, at_once: int, freeing: Freeing, on_message: Callable[[Received], None]) -> None:
         self.channel: Channel | None = None
         self._queue = here.queue
-        # `at_once` is the number of concurrent handler calls. With `multiple`, processes share the queue, so each normally takes one
-        # kanban.
+        # The prefetch follows the first case that applies: the number of concurrent handler calls, the larger prefetch for in-memory
+        # kanban, 1 if several processes share the queue (`multiple`), or the default.
         self._prefetch = at_once if at_once > 1 else IN_MEMORY_PREFETCH if here.in_memory else 1 if here.multiple else PREFETCH
         self._freeing = freeing
         self._on_message = on_message
