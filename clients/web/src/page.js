@@ -18,7 +18,7 @@ const SENTENCES = {
 const CODES = { 400: "invalid", 401: "signIn", 403: "forbidden", 404: "invalid", 413: "tooLarge", 421: "forbidden", 429: "busy" };
 /** Connection timeout: three heartbeats. It is needed because losing the network does not close a socket. */
 const SILENCE = 15000;
-/** Milliseconds without user input after which an outdated page reloads. */
+/** An outdated page reloads after this time without user input. */
 const UNTOUCHED = 30000;
 const SESSION = "aion.session";
 const TIMES = new Set(["at", "since", "from", "to"]);
@@ -69,7 +69,14 @@ function parseExactly(json) {
   return JSON.parse(/\d{16}/.test(json) ? json.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, kept) : json);
 }
 
-/** Moves each time in an answer by so many milliseconds. @template T @param {T} answer @param {number} ahead @returns {T} */
+/**
+ * Adds an offset to each time field of a response, in place.
+ *
+ * @template T
+ * @param {T} answer
+ * @param {number} ahead
+ * @returns {T}
+ */
 function shifted(answer, ahead) {
   /** @param {Record<string, unknown>} within */
   const move = (within) => {
@@ -103,6 +110,7 @@ function connect(options = {}) {
   let socket;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   let timer;
+  // `position` is where AION resumes in the log after a reconnect. Increasing `round` makes AION resend the current values.
   let [position, round, failures, maxSize, current, told] = [0, 0, 0, Infinity, Date.now(), false];
   let [heard, touched, version, revision, outdated] = [Date.now(), 0, "", "", false];
 
@@ -112,7 +120,13 @@ function connect(options = {}) {
   const started = new Promise((resolve) => (start = resolve));
   const latestStart = setTimeout(start, 3000);
 
-  /** Moves an answer from AION's clock to this browser's. @template T @param {T} answer @param {number} now */
+  /**
+   * Converts the times of a response from AION's clock to this browser's.
+   *
+   * @template T
+   * @param {T} answer
+   * @param {number} now
+   */
   const onOwnClock = (answer, now) => (options.deviceClock ? answer : shifted(answer, Date.now() - now));
 
   /** @param {Code} code */
@@ -157,6 +171,7 @@ function connect(options = {}) {
     socket = new WebSocket(`${location.origin.replace("http", "ws")}/aion/socket`);
     later(lost, SILENCE);
     socket.onopen = tell;
+    // AION closes the socket with 4000 plus an HTTP status.
     socket.onclose = (event) => lost(CODES[event.code - 4000]);
     socket.onmessage = (event) => {
       later(lost, SILENCE);

@@ -16,8 +16,11 @@ export interface KanbanFile {
 export interface Kanban {
   id: string;
   flow: string;
+  /** The microservice that sent the kanban. */
   service: string;
+  /** The number of the sending instance, from 1. */
   number: number;
+  /** The routing key, which selects the next microservices in services.yml. */
   connectionKey: string;
   metadata: Metadata;
   /** The first 100 files of the kanban's `fileList`. */
@@ -96,13 +99,14 @@ export interface TrendQuestion extends MachineName {
   step?: number;
 }
 
-/** The events that were logged from `reached` on, in no order. Times are on AION's clock. */
+/** A page of alarm events: all that were logged from the time `reached` on, in no order. Times are on AION's clock. */
 export interface AlarmHistory {
   events: AlarmEvent[];
   /** Ask again with this time as `to` for older events. */
   reached: number;
   /** The time of the oldest entry in the log. */
   oldest: number;
+  /** AION's current time. */
   now: number;
 }
 
@@ -116,6 +120,7 @@ export interface AlarmEvent extends Pick<ShowAlarm, "id" | "service" | "by" | "s
   trend: (TrendQuestion & { raised: number; value: string }) | null;
 }
 
+/** The unit and alarm limits of a tag (a named value of a machine). */
 export interface TagFacts {
   unit: string;
   /** The limits that the page's alarm rules currently check. */
@@ -134,6 +139,7 @@ export interface Trend extends Curve, TagFacts {
   events: { at: number; state: "raised" | "seen" | "cleared" }[];
 }
 
+/** The current values of one machine. */
 export interface MachineTags {
   machine: string;
   /** The latest value of each tag. `at` is on the browser's clock (`Date.now()`). */
@@ -209,6 +215,7 @@ export interface ShowThing {
   alarms: ShowAlarm[];
 }
 
+/** A value or a time-series chart (`curve`) of one field of a microservice's kanban. */
 export interface ShowReading {
   kind: "value" | "curve";
   service: string;
@@ -221,6 +228,7 @@ export interface ShowReading {
   latest?: ShowValue;
 }
 
+/** The latest value of a field. */
 export interface ShowValue {
   /** The value as JSON text, so that a large integer stays exact. */
   json: string;
@@ -230,6 +238,7 @@ export interface ShowValue {
   old: boolean;
 }
 
+/** A form field that writes a value to a machine. */
 export interface ShowInput {
   kind: "input";
   service: string;
@@ -246,14 +255,17 @@ export interface ShowInput {
   write?: ShowWrite;
 }
 
+/** A button that sends a kanban to a microservice. */
 export interface ShowButton {
   kind: "button";
   service: string;
   label: string;
+  /** Whether the microservice is down or can't reach its machine. */
   away: boolean;
   write?: ShowWrite;
 }
 
+/** A search form that runs a database query. Pass `index` to `lookUp`. */
 export interface ShowLookup {
   kind: "lookup";
   index: number;
@@ -274,6 +286,7 @@ export interface LookupAnswer {
   error: string;
 }
 
+/** A panel that shows the picture of a microservice's newest kanban. */
 export interface ShowPicture {
   kind: "picture";
   index: number;
@@ -301,10 +314,12 @@ export interface ShowAlarm {
   text: string;
   /** The value of the field that the rule's `by` names. Empty if the rule has no `by`. */
   by: string;
+  /** When the alarm was raised. */
   since: number;
   priority: "high" | "normal" | "low";
   /** The name of the thing that also lists this alarm. */
   thing?: string;
+  /** When the alarm was acknowledged, and by whom. */
   seen?: { at: number; user: string };
   /** Whether the alarm cleared before it was acknowledged. */
   cleared: boolean;
