@@ -11,7 +11,7 @@ import aion
 from aion.receiver import ATTEMPTS
 from watch import frames, settings
 
-KEPT = 200  # pictures to keep; the oldest are deleted first
+KEPT = 200  # the oldest are deleted first
 THERE = "there"  # the state of a camera that sends pictures
 
 

@@ -16,8 +16,8 @@ from watch import frames, pictures, settings
 from watch.silence import Silence
 from watch.turn import FrameGate
 
-SILENT = 60.0  # seconds without a frame before the camera is reported as silent
-REPORT = 60.0  # seconds between two log lines with statistics
+SILENT = 60.0  # the time without a frame before the camera is reported as silent
+REPORT = 60.0
 log = logging.getLogger("camera")
 
 

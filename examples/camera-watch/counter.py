@@ -34,12 +34,12 @@ class Counter:
         # Skip a stale frame, except on a retry, which may still have a change to report.
         if work.attempt == 1 and frames.old(frame):
             return
-        # The detector may examine crops instead of the whole frame. `parts` are the examined regions, and `cut` are the boxes that a
-        # crop's border cut off. `clock` is the frame's monotonic time, and `at` its wall-clock time.
+        # The detector may examine crops instead of the whole frame. In the metadata, "parts" are the examined regions, and "cut" are the
+        # boxes that a crop's border cut off. "clock" is the frame's monotonic time, and "at" is its wall-clock time.
         boxes, parts = from_fields(frame["boxes"]), frame.get("parts", ())
         seen = self._counting.see(boxes, frame["clock"], parts)
         hidden = self._hiding.see(boxes, frame["clock"], parts, from_fields(frame.get("cut", ())))
-        # `strangers` lists the labels that the model produces, if none of them is in the setting COUNT.
+        # The result lists the labels that the model produces, if none of them is in the setting COUNT.
         if seen.strangers:
             log.warning("nothing of COUNT was seen so far; the model names: %s", ", ".join(seen.strangers))
         fully_examined = sees_all(parts)

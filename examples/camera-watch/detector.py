@@ -44,7 +44,7 @@ class Detector:
         if picture is None:
             work.log.warning("passed over: the frame is not a readable picture")
             return
-        # The model may examine crops of the frame. `parts` are the examined regions, and "cut" the boxes that a crop's border cut off.
+        # The model may examine crops of the frame. "parts" are the examined regions, and "cut" are the boxes that a crop's border cut off.
         boxes, parts = self._model.watch(picture, self._least, frame["clock"])
         # The incoming metadata contains the payload reference, so copying the metadata forwards the frame.
         work.finish({**frame, "boxes": to_fields(kept(boxes)), "parts": parts, "cut": to_fields(cut_off(boxes))})

@@ -68,7 +68,7 @@ class ClipRun:
         handed_on = from_fields(to_fields(box for box in found if not box.dropped))
         seen = self.counting.see(handed_on, at, parts)
         self.changes += [f"{at:.1f} s: {label} {before} -> {now}" for label, (before, now) in seen.changes.items()]
-        # `drop("")` clears the rule. This maps each original box that the counter dropped to the copy that names the rule.
+        # Map each box that the counter dropped to its copy that names the rule. `drop("")` restores the original box.
         rules = {box.drop(""): box for box in seen.dropped}
         judged = [rules.get(box, box.drop(UNSETTLED) if self.counting.name(box) in seen.unsettled else box) for box in handed_on]
         judged += [box if self.counting.name(box) in seen.numbers else box.drop(OTHER) for box in found if box.dropped]
@@ -96,9 +96,9 @@ def frames(clip: Path, rate: float) -> Iterator[tuple[float, bytes]]:
 
 
 def run(clip: Path, ways: list[ClipRun], same_boxes: bool, tell: Callable[[float, Box], None], video: Callable[[np.ndarray], None]) -> int:
-    """Runs the clip with each set of settings in ``ways``, and returns the number of frames.
+    """Runs the clip once for each entry of ``ways``, and returns the number of frames.
 
-    For the last set, ``tell`` receives each box and ``video`` each annotated frame. ``same_boxes`` means that all sets have the same
+    For the last entry, ``tell`` receives each box and ``video`` each annotated frame. ``same_boxes`` means that all entries have the same
     detector settings, so the model runs only once per frame.
     """
     number = 0

@@ -17,12 +17,12 @@ from measures import HERE, MODEL, PEOPLE
 from measures.models import LEAST, SURE
 
 FRAMES = 20
-# Frames per second. At FAST, the detector alternates between the full frame and crops ("by turns"). At SLOW, it examines both in each
-# frame ("at once").
+# At FAST, the detector alternates between the full frame and crops. At SLOW, it examines both in each frame. The table calls these modes
+# "by turns" and "at once".
 FAST, SLOW = 5, 1
 # The values of CLOSER_LOOKS to compare: the number of crops that the model examines per frame.
 LOOKS = range(3)
-SCORES = 0.9, 0.7, 0.5  # thresholds for the reference model; DETR's own example uses 0.9
+SCORES = 0.9, 0.7, 0.5  # DETR's own example uses 0.9
 NEEDS = "transformers torch torchvision timm"
 PERSON = "person"
 

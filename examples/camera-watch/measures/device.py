@@ -17,16 +17,16 @@ from measures import HERE
 from measures.inside import FILE
 
 TICK = os.sysconf("SC_CLK_TCK")
-READY = 300  # seconds to wait for all programs to start
-# Seconds to wait after the last frame, and then to measure the idle load. That load is measured last, because the JVMs are busy compiling
-# after the start.
+READY = 300
+# The time to wait after the last frame, and the time for which the idle load is then measured. The idle load is measured last, because the
+# JVMs are busy compiling after the start.
 SETTLE, IDLE = 10, 30
 # For each row of the report, the names of the pid files that its processes may have.
 SERVERS = {"RabbitMQ": ("beam", "rabbitmq", "epmd"), "Redis": ("redis",), "AION and its log store": ("all-in-one", "store")}
 
 
 def beside_aion(services: str, *inner: str) -> int:
-    """Runs `measure` with the arguments ``inner`` while AION runs the given services.yml, and returns the exit status."""
+    """Runs `measure` with these arguments while AION runs the given services.yml, and returns the exit status."""
     with tempfile.TemporaryDirectory() as folder:
         file = Path(folder, "services.yml")
         file.write_text(services)
@@ -40,9 +40,7 @@ class Process:
     """The resource use of a process so far."""
 
     seconds: float
-    """CPU time."""
     memory: int
-    """Resident memory in MiB."""
 
 
 class Device:
@@ -61,7 +59,7 @@ class Device:
         return found
 
     def await_true(self, what: Callable[[], bool]) -> None:
-        """Waits for the condition. Exits the program after READY seconds."""
+        """Waits for the condition. Exits the program after READY."""
         end = time.monotonic() + READY
         while not what():
             if time.monotonic() > end:

@@ -17,8 +17,8 @@ import aion
 from measures import HERE
 
 FILE = "used.json"  # in the instance's folder
-SENDING = "sending"  # a flag file in AION's home: frames are sent while it exists
-# The steps to which CPU time is attributed: JPEG coding, and the program's own work, such as detecting or counting.
+SENDING = "sending"  # a file in AION's home: frames are sent while it exists
+# The steps to which CPU time is attributed: encoding and decoding pictures, and the program's own work, such as detecting or counting.
 JPEG, OWN = "JPEG", "own"
 
 

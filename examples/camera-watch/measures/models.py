@@ -1,7 +1,6 @@
 """Measures the CPU time and the detections of models, and the CPU time of the detector's other steps.
 
-A model looks at the whole frame, and may also examine crops of it, called closer looks. A `closer` is a model that is wrapped to do so, and
-`looks` is its maximum number of crops per frame. A `way` is one implementation of a step.
+A model examines the whole frame, and may also examine crops of it. The setting CLOSER_LOOKS and the tables call a crop a "closer look".
 """
 
 from __future__ import annotations
@@ -21,7 +20,7 @@ from watch.models import DetectorAdapter, open_model
 
 from measures import MODEL, PEOPLE, SAMPLE
 
-SURE, LEAST = 0.4, 0.25  # the default scores at which the counter (SURE_SCORE) and the detector (LEAST_SCORE) accept a box
+SURE, LEAST = 0.4, 0.25  # the defaults of the settings SURE_SCORE and LEAST_SCORE
 EVERY, PAIRS = 20, 40  # two nearby frames are sampled every EVERY frames, up to PAIRS times
 ROUNDS = 50
 
@@ -45,7 +44,7 @@ def compare(files: list[Path]) -> None:
         model.look(np.zeros((300, 300, 3), np.uint8), LEAST)  # warm-up
         for looks in range(3):
             line = f"{model.name:40} {looks:12}"
-            # Size 0 is the original frame, and size 1 is that frame on a grey 1080p canvas.
+            # Variant 0 is the original frame, and variant 1 is that frame on a grey 1080p canvas.
             for size in range(2):
                 closer, used, found = CroppingModel(model, looks), 0.0, {"person": 0, "car": 0}
                 for number, frame in enumerate(frames):

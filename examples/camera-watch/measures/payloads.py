@@ -16,7 +16,7 @@ from measures.device import IDLE, SETTLE, Device, beside_aion
 from measures.inside import SENDING, CpuRecorder
 
 CAMERAS, RATE, BYTES = 4, 10, 200_000
-WARM = 120  # seconds of warm-up, in which the JVMs compile most of their code
+WARM = 120  # the JVMs compile most of their code in this time
 PROGRAMS = "sender", "taker"
 
 
@@ -45,7 +45,7 @@ def sender() -> None:
 
 
 def taker() -> None:
-    """Reads each frame."""
+    """Runs the microservice `taker`, which only reads each frame."""
     used = CpuRecorder()
     used.write(aion.Environment.current().data_path)
 

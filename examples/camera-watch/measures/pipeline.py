@@ -1,7 +1,7 @@
 """Measures the running example: CPU time per frame, memory, and alert latency.
 
-Each measurement has two functions. ``costs``, for example, starts AION, and ``costs_beside`` then measures it from another process. The
-camera sends frames only while the flag file SENDING exists.
+Each measurement has two functions. ``costs``, for example, starts AION, which then runs ``costs_beside`` in another process to take the
+samples. The camera sends frames only while the file SENDING exists.
 """
 
 from __future__ import annotations
@@ -18,14 +18,14 @@ from measures.device import IDLE, SETTLE, Device, beside_aion
 from measures.inside import JPEG, OWN, SENDING
 
 PROGRAMS = "camera", "detector", "counter", "alert"
-AION = "AION"  # the step that covers everything except a program's own work and JPEG coding
-WARM = 25  # warm-up frames, which are not measured
+AION = "AION"  # everything except a program's own work and the coding of pictures
+WARM = 25
 
 
 def services(changes: Mapping[str, str], within: str = "within") -> str:
     """Returns the example's services.yml with changed settings.
 
-    ``within`` is the `measure` subcommand that starts each program with instrumentation (see measures.inside).
+    `measure` starts each program with the given ``within``, which adds the instrumentation (see measures.inside).
     """
     text = (HERE / "services.yml").read_text()
     for program in PROGRAMS:
@@ -75,7 +75,7 @@ def _begin_frames(device: Device) -> None:
 
 
 def _spent(device: Device) -> dict[str, dict[str, float]]:
-    """Returns the CPU seconds so far, by process and step. Servers have only the step AION."""
+    """Returns the CPU seconds so far, by process and step. A server's whole time counts as AION."""
     found: dict[str, dict[str, float]] = {}
     for program in PROGRAMS:
         used = device.used(f"{program}_1")

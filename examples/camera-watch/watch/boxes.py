@@ -12,6 +12,7 @@ from typing import Any
 import numpy as np
 from detection import MOST, SAME, Candidates, best_rows
 
+# The reason for dropping a box that non-maximum suppression removes.
 DOUBLE = "overlaps a better one"
 EDGE = 0.01  # fraction of a crop's size: a box this close to the border may be cut off
 

@@ -1,9 +1,9 @@
-"""Runs the model again on crops of the picture in which something moves ("closer looks").
+"""Runs the model again on crops of the picture in which something moves. The setting CLOSER_LOOKS is the number of crops per frame.
 
 A model scales its input down to 300 or 640 pixels, which makes distant people too small to detect in the full frame.
 
-A `Part` is a region: left, top, width and height, as fractions of the picture. `least` is the minimum score of a box (a detection).
-A dropped box stays in the result, marked with the reason. `kept` filters such boxes out.
+A `Part` is given as left, top, width and height, in fractions of the picture. A box is one detection. A dropped box stays in the result,
+marked with the reason.
 """
 
 from __future__ import annotations
@@ -24,11 +24,11 @@ LITTLE = 1e-6  # tolerance for rounding errors, in cells
 FINE = 4  # width and height of a cell, in pixels
 CHANGED = 12  # a brightness change up to this value (of 256) is noise
 PART = 0.5  # a crop's shorter side, as a fraction of the picture's shorter side
-FAST = 0.35  # seconds: if frames are at most this far apart, full frame and crops alternate
+FAST = 0.35  # if frames are at most this far apart, full frame and crops alternate
 LONG_AGO = 30  # a cell's priority stops growing after it was skipped this many times
 # SURE is the minimum score at which a box is examined in a crop again. KNOWN is the overlap above which two boxes show the same object.
 SURE, KNOWN = 0.4, 0.2
-# The model runs with this fraction of the minimum score. Such a faint box in the full frame still confirms an object found in a crop.
+# The model runs with this fraction of the minimum score. Such a weak box in the full frame still confirms an object found in a crop.
 FAINT = 0.6
 FOUND = 20  # weight of a cell with an object that only crops reveal; a cell with motion weighs 1
 
@@ -39,14 +39,13 @@ class CroppingModel(InspectableModel):
     """Wraps a model so that it also examines crops. The pictures must come from one camera, in order."""
 
     def __init__(self, model: Model, looks: int) -> None:
-        """``looks`` is the maximum number of crops per frame."""
+        """``looks`` is the limit for one frame. With 0, only the full frame is examined."""
         self.name = model.name
         self._looks = looks
         # `judge` also returns dropped boxes. A user's own model may implement only `look`, which omits them.
         self._judge = model.judge if isinstance(model, InspectableModel) else model.look
         if isinstance(model, InspectableModel):
-            # `side` is the resolution at which frames are decoded. With crops, it must be high enough for a crop to fill the model's
-            # input.
+            # `side` is the resolution at which frames are decoded. With crops, it must be high enough for a crop to fill the model's input.
             self.side = model.side * ENOUGH / PART if looks else model.side
             self.ratio = model.ratio
         self._before: np.ndarray | None = None
@@ -60,13 +59,13 @@ class CroppingModel(InspectableModel):
         return self._look(picture, True, self._choose(picture), least)
 
     def watch(self, picture: np.ndarray, least: float, at: float) -> tuple[list[Box], list[Part]]:
-        """Examines the next frame, taken at time ``at``. At high frame rates, full frame and crops alternate, which halves the latency.
+        """Examines the next frame of the video. At high frame rates, full frame and crops alternate, which halves the latency.
 
-        Returns the boxes and the examined regions: the crops, plus WHOLE if the full frame was examined too. No regions means that only
-        the full frame was examined.
+        Returns the boxes and the examined regions: the crops, plus WHOLE if the full frame was examined too. An empty list of regions means
+        that only the full frame was examined.
         """
         fast, self._at = at - self._at <= FAST, at
-        # `_closer` is true when it is the crops' turn. If no crop is needed, the full frame is examined instead.
+        # If it is the crops' turn but no crop is needed, the full frame is examined instead.
         self._closer = fast and not self._closer
         parts = [] if fast and not self._closer else self._choose(picture)
         crops_only = fast and bool(parts)
@@ -78,7 +77,7 @@ class CroppingModel(InspectableModel):
         if whole:
             found = self._judge(picture, FAINT * least)
             self._large = kept(found)
-            # Keep a faint box if the latest crops found the same object, because an object that stands still triggers no new crop.
+            # Keep a weak box if the latest crops found the same object, because an object that stands still triggers no new crop.
             boxes = drop_low(found, least, self._small)
         height, width = picture.shape[:2]
         for part in parts:

@@ -1,8 +1,8 @@
 """Counts people and cars, and reports lasting changes of their number.
 
-A box is one detection by the model, and a track follows one object across frames. The model may examine only parts of a frame. A track is
-`unseen` if it has no box in this frame. It is also `missed` if the model has examined its position since its last box. `Box.drop` marks a
-box with a reason, which is shown to the user.
+A box is one detection by the model, and a track follows one object across frames. The model may examine only some regions of a frame. A
+track is unseen if it has no box in this frame. It is also missed if the model has examined its position since its last box. `Box.drop`
+marks a box with a reason, which is shown to the user.
 """
 
 from __future__ import annotations
@@ -22,8 +22,8 @@ from watch.tracker import Track, Tracker, sees_all
 # The reasons why a box does not count. COUNT (the labels to count), AREA and LINE are the counter's environment variables.
 OTHER, OUTSIDE, NOT_OVER = "not in COUNT", "outside AREA", "has not crossed LINE"
 REMEMBERED = "not seen now"  # marks a missed object, which still counts
-MANY = 100  # warn if none of the first MANY boxes has a label in COUNT
-MOST_COUNTED = 10_000  # maximum number of tracks that are remembered as having crossed the line
+MANY = 100  # warn if this many boxes have arrived, and none has a label in COUNT
+MOST_COUNTED = 10_000  # the number of tracks that are remembered as having crossed the line
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,7 +50,7 @@ class Counting:
     """Counts the objects in the frames of one camera."""
 
     def __init__(self, labels: Iterable[str], moment: float, sure: float, area: Sequence[Point] = (), line: Sequence[Point] = ()) -> None:
-        """Counts objects that have one of the ``labels`` and reach the score ``sure``. A change must last ``moment`` seconds.
+        """Counts objects that have one of the ``labels`` and reach ``sure``. A changed count is reported once it has lasted ``moment``.
 
         With a line, it counts crossings. Otherwise it counts objects in the area, or in the whole picture if the area is empty.
         """
@@ -63,7 +63,6 @@ class Counting:
         self._tracker = Tracker(sure)
         self._crossed: dict[int, str] = {}
         self._totals = dict.fromkeys(self._settled, 0)
-        # The time and the result of the latest frame.
         self._at, self._seen = float("-inf"), CountResult([], {}, {})
         self._others: Counter[str] | None = Counter()
 
@@ -73,9 +72,9 @@ class Counting:
         return self._numbers.get(label, label)
 
     def see(self, boxes: Iterable[Box], at: float, parts: Sequence[Part] = ()) -> CountResult:
-        """Counts the boxes of a frame taken at time ``at``. A repeated frame gives the same result, and an older frame is ignored.
+        """Counts the boxes of one frame. A repeated frame gives the same result, and an older frame is ignored.
 
-        ``parts`` are the examined regions (see ``CroppingModel.watch``).
+        ``parts`` are the regions that the model has examined (see ``CroppingModel.watch``).
         """
         if at < self._at:
             return CountResult([], self._seen.numbers, {})

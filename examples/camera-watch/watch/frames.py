@@ -6,7 +6,7 @@ import time
 from collections.abc import Mapping
 from typing import Any
 
-OLD = 10.0  # seconds after which a queued frame is skipped, because a newer one is more useful
+OLD = 10.0  # an older frame is skipped, because a newer one is more useful
 
 
 def facts(camera: str, at: float, clock: float) -> dict[str, Any]:
@@ -20,5 +20,5 @@ def changed(frame: Mapping[str, Any]) -> str:
 
 
 def old(frame: Mapping[str, Any]) -> bool:
-    """Returns whether the frame is too old to process. A reboot resets the monotonic clock, so a frame from the future is old too."""
+    """Returns whether the frame is too old to process. A reboot resets the monotonic clock, so a frame from the future is stale too."""
     return abs(time.monotonic() - frame["clock"]) > OLD

@@ -15,7 +15,7 @@ CHOICES = "faces", "people", "none"
 HEAD = 0.25  # height of the head with a margin, as a fraction of the height of a person's box
 SHOULDERS = 0.7  # minimum height of the head as a fraction of the box's width, for people visible only from the chest up
 ROOM = 0.1  # margin around a blurred region, because boxes jitter and some start below the hair
-CELLS = 4  # mosaic cells across the shorter side; a head is about two cells wide, so no face is recognisable
+CELLS = 4  # the number across the shorter side; a head is about two cells wide, so no face is recognisable
 NOBODY_NEW = 0.5  # a cut-off box belongs to a known person if that person's box covers more than this fraction of it
 
 
@@ -30,9 +30,10 @@ class Hiding:
         self._at = float("-inf")
 
     def see(self, boxes: Iterable[Box], at: float, parts: Sequence[Part] = (), cut: Iterable[Box] = ()) -> list[Box]:
-        """Returns the boxes to blur in a frame taken at time ``at``.
+        """Tracks the people of one frame, and returns the boxes to blur.
 
-        ``parts`` are the examined regions (see ``CroppingModel.watch``). ``cut`` are the boxes that the border of a crop cut off.
+        ``parts`` are the regions that the model has examined (see ``CroppingModel.watch``). ``cut`` are the boxes that the border of a crop
+        cut off.
         """
         if self._what == "none":
             return []
@@ -48,7 +49,7 @@ class Hiding:
         return [*known, *map(around, new)]
 
     def hide(self, picture: np.ndarray, people: Iterable[Box], parts: Sequence[Part] = ()) -> None:
-        """Pixelates each person. Also pixelates everything outside the examined regions ``parts``, because somebody may have entered there."""
+        """Pixelates each person. Also pixelates everything outside the examined ``parts``, because somebody may have entered there."""
         height, width = picture.shape[:2]
         if self._what != "none" and not sees_all(parts):
             seen = [

@@ -36,9 +36,9 @@ class InspectableModel:
     """Base class for models that can also return the boxes that were filtered out ("dropped"), such as duplicates."""
 
     side = 0.0
-    """The largest useful length of a picture's shorter side in pixels, or 0 if unknown."""
+    """The largest useful length of a picture's shorter side, or 0 if unknown."""
     ratio = 1.0
-    """The aspect ratio (width / height) of the model's input."""
+    """The width of the model's input divided by its height."""
 
     def look(self, picture: np.ndarray, least: float) -> list[Box]:
         """Returns the boxes with a score of at least ``least``."""

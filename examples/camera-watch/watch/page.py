@@ -8,7 +8,7 @@ import time
 from collections.abc import Callable
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
-NAMES = ("127.0.0.1", "localhost")  # allowed Host headers, so that other websites can't read the camera by DNS rebinding
+NAMES = ("127.0.0.1", "localhost")  # checked against the Host header, so that other websites can't read the camera by DNS rebinding
 HTML = b"""<!doctype html><meta charset="utf-8"><title>camera-watch</title>
 <style>body{margin:0;background:#111}img{display:block;margin:auto;max-width:100vw;max-height:100vh;min-height:60vh}</style>
 <img id="frame" alt="The latest frame" src="frame.jpg">
@@ -20,8 +20,8 @@ frame.onerror = () => next(1000);
 </script>
 """
 log = logging.getLogger("page")
-ASKED = 2.0  # seconds after a request during which the page counts as open
-SELDOM = 10.0  # seconds between updates while the page is closed, so that the next visitor sees a recent frame
+ASKED = 2.0  # the page counts as open for this long after a request
+SELDOM = 10.0  # the time between updates while the page is closed, so that the next visitor sees a recent frame
 
 
 class Page:

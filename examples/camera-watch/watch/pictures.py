@@ -10,11 +10,11 @@ from zones import Point
 
 from watch.boxes import Box
 
-QUALITY = 85  # JPEG quality: gives the same detections as the raw picture, at a tenth of the size
+QUALITY = 85  # gives the same detections as the raw picture, at a tenth of the size
 # OpenCV's flags for decoding a JPEG at 1/8, 1/4 or 1/2 of its size, which takes less than half the time.
 SMALLER = (8, cv2.IMREAD_REDUCED_COLOR_8), (4, cv2.IMREAD_REDUCED_COLOR_4), (2, cv2.IMREAD_REDUCED_COLOR_2)
 ENOUGH = 0.9  # this fraction of a model's input resolution gives as many detections as the full resolution
-SIZE = b"\xc0\xc1\xc2"  # the JPEG start-of-frame markers, whose segments contain the picture's size
+SIZE = b"\xc0\xc1\xc2"  # the JPEG segments that contain the picture's size
 COLOUR, DROPPED, PLACE, INK = (80, 220, 60), (120, 120, 255), (0, 200, 255), (0, 0, 0)  # in BGR order
 
 

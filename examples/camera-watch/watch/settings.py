@@ -24,6 +24,7 @@ def number(name: str, otherwise: float, least: float, most: float) -> float:
     try:
         value = float(given)
     except ValueError:
+        # Out of range, so that the check below reports it.
         value = least - 1
     if not least <= value <= most:
         raise ValueError(f"{name} is '{given}'; it takes a number from {least:g} to {most:g}")

@@ -10,14 +10,14 @@ class DebouncedCount:
     """
 
     def __init__(self, moment: float) -> None:
-        """``moment`` is the number of seconds that a change must last."""
+        """``moment`` is how long a change must last."""
         self.value = 0
         self._moment = moment
         self._since: float | None = None
         self._new = 0
 
     def see(self, number: int, at: float) -> bool:
-        """Records the number observed at time ``at``, and returns whether ``value`` has changed."""
+        """Records an observation, and returns whether ``value`` has changed."""
         if number == self.value:
             self._since = None
             return False

@@ -18,22 +18,23 @@ from zones import Point
 from watch.boxes import WHOLE, Box, Part, overlap, within
 from watch.labels import THINGS
 
-PAIR, WEAK_PAIR = 0.2, 0.4  # minimum overlap with the predicted box, for high and for low scores
+PAIR, WEAK_PAIR = 0.2, 0.4  # a box must overlap the predicted box this much; the second value is for weak boxes
 # How far a new track without a velocity may move, per second and in total, in multiples of its size. This covers a runner, or a car at 60
 # km/h.
 PACE, FARTHEST = 4.0, 2.0
-SIMILAR = 2.0  # maximum factor by which a box's size may change between frames
-# A track counts after it was detected in CONFIRMED frames. A track that has not moved also needs a high score in CONFIRMED of its LATEST
-# detections, because a stone that resembles a person scores high now and then.
+SIMILAR = 2.0  # a box's size may change by this factor between frames
+# A track counts after it was detected in CONFIRMED frames. A track that has not moved also needs that many high scores among its last
+# LATEST detections, because a stone that resembles a person scores high now and then.
 CONFIRMED, LATEST = 3, 15
 UNSURE, NEW = "new, and below SURE_SCORE", "new, in too few frames"  # the reasons why a box does not count yet
 GAP = 2  # consecutive frames in which the model may miss an object
 UNSEEN = 12  # consecutive frames for which a small object still counts although no crop has covered it
-PATIENCE = 2.0  # seconds for which an occluded object keeps its track
+PATIENCE = 2.0  # how long an occluded object keeps its track
 STANDS = 0.25  # an object is stationary if it moves less than this fraction of its size
-# How long a stationary object still counts while it is undetected, in seconds. It must have stood for at least STOOD, and then counts for
-# as long as it has stood, up to MINUTE. An object other than a person counts for half that standing time if this is longer, up to LONGEST,
-# because dusk or a lorry can hide a parked car for minutes.
+# How long a stationary object still counts while it is undetected. It must have stood for at least STOOD, and then counts for as long as it
+# has stood, up to MINUTE. An object other than a person counts for half its standing time if that is longer, up to LONGEST, because dusk or
+# a lorry can hide a parked car for minutes.
+#
 # An object that leaves is normally seen moving, which resets its standing time. At 1 frame per second, however, a person's first step may
 # leave the old box. That person gets a new track, and counts twice until the old track expires.
 STOOD, MINUTE, LONGEST = 10.0, 60.0, 600.0
@@ -48,12 +49,11 @@ class Track:
     seen: float
     """The time of the last detection, in seconds."""
     place: Box
-    """The position that the object has kept since the time ``still``, apart from small movements."""
+    """The position that the object has kept since ``still``, apart from small movements."""
     still: float
     frames: int = 1
-    """The number of frames in which the object was detected."""
     sure: int = 1
-    """One bit for each of the LATEST detections: 1 if the score was high enough to start a track."""
+    """One bit for each of the last LATEST detections: 1 if the score was high enough to start a track."""
     moved: bool = False
     confirmed: bool = False
     """Whether the object is counted."""
@@ -62,7 +62,6 @@ class Track:
     unseen: int = 0
     """All frames since the last detection."""
     small: bool = False
-    """Whether the object has been detected only in crops."""
     speed: Point = (0.0, 0.0)
     step: tuple[Point, Point] = ((0.0, 0.0), (0.0, 0.0))
     """The previous and the current foot point. Until the track is confirmed, the step starts at its first position, so that an early line
@@ -87,7 +86,7 @@ class Track:
         return self.there(at) or at - self.seen <= PATIENCE
 
     def expected(self, at: float) -> Box:
-        """Returns the predicted box at time ``at``."""
+        """Returns the box moved by the track's velocity. A stationary object is not moved."""
         past = min(at - self.seen, PATIENCE) if self.seen - self.still < STOOD else 0.0
         return self.box.moved(self.speed[0] * past, self.speed[1] * past)
 
@@ -104,6 +103,7 @@ class Track:
         self.missed = self.unseen = 0
         if max(abs(x - place_x), abs(y - place_y)) > STANDS * max(box.right - box.left, box.bottom - box.top):
             self.place, self.still, self.moved = box, at, True
+        # Shift in the newest bit, and keep only the last LATEST bits.
         self.sure = (self.sure << 1 | sure) % (1 << LATEST)
         self.confirmed |= self.frames >= CONFIRMED and (self.moved or self.sure.bit_count() >= CONFIRMED)
 
@@ -112,7 +112,7 @@ class Tracker:
     """Tracks all objects in the frames of one camera."""
 
     def __init__(self, sure: float) -> None:
-        """``sure`` is the minimum score that starts a track. A lower score can continue an existing track."""
+        """A box needs ``sure`` to start a track. A lower score can continue an existing track."""
         self._sure = sure
         self._tracks: list[Track] = []
         self._last = 0
@@ -122,7 +122,7 @@ class Tracker:
     def see(self, boxes: Iterable[Box], at: float, parts: Sequence[Part] = ()) -> list[Track]:
         """Updates the tracks with the boxes of one frame, and returns the confirmed tracks that are present. ``at`` must increase.
 
-        ``parts`` are the examined regions (see ``CroppingModel.watch``).
+        ``parts`` are the regions that the model has examined (see ``CroppingModel.watch``).
         """
         looks = [tuple(part) for part in parts] or [WHOLE]
         closer, whole = [part for part in looks if part != WHOLE], sees_all(parts)
@@ -146,7 +146,7 @@ class Tracker:
         unsure = self._match(weak, [track for track in self._tracks if track.unseen], at, fits, WEAK_PAIR)
         self._tracks = [track for track in self._tracks if track.known(at)]
         for track in self._tracks:
-            # An object stops being small once the model detects it in the full frame.
+            # An object no longer depends on crops once the model detects it in the full frame.
             track.small = track.small and (not whole or track.box.small or track.unseen > 0)
         for box in new:
             self._last += 1

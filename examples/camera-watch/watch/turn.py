@@ -8,7 +8,7 @@ from __future__ import annotations
 import os
 from pathlib import Path
 
-FIRST_PATIENCE, LONGEST_PATIENCE = 10.0, 60.0  # seconds after which the last frame is assumed lost; doubles each time
+FIRST_PATIENCE, LONGEST_PATIENCE = 10.0, 60.0  # the last frame is assumed lost after the timeout, which doubles each time
 
 
 class FrameGate:
