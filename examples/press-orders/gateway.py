@@ -21,7 +21,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 from urllib.parse import parse_qsl, quote, unquote, urlencode
 
-PAGE = 2  # entities per page; small, so that every client has to follow the next links
+PAGE = 2  # small, so that every client has to follow the next links
 LITERAL = r"\w*'(?:[^']|'')*'|[^\s,']+"
 V2_LITERALS = {"Decimal": r"(-?\d+(?:\.\d+)?)[Mm]", "DateTime": r"datetime'([\d:T.-]+)'", "Guid": r"guid'([\w-]{36})'"}
 V4_LITERALS = {"Decimal": r"(-?\d+(?:\.\d+)?)", "DateTime": r"([\d:T.-]+Z)", "Guid": r"([\w-]{36})"}

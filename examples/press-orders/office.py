@@ -9,7 +9,7 @@ from typing import Any
 
 from gateway import EntitySet, Gateway, GatewayError
 
-PAUSE = 10  # seconds between two orders
+PAUSE = 10
 
 
 def office(port: int) -> Gateway:

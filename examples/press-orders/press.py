@@ -9,8 +9,8 @@ import urllib.request
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from typing import Any
 
-STROKE = 0.02  # seconds for one part
-SCRAP_EVERY = 40  # parts
+STROKE = 0.02
+SCRAP_EVERY = 40
 
 jobs: queue.Queue[dict[str, Any]] = queue.Queue()
 

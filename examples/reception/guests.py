@@ -17,9 +17,9 @@ from aion.static import StaticError
 from guest_files import GuestFiles
 from recognition import FaceModel, Greeting, Guest, recognised
 
-MAX_NAME = 60  # characters, as in pages/index.html
-SAME_MOMENT = 5.0  # maximum seconds between a consent and the frame from which the face is taken
-RETRY = 60.0  # seconds between two attempts to load the model
+MAX_NAME = 60  # as in pages/index.html
+SAME_MOMENT = 5.0  # the face is taken from a frame this close to the time of the consent
+RETRY = 60.0
 
 log = logging.getLogger("guests")
 

@@ -7,8 +7,8 @@ from PIL import Image
 
 CELLS = (32, 24)  # so coarse that the camera's noise averages out
 CHANGED = 24  # a cell has changed if it differs by more than this many of 256 grey levels
-LARGE = 0.08  # fraction of cells that must change; a passer-by in the background changes fewer
-REPEAT = 2.0  # seconds between two notifications while the movement continues
+LARGE = 0.08  # a passer-by in the background changes fewer cells
+REPEAT = 2.0  # applies while the movement continues
 
 
 def moved(before: bytes, now: bytes) -> bool:

@@ -4,9 +4,9 @@ import math
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple, Protocol
 
-NEAR = 1 / 10  # minimum face width, as a fraction of the picture's longer side; smaller faces are passers-by
-GONE = 3.0  # seconds without seeing a guest, until the greeting ends
-REPEAT = 10.0  # seconds between two greetings of a guest who stays
+NEAR = 1 / 10  # as a fraction of the picture's longer side; smaller faces are passers-by
+GONE = 3.0  # the greeting ends after this time without seeing the guest
+REPEAT = 10.0  # the time between two greetings of a guest who stays
 
 Embedding = Sequence[float]
 """The feature vector of a face."""
@@ -55,7 +55,7 @@ class Greeting:
         elif clock - self._seen >= GONE:
             self.name = None
         self._before = name
-        # Notify when the name changes, and every REPEAT seconds while the guest is still seen.
+        # Notify when the name changes, and every REPEAT while the guest is still seen.
         if self.name == shown and not (shown and name == shown and clock - self._told >= REPEAT):
             return False
         self._told = clock

@@ -16,7 +16,7 @@ from surroundings import SERVICES_DIR
 
 LIMITS = SERVICES_DIR / "limits.csv"
 PORT = 1884
-EVERY = 5  # seconds
+EVERY = 5
 
 
 def readings(fridge: str, most: float, minute: float) -> dict[str, float | bool]:

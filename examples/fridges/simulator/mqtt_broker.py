@@ -38,6 +38,7 @@ class Broker:
 
 
 def _packet(kind: int, body: bytes) -> bytes:
+    # The length is a variable-length integer: seven bits per byte, and the top bit says that another byte follows.
     high, low = divmod(len(body), 128)
     return bytes([kind, low + 128, high] if high else [kind, low]) + body
 

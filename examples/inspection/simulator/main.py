@@ -13,8 +13,8 @@ from surroundings import ADDRESS, SERVICES_DIR
 
 PRODUCT = 1
 BAD_SHARE = 0.25
-READY, HOLD, CHANGE = 3.0, 3.0, 1.0  # seconds to request a verdict, to wait for a late one, and to bring the next part
-GOOD, JUDGED = 10, 11  # addresses that AION writes
+READY, HOLD, CHANGE = 3.0, 3.0, 1.0  # the times to request a verdict, to wait for a late one, and to bring the next part
+GOOD, JUDGED = 10, 11  # AION writes both
 
 
 class Station:

@@ -23,7 +23,7 @@ def png(number: int, flaw: str = "") -> bytes:
 
     def shade(x: float, y: float) -> float:
         """Returns the grey level at a point, in pixels from the plate's centre. The belt is 45. Holes have radius 13, at (±58, ±33)."""
-        inside = min(90 - abs(x), 62 - abs(y))  # pixels to the nearest edge
+        inside = min(90 - abs(x), 62 - abs(y))  # in pixels; negative outside the plate
         if flaw != "missing hole" or x < 0 or y < 0:
             inside = min(inside, math.hypot(abs(x) - 58, abs(y) - 33) - 13)
         if flaw == "broken corner":

@@ -11,13 +11,15 @@ import modbus_server
 from surroundings import ADDRESS
 
 FIRST_PORT, SCANNER_PORT = 5021, 5030
-ROUND = 300  # seconds
+ROUND = 300
 RUNNING, FAULT = 1, 2
 PRODUCTS = {"oats-500": (502, 60), "muesli-750": (753, 40)}  # grams per pack, and packs per minute
 
 
 @dataclass
 class Packer:
+    """A packing machine. `stops` and `overfills` are the seconds of each period in which it has that fault."""
+
     name: str
     order: str
     product: str

@@ -31,6 +31,7 @@ async def start(port: int, registers: Callable[[], list[int]], written: Callable
 
 def _answer(request: bytes, registers: list[int], written: Callable[[int, bytes], None]) -> bytes:
     function = request[0]
+    # An error response repeats the function code with the top bit set.
     if function not in READS + WRITES:
         return bytes([function | 0x80, ILLEGAL_FUNCTION])
     address, count = struct.unpack_from(">HH", request, 1)

@@ -20,7 +20,7 @@ let visit = {};
 let answer = {};
 let unanswered, shown, timer, sending, changed, lastTap;
 
-/** Shows one section. Calls `then` after `ms` milliseconds, unless `show` is called again first. */
+/** Shows one section. Calls `then` after `ms`, unless `show` is called again first. */
 function show(id, then, ms) {
   for (const section of document.querySelectorAll("section")) section.hidden = section.id !== id;
   if (id !== shown || id === "visit") $(`#${id} h1`).focus();
