@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# ./mvnw ARGUMENT...: Maven on a JDK 25, two modules at a time. It offers to fetch what the machine lacks, checked by its hash, as `make` does.
+# ./mvnw ARGUMENT...: runs Maven on a JDK 25, with two modules at a time. Like `make`, it offers to download a missing JDK or Maven, and
+# verifies the download by its hash.
 # shellcheck source-path=SCRIPTDIR
 set -euo pipefail
 here=$(dirname "${BASH_SOURCE[0]}")

@@ -18,12 +18,16 @@ def targets(page: str, markdown: str) -> list[str]:
 
 
 def for_site(page: str, markdown: str) -> str:
-    """Points a link to a folder at its README. Links to other folders and to hidden files become text, because the site lacks both."""
+    """Points each link to a folder at that folder's README.
+
+    Links to folders without a README and to hidden files become plain text, because the site has neither.
+    """
 
     def replace(link: re.Match[str]) -> str:
         target = Path(targets(page, link[0])[0])
         if (target / "README.md").is_file():
             return f"[{link[1]}]({link[2].rstrip('/')}/README.md)"
+        # link[1] is the link's text, and link[0] is the unchanged link.
         return link[1] if target.is_dir() or "/." in f"/{target}" else link[0]
 
     return LINK.sub(replace, markdown)
@@ -45,6 +49,7 @@ def stage(folder: Path) -> None:
             copy.write_text(for_site(path, pages[path]), "utf-8")
         else:
             shutil.copy(path, copy)
+    # Each second-level heading of the index becomes a section, with the pages that it links to.
     sections = [{text.splitlines()[0]: [path for path in targets(INDEX, text) if path in pages]} for text in pages[INDEX].split("\n## ")[1:]]
     navigation = json.dumps([{"Home": "README.md"}, {"Contents": INDEX}, *sections])
     (folder / "mkdocs.yml").write_text(f"{Path('config/docs/site.yml').read_text('utf-8')}nav: {navigation}\n", "utf-8")

@@ -37,8 +37,8 @@ reports_damage() {
   grep -qE "$damage" <<<"$2" && ! grep -qE "$machine" <<<"$2"
 }
 
-# try_without FOLDER START STOP...: moves the data folder aside, sets `aside` to its new path, and starts the server. Moves it back if the
-# server still fails.
+# try_without FOLDER START_FUNCTION STOP_COMMAND...: moves the data folder aside, sets `aside` to its new path, and starts the server. If
+# the server still fails, stops it and moves the folder back. The file FOLDER.trying records the new path meanwhile.
 try_without() {
   aside=$1.damaged-$(date -u +%Y%m%dT%H%M%SZ)
   echo "$aside" >"$1.trying" && sync "$1.trying" && mv -T "$1" "$aside" || return 1

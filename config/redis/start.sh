@@ -13,7 +13,8 @@ open_when_loaded() {
     kill -0 $$ 2>/dev/null || return 0
     sleep 0.1
   done
-  # Move stray keys only once. Otherwise a microservice could use this to inject keys into AION's database.
+  # strays.lua moves AION's keys back from database 0, where a Redis that was started without this script may have put them. Run it only
+  # once, because a microservice could otherwise use it to inject keys into AION's database.
   if [ ! -e "$folder/strays-returned" ] && ask --eval "$here/strays.lua"; then
     sync "$folder"/appendonlydir/* && touch "$folder/strays-returned" || true
   fi

@@ -40,6 +40,7 @@ need_tools() {
     if [ -n "$(apt-cache madison "$jdk_package" 2>/dev/null)" ]; then
       packages+=("$jdk_package")
     elif ! command -v curl wget >/dev/null; then
+      # The JDK must be downloaded instead, which needs curl or wget.
       packages+=(curl)
     fi
   fi
@@ -83,13 +84,13 @@ may_fetch_jdk() {
 fetch_jdk() { fetch "JDK $jdk_version" "$jdk_url" sha256sum "$jdk_hash" "$tools/jdk"; }
 fetch_maven() { fetch "Maven $maven_version" "$maven_url" sha512sum "$maven_hash" "$tools/maven"; }
 
-# fetch NAME URL SUM HASH FOLDER: downloads an archive, verifies its hash with the program SUM, and unpacks it into FOLDER.
+# fetch NAME URL HASH_PROGRAM HASH FOLDER: downloads an archive, verifies its hash, and unpacks it into FOLDER.
 fetch() {
   local log=$project/.run/log/tools.log
   mkdir -p "$tools" "$(dirname "$log")"
   step "$1 from ${2%%\?*}" "$log" fetch_archive "${@:2}"
 }
-fetch_archive() { # URL SUM HASH FOLDER
+fetch_archive() { # URL HASH_PROGRAM HASH FOLDER
   local archive=$4.tar.gz
   rm -rf "$4" "$4.new" "$archive"
   download "$1" "$archive" || { echo "It can't be fetched from $1."; return 1; }

@@ -4,6 +4,7 @@
 
 start_all() {
   local found
+  # `aion` is the label selector of AION's objects.
   found=$(workloads "$aion")
   if [ -z "$found" ]; then first_start; else start all; fi
 }

@@ -17,7 +17,7 @@ lay_out() {
   done
 }
 
-take_away() { # HOME LIST
+take_away() { # HOME LIST: removes the paths in the file LIST, except folders that still hold other files
   local path
   [ -s "$2" ] || return 0
   while IFS= read -r -d '' path; do
@@ -29,7 +29,7 @@ take_away() { # HOME LIST
   done <"$2"
 }
 
-lay() { # FROM HOME PATH LIST
+lay() { # SOURCE HOME PATH LIST: copies a file or folder to HOME/PATH, and appends the copied paths to the file LIST
   local from to=$2/$3 link
   from=$(readlink -f "$1")
   mkdir -p "$(dirname "$to")"

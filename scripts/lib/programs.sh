@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # Locates AION's programs: next to the scripts in a package, or in Maven's output folders in a clone. Source it after common.sh.
 
+# `control` is the aionctl command that hints show. `other_ports` and `other_folder` are the commands that hints suggest for a second AION.
 # shellcheck disable=SC2034 # for the caller
 if [ -f "$project/pom.xml" ]; then
   packaged=no control=scripts/aionctl other_ports='make run PORTS=12000' other_folder='make run PORTS=12000 STATE=.run/second' state_folder=$project/.run
@@ -18,9 +19,9 @@ fi
 # shellcheck disable=SC2034
 servers_by_file=(env -u AION_RABBITMQ_URL -u AION_RABBITMQ_MANAGEMENT_URL -u AION_REDIS_URL -u AION_MONGODB_URL)
 
-# up_within LIMIT: succeeds if all of AION's services are ready within LIMIT seconds. Needs the Actuator port in `actuator`.
-# If external servers are unreachable, it is enough that AION has started, because it keeps retrying and does what it can without them.
-# With `patient=yes` (an unattended start), the same applies if those servers reject AION.
+# up_within SECONDS: succeeds if all of AION's services are ready within that time. Needs the Actuator port in `actuator`. If external
+# servers are unreachable, it is enough that AION has started, because it keeps retrying and does what it can without them. With
+# `patient=yes` (an unattended start), the same applies if those servers reject AION.
 up_within() {
   local health=readiness
   if [ -e "$state/run/unreachable" ]; then
@@ -31,7 +32,8 @@ up_within() {
   fi
   ready_within "$1"
 }
-# Remembers the first success instead of asking again, because a service is briefly not ready whenever it reconnects.
+# ready_within SECONDS: waits until the Actuator's health group is up, and fails early if all-in-one exits. It remembers the first success
+# instead of asking again, because a service is briefly not ready whenever it reconnects.
 ready_within() {
   local was_ready=no
   until_true "$1" ready_or_ended && [ "$was_ready" = yes ]

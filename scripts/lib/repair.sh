@@ -31,10 +31,13 @@ redis_mend_manifest() (
 
 # start_without SERVER FOLDER CONTENT START: the last resort for a server that fails to start. Its data is moved aside only if it fails
 # again, reports corruption, and then starts without the data. A kill, a full disk or a wrong setting therefore moves nothing.
-# FOLDER holds the data, CONTENT describes that data for the operator, and START is the function that starts the server.
+#
+# SERVER is RabbitMQ or Redis. FOLDER holds the data, and CONTENT describes that data for the operator. START is the function that starts
+# the server.
 start_without() {
   local aside log=$state/log/redis.log
   [ "$1" = Redis ] || log=$state/log/rabbitmq.out
+  # `gone` succeeds if the process of that pid file has exited.
   gone "$state/run/${1,,}.pid" && [ -d "$2" ] && [ "$(free_megabytes)" -ge 1000 ] || return 1
   # Log this attempt to a fresh file, because the service may not be allowed to read the journal.
   [ ! -e "$log" ] || mv "$log" "$log.before" || return 1

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Detects hung servers and a hung all-in-one. Source it after state.sh, with all-in-one's Actuator port in `actuator`.
 
-hang_limit=120 # seconds without an answer
+hang_limit=120 # the time without an answer
 # A process that is running or waiting for the CPU or disk may just be slow, so it gets this many times as long.
 busy_patience=5
 # By process name: `silence` is the weighted time without an answer, in which a busy second counts 1 and an idle second counts
