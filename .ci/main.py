@@ -10,17 +10,17 @@ import time
 import tomllib
 from pathlib import Path
 
-from plan import Choice, Suite, Times, plan, turn_after
+from plan import Choice, Suite, TimeLimits, plan, rotation_number
 
 PROJECT = Path(__file__).resolve().parents[1]
 # CI tests a series of commits at once, but is not told where the series starts. It assumes that a series spans at most this time.
-SUBMISSION = 4 * 3600
-NOT_ON_THIS_MACHINE = 3  # exit code of .ci/install
-SUITE_CANNOT_RUN = 77  # exit code of a suite
-TIME_TO_TIDY = 60  # the time that a timed-out suite gets to stop its servers
+SERIES_SECONDS = 4 * 3600
+EXIT_UNSUPPORTED_MACHINE = 3  # exit code of .ci/install
+EXIT_SUITE_CANNOT_RUN = 77  # exit code of a suite
+GRACE_SECONDS = 60  # the time that a timed-out suite gets to stop its servers
 
 
-def note(text: str) -> None:
+def log(text: str) -> None:
     """Prints a message with a prefix that distinguishes it from the suites' output."""
     print(f"[ci] {text}", flush=True)
 
@@ -32,8 +32,8 @@ def git(*arguments: str) -> str:
 
 def commit_before(seconds: int) -> str:
     """Returns the newest commit that is at least `seconds` older than HEAD, or an empty string if there is none."""
-    limit = int(git("log", "-1", "--format=%ct")) - seconds
-    return git("rev-list", "-1", "--first-parent", f"--min-age={limit}", "HEAD")
+    cutoff = int(git("log", "-1", "--format=%ct")) - seconds
+    return git("rev-list", "-1", "--first-parent", f"--min-age={cutoff}", "HEAD")
 
 
 def changed_since(commit: str) -> list[str]:
@@ -42,32 +42,32 @@ def changed_since(commit: str) -> list[str]:
     return [*tracked.split("\0"), *git("ls-files", "-z", "--others", "--exclude-standard").split("\0")]
 
 
-def choose(suites: list[Suite], times: Times, since: str | None) -> list[Choice]:
+def choose_suites(suites: list[Suite], limits: TimeLimits, since: str | None) -> list[Choice]:
     """Plans which suites to run for the current state of this clone."""
-    base = since or commit_before(SUBMISSION)
-    note(f"changes count since {git('log', '-1', '--format=%h (%s)', base) if base else 'the beginning'}")
+    base = since or commit_before(SERIES_SECONDS)
+    log(f"changes count since {git('log', '-1', '--format=%h (%s)', base) if base else 'the beginning'}")
     commit_times = [int(line) for line in git("log", "--format=%ct").split()]
-    return plan(suites, times, changed_since(base), turn_after(commit_times, SUBMISSION))
+    return plan(suites, limits, changed_since(base), rotation_number(commit_times, SERIES_SECONDS))
 
 
-def run(command: list[str], limit: float) -> int | None:
-    """Runs a command and returns its exit code, or None if it was stopped after `limit` seconds."""
+def run(command: list[str], timeout_seconds: float) -> int | None:
+    """Runs a command and returns its exit code, or None if it was stopped after `timeout_seconds`."""
     process = subprocess.Popen(command, cwd=PROJECT, stdin=subprocess.DEVNULL, start_new_session=True)
     try:
-        return process.wait(limit)
+        return process.wait(timeout_seconds)
     except subprocess.TimeoutExpired:
         return None
     finally:
         if process.poll() is None:
-            end_group(process)
+            stop_process_group(process)
 
 
-def end_group(process: subprocess.Popen[bytes]) -> None:
-    """Sends SIGTERM to the process group, and SIGKILL if it is still running after TIME_TO_TIDY."""
-    end = time.monotonic() + TIME_TO_TIDY
+def stop_process_group(process: subprocess.Popen[bytes]) -> None:
+    """Sends SIGTERM to the process group, and SIGKILL if it is still running after GRACE_SECONDS."""
+    deadline = time.monotonic() + GRACE_SECONDS
     with contextlib.suppress(ProcessLookupError):
         os.killpg(process.pid, signal.SIGTERM)
-        while time.monotonic() < end:
+        while time.monotonic() < deadline:
             process.poll()
             # Signal 0 raises ProcessLookupError once the whole group has exited.
             os.killpg(process.pid, 0)
@@ -76,64 +76,64 @@ def end_group(process: subprocess.Popen[bytes]) -> None:
     process.wait()
 
 
-def run_suite(suite: Suite, times: Times, began: float, *, required: bool = False) -> tuple[str, str]:
+def run_suite(suite: Suite, limits: TimeLimits, budget_start: float, *, required: bool = False) -> tuple[str, str]:
     """Installs a suite's requirements and runs it. Returns the outcome (`passed`, `FAILED` or `left out`) and an explanation.
 
-    `began` is when the time budget started. If this machine can't run a `required` suite, the suite fails instead of being left out.
+    `budget_start` is when the time budget started. If this machine can't run a `required` suite, the suite fails instead of being left out.
     """
-    impossible = "FAILED" if required else "left out", "this machine can't run it; the reason stands above"
-    note(f"{suite.name}: {suite.command}")
-    installed = run([".ci/install", *suite.needs], times.whole_run - (time.monotonic() - began))
-    if installed == NOT_ON_THIS_MACHINE:
-        return impossible
-    if installed != 0:
+    unsupported_result = "FAILED" if required else "left out", "this machine can't run it; the reason stands above"
+    log(f"{suite.name}: {suite.command}")
+    install_code = run([".ci/install", *suite.needs], limits.whole_run - (time.monotonic() - budget_start))
+    if install_code == EXIT_UNSUPPORTED_MACHINE:
+        return unsupported_result
+    if install_code != 0:
         return "FAILED", "what it needs could not be installed"
     start = time.monotonic()
-    code = run(["bash", "-c", suite.command], times.limit(suite, start - began))
-    took = f"{time.monotonic() - start:.0f} s (planned: {suite.seconds} s)"
-    if code == SUITE_CANNOT_RUN:
-        return impossible
+    code = run(["bash", "-c", suite.command], limits.timeout_for(suite, start - budget_start))
+    duration = f"{time.monotonic() - start:.0f} s (planned: {suite.seconds} s)"
+    if code == EXIT_SUITE_CANNOT_RUN:
+        return unsupported_result
     if code is None:
-        return "FAILED", f"cut off after {took}"
-    return ("passed", took) if code == 0 else ("FAILED", f"ended with {code} after {took}")
+        return "FAILED", f"cut off after {duration}"
+    return ("passed", duration) if code == 0 else ("FAILED", f"ended with {code} after {duration}")
 
 
 def main() -> int:
     """Runs the selected suites. Returns the exit code, which is 1 if any suite failed."""
-    began = time.monotonic()
-    table = tomllib.loads((PROJECT / ".ci/suites.toml").read_text("utf-8"))
-    times, suites = Times(**table["times"]), {name: Suite(name, **fields) for name, fields in table["suites"].items()}
+    budget_start = time.monotonic()
+    config = tomllib.loads((PROJECT / ".ci/suites.toml").read_text("utf-8"))
+    limits, suites = TimeLimits(**config["times"]), {name: Suite(name, **fields) for name, fields in config["suites"].items()}
     parser = argparse.ArgumentParser(prog=".ci/run", description=__doc__)
     parser.add_argument("names", nargs="*", metavar="SUITE", help=f"runs only these, of: {', '.join(suites)}")
     parser.add_argument("--all", action="store_true", help="runs every suite, which takes hours")
     parser.add_argument("--plan", action="store_true", help="prints what would run, and runs nothing")
     parser.add_argument("--since", metavar="COMMIT", help="where the changes begin. Default: the last commit 4 hours or more before HEAD")
-    asked = parser.parse_args()
-    if unknown := [name for name in asked.names if name not in suites]:
+    args = parser.parse_args()
+    if unknown := [name for name in args.names if name not in suites]:
         parser.error(f"there is no suite {', '.join(unknown)}. There are: {', '.join(suites)}")
-    names = list(suites) if asked.all else asked.names
-    choices = [Choice(suites[name], True, "named") for name in names] or choose(list(suites.values()), times, asked.since)
+    names = list(suites) if args.all else args.names
+    choices = [Choice(suites[name], True, "named") for name in names] or choose_suites(list(suites.values()), limits, args.since)
     for choice in choices:
-        note(f"{'runs' if choice.runs else 'waits':6}{choice.suite.name:16}{choice.suite.seconds:5} s  {choice.reason}")
-    note(f"planned: {sum(choice.suite.seconds for choice in choices if choice.runs)} s")
-    if asked.plan:
+        log(f"{'runs' if choice.runs else 'waits':6}{choice.suite.name:16}{choice.suite.seconds:5} s  {choice.reason}")
+    log(f"planned: {sum(choice.suite.seconds for choice in choices if choice.runs)} s")
+    if args.plan:
         return 0
 
     outcomes: dict[str, tuple[str, str]] = {}
     for suite in (choice.suite for choice in choices if choice.runs):
         if names:  # explicitly named suites are limited only by their own timeouts
-            outcomes[suite.name] = run_suite(suite, times, time.monotonic(), required=not asked.all)
-        elif times.fits(suite, time.monotonic() - began):
-            outcomes[suite.name] = run_suite(suite, times, began)
+            outcomes[suite.name] = run_suite(suite, limits, time.monotonic(), required=not args.all)
+        elif limits.fits(suite, time.monotonic() - budget_start):
+            outcomes[suite.name] = run_suite(suite, limits, budget_start)
         else:
             outcomes[suite.name] = "left out", "this machine is slower than planned"
     outcomes |= {choice.suite.name: ("left out", choice.reason) for choice in choices if not choice.runs}
-    note(f"after {time.monotonic() - began:.0f} s. `.ci/run SUITE` runs one alone:")
-    for name, (outcome, words) in outcomes.items():
-        note(f"{outcome:10}{name:16}{words}")
-    counted = [outcome for outcome, _ in outcomes.values()]
-    print(f"suites: {counted.count('passed')} passed, {counted.count('FAILED')} failed, {counted.count('left out')} skipped")
-    return int("FAILED" in counted)
+    log(f"after {time.monotonic() - budget_start:.0f} s. `.ci/run SUITE` runs one alone:")
+    for name, (outcome, explanation) in outcomes.items():
+        log(f"{outcome:10}{name:16}{explanation}")
+    all_outcomes = [outcome for outcome, _ in outcomes.values()]
+    print(f"suites: {all_outcomes.count('passed')} passed, {all_outcomes.count('FAILED')} failed, {all_outcomes.count('left out')} skipped")
+    return int("FAILED" in all_outcomes)
 
 
 if __name__ == "__main__":

@@ -16,24 +16,24 @@ class Suite:
     paths: Sequence[str] = ()
     needs: Sequence[str] = ()
 
-    def concerns(self, changed: Collection[str]) -> bool:
+    def is_affected_by(self, changed_files: Collection[str]) -> bool:
         """Returns whether any changed file matches the suite's paths."""
-        return any(fnmatchcase(file, pattern) for pattern in self.paths for file in changed)
+        return any(fnmatchcase(file, pattern) for pattern in self.paths for file in changed_files)
 
-    def nearness(self, file: str) -> int:
+    def specificity(self, file: str) -> int:
         """Returns the length of the longest path pattern that matches the file, or 0 if none matches."""
         return max((len(pattern) for pattern in self.paths if fnmatchcase(file, pattern)), default=0)
 
 
 @dataclass(frozen=True)
-class Times:
+class TimeLimits:
     """The table `times` of suites.toml, which explains the fields. All are in seconds."""
 
     budget: int
     whole_run: int
     slack: int
 
-    def limit(self, suite: Suite, elapsed: float) -> float:
+    def timeout_for(self, suite: Suite, elapsed: float) -> float:
         """Returns how long a suite may run before it is considered hung."""
         return min(3 * suite.seconds + self.slack, self.whole_run - elapsed)
 
@@ -51,37 +51,37 @@ class Choice:
     reason: str
 
 
-def plan(suites: Sequence[Suite], times: Times, changed: Collection[str], turn: int) -> list[Choice]:
-    """Returns a choice for each suite, in run order. `turn` selects one suite, which runs regardless of what changed."""
+def plan(suites: Sequence[Suite], limits: TimeLimits, changed_files: Collection[str], rotation: int) -> list[Choice]:
+    """Returns a choice for each suite, in run order. `rotation` selects one suite, which runs regardless of what changed."""
     rotating = [suite for suite in suites if not suite.always]
-    nearest = {name for file in changed for name in nearest_to(file, suites)}
+    best_matches = {name for file in changed_files for name in most_specific_suites(file, suites)}
     # In order of priority. The first reason that applies to a suite is kept.
     candidates = [
         *((suite, "always") for suite in suites if suite.always),
-        (rotating[turn % len(rotating)], "it has the turn"),
-        *((suite, "it is nearest to a change") for suite in suites if suite.name in nearest),
-        *((suite, "its paths have changed") for suite in suites if suite.concerns(changed)),
+        (rotating[rotation % len(rotating)], "it has the turn"),
+        *((suite, "it is nearest to a change") for suite in suites if suite.name in best_matches),
+        *((suite, "its paths have changed") for suite in suites if suite.is_affected_by(changed_files)),
     ]
     choices: dict[str, Choice] = {}
     for suite, reason in candidates:
-        runs = times.fits(suite, sum(choice.suite.seconds for choice in choices.values() if choice.runs))
+        runs = limits.fits(suite, sum(choice.suite.seconds for choice in choices.values() if choice.runs))
         choices.setdefault(suite.name, Choice(suite, runs, reason if runs else f"no time in this run, although {reason}"))
     return [*choices.values(), *(Choice(suite, False, "its paths have not changed") for suite in suites if suite.name not in choices)]
 
 
-def turn_after(commit_times: Collection[int], span: int) -> int:
-    """Returns the `turn` for `plan`: the number of periods of `span` seconds that are needed to cover all commits.
+def rotation_number(commit_times: Collection[int], span_seconds: int) -> int:
+    """Returns the `rotation` for `plan`: the number of periods of `span_seconds` that are needed to cover all commits.
 
     Commits that are made within one span advance the number by at most one, so the rotation never skips a suite.
     """
-    turn = end = 0
+    rotation = period_end = 0
     for time in sorted(commit_times):
-        if time >= end:
-            turn, end = turn + 1, time + span
-    return turn
+        if time >= period_end:
+            rotation, period_end = rotation + 1, time + span_seconds
+    return rotation
 
 
-def nearest_to(file: str, suites: Sequence[Suite]) -> list[str]:
+def most_specific_suites(file: str, suites: Sequence[Suite]) -> list[str]:
     """Returns the names of the suites whose paths match this file most specifically."""
-    best = max((suite.nearness(file) for suite in suites), default=0)
-    return [suite.name for suite in suites if 0 < suite.nearness(file) == best]
+    best = max((suite.specificity(file) for suite in suites), default=0)
+    return [suite.name for suite in suites if 0 < suite.specificity(file) == best]

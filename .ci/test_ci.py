@@ -8,10 +8,10 @@ import tomllib
 import unittest
 from pathlib import Path
 
-from plan import Suite, Times, plan, turn_after
+from plan import Suite, TimeLimits, plan, rotation_number
 
 HERE = Path(__file__).resolve().parent
-TIMES = Times(budget=100, whole_run=250, slack=5)
+TIMES = TimeLimits(budget=100, whole_run=250, slack=5)
 SUITES = [
     Suite("unit", "", 40, always=True),
     Suite("go", "", 30, paths=["go/*"]),
@@ -37,22 +37,22 @@ class Plan(unittest.TestCase):
 
     def test_the_turn_moves_by_one_whatever_the_size_of_a_submission_and_the_pause_before_it(self):
         submissions = [[100], [110, 111, 112, 119], [5000, 5009], [5012, 5013, 5014]]
-        self.assertEqual([turn_after([time for times in submissions[:count] for time in times], 10) for count in range(5)], [0, 1, 2, 3, 4])
+        self.assertEqual([rotation_number([time for times in submissions[:count] for time in times], 10) for count in range(5)], [0, 1, 2, 3, 4])
 
     def test_a_suite_of_every_run_needs_no_time_left(self):
-        self.assertEqual(running(times=Times(1, 1, 1)), ["unit"])
+        self.assertEqual(running(times=TimeLimits(1, 1, 1)), ["unit"])
         self.assertEqual([TIMES.fits(suite, 80) for suite in SUITES], [True, False, False, True])
 
 
 class Table(unittest.TestCase):
     def setUp(self):
         table = tomllib.loads((HERE / "suites.toml").read_text("utf-8"))
-        self.times, self.suites = Times(**table["times"]), [Suite(name, **fields) for name, fields in table["suites"].items()]
+        self.times, self.suites = TimeLimits(**table["times"]), [Suite(name, **fields) for name, fields in table["suites"].items()]
         self.files = subprocess.check_output(["git", "ls-files"], cwd=HERE.parent, text=True).splitlines()
 
     def test_each_path_names_a_file(self):
         paths = {path for suite in self.suites for path in suite.paths}
-        self.assertEqual([path for path in paths if not Suite("", "", 0, paths=[path]).concerns(self.files)], [])
+        self.assertEqual([path for path in paths if not Suite("", "", 0, paths=[path]).is_affected_by(self.files)], [])
 
     def test_a_change_alone_gets_its_suite(self):
         for file, name in {
