@@ -6,20 +6,20 @@
 { [ "$(id -u)" = 0 ] && command -v ip >/dev/null; } ||
   fail "Network namespaces need root and iproute2." "sudo apt-get install iproute2"
 
-port=11012
-address=192.0.2.2
+device_port=11012
+receiver_address=192.0.2.2
 mapfile -t service_flags < <(grep '^-' "$project/config/java/service.options")
 
 namespace() { echo "aion-$1-$$"; }
-# into DEVICE: sets `within` to the command prefix that runs in the device's network and, with `one_core=yes`, on its own core.
-into() {
+# set_device_prefix DEVICE: sets `within` to the command prefix that runs in the device's network and, with `one_core=yes`, on its own core.
+set_device_prefix() {
   within=(ip netns exec "$(namespace "$1")")
   [ "${one_core:-}" != yes ] || within+=(taskset -c "$((${1#edge-} - 1))")
 }
-# at DEVICE COMMAND...: runs a command, or the `bench` function, in the device's network.
-at() {
+# on_device DEVICE COMMAND...: runs a command, or the `bench` function, in the device's network.
+on_device() {
   local within
-  into "$1"
+  set_device_prefix "$1"
   shift
   if [ "$1" = bench ]; then "$@"; else "${within[@]}" "$@"; fi
 }
@@ -42,7 +42,7 @@ devices_down() {
 
 # devices_up LINK: creates both devices, connects them with the function LINK, and starts their servers, but not AION.
 devices_up() {
-  local device starting=()
+  local device server_pids=()
   rm -rf "$state"
   for device in edge-1 edge-2; do
     mkdir -p "$state/$device" "$state/homes/$device/Data"
@@ -51,63 +51,63 @@ devices_up() {
   done
   "$1"
   ip -n "$(namespace edge-1)" address add 192.0.2.1/24 dev lan
-  ip -n "$(namespace edge-2)" address add "$address/24" dev lan
+  ip -n "$(namespace edge-2)" address add "$receiver_address/24" dev lan
   for device in edge-1 edge-2; do
     ip -n "$(namespace "$device")" link set lan up
-    at "$device" "$project/scripts/servers" up --state "$state/$device" --provider packages >"$state/$device/up.log" 2>&1 &
-    starting+=($!)
+    on_device "$device" "$project/scripts/servers" up --state "$state/$device" --provider packages >"$state/$device/up.log" 2>&1 &
+    server_pids+=($!)
   done
-  for device in "${starting[@]}"; do
+  for device in "${server_pids[@]}"; do
     wait "$device" || fail "RabbitMQ does not start:" "$(tail -n 5 "$state"/edge-?/up.log)"
   done
-  for device in edge-1 edge-2; do at "$device" bench device-declare "$(url_of "$device")"; done
+  for device in edge-1 edge-2; do on_device "$device" bench device-declare "$(url_of "$device")"; done
 }
 url_of() { value "$state/$1/aion.properties" aion.rabbitmq.url; }
 
-# cable: connects the devices directly, without delay or loss.
-cable() { ip link add lan netns "$(namespace edge-1)" type veth peer name lan netns "$(namespace edge-2)"; }
+# connect_directly: connects the devices directly, without delay or loss.
+connect_directly() { ip link add lan netns "$(namespace edge-1)" type veth peer name lan netns "$(namespace edge-2)"; }
 
-# aion DEVICE: starts the device's send-anything, and sets `started` to its pid.
-aion() {
+# start_aion DEVICE: starts the device's send-anything, and sets `started_pid` to its pid.
+start_aion() {
   local role="device-out" within
   [ "$1" = edge-1 ] || role="device-in"
-  into "$1"
+  set_device_prefix "$1"
   # shellcheck disable=SC2086 # several options
   "${within[@]}" "$java" "${service_flags[@]}" ${AION_BENCH_OPTS:-} -Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider \
     -Dslf4j.internal.verbosity=WARN -Dorg.slf4j.simpleLogger.defaultLogLevel=warn \
     -cp "$project/benchmarks/target/runtime/*:$project/benchmarks/target/services/*" \
-    io.aion.benchmarks.Benchmarks "$role" "$(url_of "$1")" "$state/homes/$1" "$address" "$port" >>"$state/$1/aion.log" 2>&1 &
-  started=$!
+    io.aion.benchmarks.Benchmarks "$role" "$(url_of "$1")" "$state/homes/$1" "$receiver_address" "$device_port" >>"$state/$1/aion.log" 2>&1 &
+  started_pid=$!
 }
 
-listens() { [ -n "$(at edge-2 ss -Hltn "sport = :$port")" ]; }
-# both: starts AION on edge-2 and then on edge-1, and sets `receiver` and `sender` to their pids.
-both() {
-  aion edge-2
-  receiver=$started
-  until_true 60 listens || fail "edge-2 does not listen:" "$(tail -n 5 "$state/edge-2/aion.log")"
-  aion edge-1
-  sender=$started
+is_receiver_listening() { [ -n "$(on_device edge-2 ss -Hltn "sport = :$device_port")" ]; }
+# start_aion_on_both: starts AION on edge-2 and then on edge-1, and sets `receiver_pid` and `sender_pid` to their pids.
+start_aion_on_both() {
+  start_aion edge-2
+  receiver_pid=$started_pid
+  until_true 60 is_receiver_listening || fail "edge-2 does not listen:" "$(tail -n 5 "$state/edge-2/aion.log")"
+  start_aion edge-1
+  sender_pid=$started_pid
 }
 
-# microservices: starts the sender on edge-1, and the receiver that records each arrival on edge-2.
-microservices() {
+# start_microservices: starts the sender on edge-1, and the receiver that records each arrival on edge-2.
+start_microservices() {
   mkfifo "$state/files"
   : >"$state/arrived"
-  at edge-1 bench device-offer "$(url_of edge-1)" <"$state/files" >"$state/sent" &
+  on_device edge-1 bench device-offer "$(url_of edge-1)" <"$state/files" >"$state/sent" &
   exec 5>"$state/files"
-  at edge-2 bench device-arrive "$(url_of edge-2)" >"$state/arrived" &
+  on_device edge-2 bench device-arrive "$(url_of edge-2)" >"$state/arrived" &
   until_true 60 grep -q ready "$state/arrived" || fail "Nobody waits for kanban on edge-2."
 }
-count() { wc -l <"$state/$1"; }
-# offer FILE: tells the sender on edge-1 to send the file, without waiting.
-offer() { echo "$1" >&5; }
-# Succeeds once `offered` kanban have arrived. The first line of the file `arrived` is "ready", hence -gt.
-has_arrived() { [ "$(count arrived)" -gt "$offered" ]; }
-# send FILE [TIMEOUT]: sends the file and waits for its kanban to arrive. Sets `taken` to the duration of the transfer.
-send() {
-  offered=$(($(count sent) + 1))
-  offer "$1"
+line_count() { wc -l <"$state/$1"; }
+# offer_file FILE: tells the sender on edge-1 to send the file, without waiting.
+offer_file() { echo "$1" >&5; }
+# Succeeds once `offered_count` kanban have arrived. The first line of the file `arrived` is "ready", hence -gt.
+has_arrived() { [ "$(line_count arrived)" -gt "$offered_count" ]; }
+# send_and_wait FILE [TIMEOUT]: sends the file and waits for its kanban to arrive. Sets `transfer_seconds` to the duration of the transfer.
+send_and_wait() {
+  offered_count=$(($(line_count sent) + 1))
+  offer_file "$1"
   until_true "${2:-300}" has_arrived || fail "$1 does not arrive:" "$(tail -n 5 "$state"/edge-?/aion.log)"
-  taken=$(awk -v a="$(tail -n 1 "$state/sent")" -v b="$(tail -n 1 "$state/arrived")" 'BEGIN { printf "%.2f", (b - a) / 1000 }')
+  transfer_seconds=$(awk -v a="$(tail -n 1 "$state/sent")" -v b="$(tail -n 1 "$state/arrived")" 'BEGIN { printf "%.2f", (b - a) / 1000 }')
 }

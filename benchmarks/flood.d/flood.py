@@ -36,7 +36,7 @@ def main() -> None:
     events = channel.consume("before.bell.001", auto_ack=True, inactivity_timeout=60)
     pressures = itertools.cycle([200, 0])
 
-    def alarm_delay() -> float:
+    def measure_alarm_millis() -> float:
         time.sleep(0.2)
         start = time.monotonic()
         channel.basic_publish("after.sensor", "default.1", json.dumps({"bar": next(pressures)}), PERSISTENT)
@@ -45,14 +45,16 @@ def main() -> None:
         return (time.monotonic() - start) * 1000
 
     for _ in range(50):  # warm-up
-        alarm_delay()
+        measure_alarm_millis()
     print("| sent | the queue took | alarm events | median, ms | slowest, ms |\n|---|---|---|---|---|")
     with ProcessPoolExecutor(1) as sender:
         for count, size in (0, 0), (10_000, 100_000), (2_000_000, 200):
-            accepted, delays = sender.submit(flood, count, size), [alarm_delay()]
+            accepted, latencies = sender.submit(flood, count, size), [measure_alarm_millis()]
             while not accepted.done():
-                delays.append(alarm_delay())
-            print(f"| {count:,} of {size:,} bytes | {accepted.result():,} | {len(delays)} | {statistics.median(delays):.0f} | {max(delays):.0f} |")
+                latencies.append(measure_alarm_millis())
+            print(
+                f"| {count:,} of {size:,} bytes | {accepted.result():,} | {len(latencies)} | {statistics.median(latencies):.0f} | {max(latencies):.0f} |"
+            )
 
 
 if __name__ == "__main__":

@@ -17,7 +17,7 @@ class AionRun:
         self._options = ["--state", str(self._state), "--ports", str(first_port), "--provider", "packages"]
         self._start()
 
-    def change(self, old: str, new: str) -> None:
+    def replace_in_services(self, old: str, new: str) -> None:
         self._file.write_text(self._file.read_text().replace(old, new))
         subprocess.run(["env", f"STATE={self._state}", SCRIPTS / "aionctl", "apply", "-f", self._file], stdout=sys.stderr, check=True)
 
@@ -27,18 +27,18 @@ class AionRun:
 
     def kill_all_in_one(self) -> None:
         self._kill("all-in-one")
-        self._script.kill()
-        self._script.communicate()
+        self._process.kill()
+        self._process.communicate()
         self._start()
 
     def close(self) -> None:
-        self._script.communicate()
+        self._process.communicate()
 
     def _start(self) -> None:
         # Closing stdin ends `cat`, which makes scripts/run stop AION.
         command = [str(SCRIPTS / "run"), *self._options, "--services", str(self._file), "--", "sh", "-c", "echo ready; exec cat"]
-        self._script = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
-        if not (self._script.stdout and self._script.stdout.readline()):
+        self._process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+        if not (self._process.stdout and self._process.stdout.readline()):
             raise SystemExit("AION does not start")
 
     def _kill(self, name: str) -> None:

@@ -28,48 +28,48 @@ import pika
 import pika.exceptions
 from aion_run import AionRun
 from disk_cost import measure
-from files import DATABASE, FIRST_PLC, RAISED, SILENT_PLC, TAGS
+from files import ALARM_OFFSET, DATABASE_OFFSET, FIRST_PLC_OFFSET, SILENT_PLC_OFFSET, TAGS
 
-WITH_NODE_RED = 100  # two cores can't run both systems with 500 PLCs
-ALARMING, ALARM_EVERY, ALARM_SECONDS = 50, 5, 20  # 50 PLCs exceed a limit at every fifth reading for 20 s, which gives 200 alarms
-ANSWER_TIME = (0.002, 0.050)  # a PLC responds at the end of its scan
-PATIENCE = 300
-WARM_UP = 300  # until the JIT compilers have settled, and data-sweeper has finished its check of the queues
+MAX_NODE_RED_PLCS = 100  # two cores can't run both systems with 500 PLCs
+ALARMING_PLCS, ALARM_EVERY, ALARM_SECONDS = 50, 5, 20  # 50 PLCs exceed a limit at every fifth reading for 20 s, which gives 200 alarms
+RESPONSE_SECONDS = (0.002, 0.050)  # a PLC responds at the end of its scan
+TIMEOUT_SECONDS = 300
+WARM_UP_SECONDS = 300  # until the JIT compilers have settled, and data-sweeper has finished its check of the queues
 # The queue to which AION sends its alarms.
-ALARMS = "before.staff.001"
+ALARM_QUEUE = "before.staff.001"
 
 
 class Plant:
     """The simulated PLCs for one system under test, and the alarm latencies measured for it."""
 
-    def __init__(self, name: str, plcs: int, alarm_every: int = ALARM_EVERY) -> None:
+    def __init__(self, name: str, plc_count: int, alarm_every: int = ALARM_EVERY) -> None:
         self.name = name
         self.alarm_every = alarm_every
         self.table = name.lower().replace("-", "_")
-        self.readings = [0] * plcs
-        self.alarming = False
+        self.reading_counts = [0] * plc_count
+        self.provokes_alarms = False
         # For each PLC, the times of the excessive values whose alarms have not arrived yet.
-        self.exceeded: list[deque[float]] = [deque() for _ in range(plcs)]
-        self.delays: list[float] = []
+        self.pending_alarm_times: list[deque[float]] = [deque() for _ in range(plc_count)]
+        self.latencies: list[float] = []
 
-    def registers(self, plc: int) -> list[int]:
+    def next_registers(self, plc: int) -> list[int]:
         """Returns a PLC's next register values. The first counts the readings, and nine others change with each reading."""
-        count = self.readings[plc] = self.readings[plc] + 1
+        count = self.reading_counts[plc] = self.reading_counts[plc] + 1
         values = [count, *range(301, 400)]
         values[10::10] = [400 + (count * 7 + plc * 13 + register) % 200 for register in range(9)]
-        if self.alarming and plc < ALARMING and (count + plc) % self.alarm_every == 0:
+        if self.provokes_alarms and plc < ALARMING_PLCS and (count + plc) % self.alarm_every == 0:
             values[10] = 999
-            self.exceeded[plc].append(time.monotonic())
+            self.pending_alarm_times[plc].append(time.monotonic())
         return values
 
-    def raised(self, plc: int) -> None:
+    def record_alarm(self, plc: int) -> None:
         """Records the latency of an alarm that has just arrived."""
-        self.delays.append(time.monotonic() - self.exceeded[plc].popleft())
+        self.latencies.append(time.monotonic() - self.pending_alarm_times[plc].popleft())
 
-    def percentile(self, share: float) -> float:
+    def latency_percentile(self, fraction: float) -> float:
         """Returns a percentile of the alarm latency in milliseconds. A missing alarm counts as infinitely late."""
-        delays = sorted(self.delays) + [math.inf] * sum(map(len, self.exceeded))
-        return 1000 * delays[math.ceil(share * len(delays)) - 1]
+        latencies = sorted(self.latencies) + [math.inf] * sum(map(len, self.pending_alarm_times))
+        return 1000 * latencies[math.ceil(fraction * len(latencies)) - 1]
 
 
 class Plc(asyncio.Protocol):
@@ -82,21 +82,21 @@ class Plc(asyncio.Protocol):
         self._transport = cast(asyncio.Transport, transport)
 
     def data_received(self, data: bytes) -> None:
-        asyncio.get_running_loop().call_later(random.uniform(*ANSWER_TIME), self._answer, data)
+        asyncio.get_running_loop().call_later(random.uniform(*RESPONSE_SECONDS), self._respond, data)
 
-    def _answer(self, request: bytes) -> None:
+    def _respond(self, request: bytes) -> None:
         if not self._transport.is_closing():
             transaction, unit_and_function, first, count = struct.unpack_from(">4s2x2sHH", request)
-            values = (value & 0xFFFF for value in self._plant.registers(self._number)[first : first + count])
+            values = (value & 0xFFFF for value in self._plant.next_registers(self._number)[first : first + count])
             self._transport.write(struct.pack(f">4sH2sB{count}H", transaction, 2 * count + 3, unit_and_function, 2 * count, *values))
 
 
 async def serve(plants: list[Plant], first_port: int) -> None:
     listen = asyncio.get_running_loop().create_server
-    await listen(asyncio.Protocol, "127.0.0.1", first_port + SILENT_PLC)
-    for place, plant in enumerate(plants):
-        for plc in range(len(plant.readings)):
-            await listen(functools.partial(Plc, plant, plc), "127.0.0.1", first_port + FIRST_PLC + place * len(plant.readings) + plc)
+    await listen(asyncio.Protocol, "127.0.0.1", first_port + SILENT_PLC_OFFSET)
+    for index, plant in enumerate(plants):
+        for plc in range(len(plant.reading_counts)):
+            await listen(functools.partial(Plc, plant, plc), "127.0.0.1", first_port + FIRST_PLC_OFFSET + index * len(plant.reading_counts) + plc)
     await asyncio.Event().wait()
 
 
@@ -105,22 +105,22 @@ def connect(work: Path) -> pika.BlockingConnection:
     return pika.BlockingConnection(pika.URLParameters(settings["aion.rabbitmq.url"]))
 
 
-def hear_aion(plant: Plant, work: Path) -> None:
+def consume_aion_alarms(plant: Plant, work: Path) -> None:
     """Consumes AION's alarms until RabbitMQ stops. The queue must already exist, which may not be so right after AION starts."""
     with contextlib.suppress(pika.exceptions.AMQPConnectionError):
-        for _, _, body in connect(work).channel().consume(ALARMS, auto_ack=True):
+        for _, _, body in connect(work).channel().consume(ALARM_QUEUE, auto_ack=True):
             if (name := json.loads(body or "")["metadata"]["machine"]["name"]).isdecimal():  # not the silent PLC
-                plant.raised(int(name))
+                plant.record_alarm(int(name))
 
 
-def hear_node_red(plant: Plant, port: int) -> None:
+def receive_node_red_alarms(plant: Plant, port: int) -> None:
     with socket.socket(type=socket.SOCK_DGRAM) as listener:
         listener.bind(("127.0.0.1", port))
         while True:
-            plant.raised(int(listener.recv(100)))
+            plant.record_alarm(int(listener.recv(100)))
 
 
-def stored(database: pg8000.native.Connection, plant: Plant, until: list[int]) -> int:
+def count_stored_readings(database: pg8000.native.Connection, plant: Plant, until: list[int]) -> int:
     """Returns how many readings are in the table, among the first `until[plc]` of each PLC. The first tag numbers the readings."""
     with contextlib.suppress(pg8000.native.DatabaseError):  # AION creates its table with the first row
         query = f"SELECT count(DISTINCT (plc, value)) FROM {plant.table} WHERE tag = :tag AND value <= (CAST(:until AS int[]))[plc::int + 1]"
@@ -130,35 +130,41 @@ def stored(database: pg8000.native.Connection, plant: Plant, until: list[int]) -
 
 def run(plants: list[Plant], work: Path, database: pg8000.native.Connection, seconds: int) -> None:
     """Waits for each PLC's first row, warms up, measures the resource use, provokes alarms, and prints the results."""
-    end = time.monotonic() + PATIENCE
-    while not all(min(plant.readings) and stored(database, plant, [1] * len(plant.readings)) == len(plant.readings) for plant in plants):
-        if time.monotonic() > end:
-            raise SystemExit(f"not each PLC has a row after {PATIENCE} s; Node-RED has said: {(work / 'node-red.log').read_text()[-2000:]}")
+    deadline = time.monotonic() + TIMEOUT_SECONDS
+    while not all(
+        min(plant.reading_counts) and count_stored_readings(database, plant, [1] * len(plant.reading_counts)) == len(plant.reading_counts)
+        for plant in plants
+    ):
+        if time.monotonic() > deadline:
+            raise SystemExit(f"not each PLC has a row after {TIMEOUT_SECONDS} s; Node-RED has said: {(work / 'node-red.log').read_text()[-2000:]}")
         time.sleep(1)
-    time.sleep(min(2 * seconds, WARM_UP))
-    threading.Thread(target=hear_aion, args=(plants[0], work), daemon=True).start()
-    before, began = [list(plant.readings) for plant in plants], time.monotonic()
+    time.sleep(min(2 * seconds, WARM_UP_SECONDS))
+    threading.Thread(target=consume_aion_alarms, args=(plants[0], work), daemon=True).start()
+    before, start = [list(plant.reading_counts) for plant in plants], time.monotonic()
     with ThreadPool(len(plants)) as pool:  # unlike an executor, a ThreadPool does not delay the exit on SIGTERM
         costs = pool.map(lambda plant: measure(work / plant.name.lower(), seconds), plants)
-    after, took = [list(plant.readings) for plant in plants], time.monotonic() - began
-    for alarming, pause in ((True, ALARM_SECONDS), (False, 5)):
+    after, elapsed = [list(plant.reading_counts) for plant in plants], time.monotonic() - start
+    for alarming, duration in ((True, ALARM_SECONDS), (False, 5)):
         for plant in plants:
-            plant.alarming = alarming
-        time.sleep(pause)
+            plant.provokes_alarms = alarming
+        time.sleep(duration)
     for plant, first, last, cost in zip(plants, before, after, costs, strict=True):
-        counts = f"{(sum(last) - sum(first)) / took:.1f} | {sum(last) - stored(database, plant, last)}"
-        print(f"| {len(last)} | {plant.name} | {counts} | {plant.percentile(0.5):.0f} | {plant.percentile(0.99):.0f} | {cost} |", flush=True)
+        counts = f"{(sum(last) - sum(first)) / elapsed:.1f} | {sum(last) - count_stored_readings(database, plant, last)}"
+        print(
+            f"| {len(last)} | {plant.name} | {counts} | {plant.latency_percentile(0.5):.0f} | {plant.latency_percentile(0.99):.0f} | {cost} |",
+            flush=True,
+        )
 
 
-def main(work: Path, first_port: int, plcs: int, node_red: Path, seconds: int) -> None:
-    plants = [Plant("AION", plcs), Plant("Node-RED", plcs)][: 2 if plcs <= WITH_NODE_RED else 1]
-    database = pg8000.native.Connection("postgres", host="127.0.0.1", port=first_port + DATABASE)
+def main(work: Path, first_port: int, plc_count: int, node_red: Path, seconds: int) -> None:
+    plants = [Plant("AION", plc_count), Plant("Node-RED", plc_count)][: 2 if plc_count <= MAX_NODE_RED_PLCS else 1]
+    database = pg8000.native.Connection("postgres", host="127.0.0.1", port=first_port + DATABASE_OFFSET)
     database.run("CREATE TABLE node_red (time TIMESTAMPTZ, plc TEXT, tag TEXT, value DOUBLE PRECISION)")
     threading.Thread(target=asyncio.run, args=(serve(plants, first_port),), daemon=True).start()
     with contextlib.ExitStack() as stack:
         log = stack.enter_context(open(work / "node-red.log", "w"))
         for plant in plants[1:]:
-            threading.Thread(target=hear_node_red, args=(plant, first_port + RAISED), daemon=True).start()
+            threading.Thread(target=receive_node_red_alarms, args=(plant, first_port + ALARM_OFFSET), daemon=True).start()
             command = ["node", str(node_red / "node_modules/node-red/red.js"), "--userDir", str(work / "node-red")]
             stack.callback(stack.enter_context(subprocess.Popen(command, cwd=work / "node-red", stdout=log, stderr=log)).kill)
         run(plants, work, database, seconds)

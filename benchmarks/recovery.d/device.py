@@ -23,40 +23,40 @@ PACKAGE = Path(sys.argv[2])
 DISK = PACKAGE / "disk"
 HOME = DISK / "home"
 LOG = PACKAGE / "service.log"
-VARIABLES = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "AION_HOME": str(HOME), "AION_SETTINGS": str(PACKAGE / "none")}
+ENVIRONMENT = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "AION_HOME": str(HOME), "AION_SETTINGS": str(PACKAGE / "none")}
 # The services.yml. `rows` stores each kanban's serial number `n`. `alarm` passes a kanban on when the pressure `bar` crosses 180.
-FILE = """microservices:
+SERVICES_YML = """microservices:
   alarm: {readyMade: {alarm: {when: bar > 180}}, nextService: {default: [{name: rows}]}}
   rows: {readyMade: {sql: {url: "sqlite:$(AION_SERVICES_DIR)/rows.db", table: seen, columns: {n: "{n}"}}}}
 """
-numbers = itertools.count(1)
+serial_numbers = itertools.count(1)
 
 
-def run(*command: object, typed: str = "") -> None:
-    """Runs a command in the device's environment, with `typed` as its standard input."""
-    subprocess.run([str(word) for word in command], env=VARIABLES, input=typed, text=True, stdout=sys.stderr, check=True)
+def run(*command: object, stdin: str = "") -> None:
+    """Runs a command in the device's environment, with `stdin` as its standard input."""
+    subprocess.run([str(word) for word in command], env=ENVIRONMENT, input=stdin, text=True, stdout=sys.stderr, check=True)
 
 
 def start(**variables: str) -> None:
     with LOG.open("a") as log:
-        subprocess.Popen([PACKAGE / "scripts/launcher", HOME], env=VARIABLES | variables, stdout=log, stderr=log, cwd="/")
+        subprocess.Popen([PACKAGE / "scripts/launcher", HOME], env=ENVIRONMENT | variables, stdout=log, stderr=log, cwd="/")
 
 
 def processes() -> list[int]:
     """Returns the device's processes. Skips those with their own PID namespace, such as a second AION that manages this device."""
     found = []
-    for one in Path("/proc").glob("[0-9]*"):
+    for process in Path("/proc").glob("[0-9]*"):
         with contextlib.suppress(OSError):  # the process has exited
-            if one.name != "1" and (one / "ns/pid_for_children").samefile("/proc/1/ns/pid"):
-                found.append(int(one.name))
+            if process.name != "1" and (process / "ns/pid_for_children").samefile("/proc/1/ns/pid"):
+                found.append(int(process.name))
     return found
 
 
 def kill_device() -> None:
     killed = []
-    while left := processes():
-        killed += left
-        for pid in left:
+    while remaining := processes():
+        killed += remaining
+        for pid in remaining:
             with contextlib.suppress(ProcessLookupError):
                 os.kill(pid, signal.SIGKILL)
     # Reap the processes, because their files stay open until their last threads have exited.
@@ -64,19 +64,19 @@ def kill_device() -> None:
         os.wait()
 
 
-def first_start(file: str, **variables: str) -> None:
-    """Erases the device, and starts it with `file` as the content of its services.yml."""
+def first_start(services_yml: str, **variables: str) -> None:
+    """Erases the device, and starts it with `services_yml` as the content of its services.yml."""
     shutil.rmtree(HOME, ignore_errors=True)
     (HOME / "config").mkdir(parents=True)
-    (HOME / "config/services.yml").write_text(file)
+    (HOME / "config/services.yml").write_text(services_yml)
     run("sync", "-f", HOME)
     start(**variables)
 
 
-def call(method: str, path: str, body: str, kind: str) -> bool:
+def call_api(method: str, path: str, body: str, content_type: str) -> bool:
     """Sends a request to AION's API, and returns whether it succeeded."""
     try:
-        headers = {"Authorization": "Bearer " + (HOME / "token").read_text().strip(), "Content-Type": kind}
+        headers = {"Authorization": "Bearer " + (HOME / "token").read_text().strip(), "Content-Type": content_type}
         urllib.request.urlopen(urllib.request.Request("http://127.0.0.1:11080/api" + path, body.encode(), headers, method=method), timeout=10).close()
     except (OSError, http.client.HTTPException):
         return False
@@ -84,32 +84,32 @@ def call(method: str, path: str, body: str, kind: str) -> bool:
 
 
 def send(service: str, n: int, bar: int = 0) -> bool:
-    return call("POST", f"/services/{service}/1/kanban", json.dumps({"metadata": {"n": n, "bar": bar}}), "application/json")
+    return call_api("POST", f"/services/{service}/1/kanban", json.dumps({"metadata": {"n": n, "bar": bar}}), "application/json")
 
 
-def rows(query: str = "SELECT n FROM seen", file: str = "rows.db") -> list[Any]:
+def query_column(query: str = "SELECT n FROM seen", file: str = "rows.db") -> list[Any]:
     """Returns the first column of the result, or an empty list if the database is not readable yet."""
     with contextlib.suppress(sqlite3.Error), contextlib.closing(sqlite3.connect(f"file:{HOME}/config/{file}?mode=rw", uri=True)) as database:
         return [row[0] for row in database.execute(query)]
     return []
 
 
-def until(what: str, done: Callable[[], object]) -> None:
-    end = time.monotonic() + 300
-    while not done():
-        if time.monotonic() > end:
+def wait_until(description: str, condition: Callable[[], object]) -> None:
+    deadline = time.monotonic() + 300
+    while not condition():
+        if time.monotonic() > deadline:
             logs = [*HOME.glob("servers/log/*"), *HOME.glob("run/*/output.log"), LOG]
             run("tail", "-n", "40", *logs)
-            sys.exit(f"not within 5 minutes: {what}")
+            sys.exit(f"not within 5 minutes: {description}")
         time.sleep(0.5)
 
 
-def arrives(service: str, bar: int = 0) -> None:
+def send_and_await_row(service: str, bar: int = 0) -> None:
     """Sends a kanban with a new serial number to the service, and waits until that number is in the database."""
-    n = next(numbers)
-    until(f"{service} takes a kanban", lambda: send(service, n, bar))
-    until(f"the row from {service}", lambda: n in rows())
+    n = next(serial_numbers)
+    wait_until(f"{service} takes a kanban", lambda: send(service, n, bar))
+    wait_until(f"the row from {service}", lambda: n in query_column())
 
 
-def report(what: str, since: float) -> None:
-    print(f"| {what} | {time.monotonic() - since:.0f} s |")
+def print_duration(label: str, start: float) -> None:
+    print(f"| {label} | {time.monotonic() - start:.0f} s |")

@@ -4,7 +4,7 @@ import shutil
 import subprocess
 from typing import Self
 
-from device import PACKAGE, VARIABLES, until
+from device import ENVIRONMENT, PACKAGE, wait_until
 
 HOME = PACKAGE / "master"
 SETTINGS = """server.port=12080
@@ -14,29 +14,29 @@ aion.send-anything.original.port=12011
 aion.send-anything.device.port=12012
 aion.avis-backend.forward.port=12024
 """
-OWN = VARIABLES | {"AION_HOME": str(HOME), "AION_SETTINGS": str(HOME / "aion.properties"), "AION_URL": "http://127.0.0.1:12080"}
+MASTER_ENVIRONMENT = ENVIRONMENT | {"AION_HOME": str(HOME), "AION_SETTINGS": str(HOME / "aion.properties"), "AION_URL": "http://127.0.0.1:12080"}
 
 
-def aionctl(*words: str, typed: str = "") -> str:
-    done = subprocess.run([PACKAGE / "bin/aionctl", *words], env=OWN, input=typed, text=True, capture_output=True, check=False)
-    if done.returncode:
-        raise SystemExit(done.stderr)
-    return done.stdout
+def aionctl(*arguments: str, stdin: str = "") -> str:
+    result = subprocess.run([PACKAGE / "bin/aionctl", *arguments], env=MASTER_ENVIRONMENT, input=stdin, text=True, capture_output=True, check=False)
+    if result.returncode:
+        raise SystemExit(result.stderr)
+    return result.stdout
 
 
 class Master:
     """A master that assigns all microservices in `file`, the text of a services.yml, to its worker."""
 
-    def __init__(self, file: str) -> None:
-        self._file = "deviceName: office\n" + file.replace("{readyMade:", "{targetNode: press-*, readyMade:")
+    def __init__(self, services_yml: str) -> None:
+        self._services_yml = "deviceName: office\n" + services_yml.replace("{readyMade:", "{targetNode: press-*, readyMade:")
         (HOME / "config").mkdir(parents=True)
-        (HOME / "config/services.yml").write_text(self._file)
+        (HOME / "config/services.yml").write_text(self._services_yml)
         (HOME / "aion.properties").write_text(SETTINGS)
 
     def __enter__(self) -> Self:
         command = ["unshare", "--pid", "--fork", "--mount-proc", "--kill-child", f"{PACKAGE}/scripts/service", str(HOME)]
-        self._process = subprocess.Popen(command, env=OWN, stdout=subprocess.DEVNULL)
-        until("the master", (HOME / "servers/reserve").exists)  # created in the last step of startup
+        self._process = subprocess.Popen(command, env=MASTER_ENVIRONMENT, stdout=subprocess.DEVNULL)
+        wait_until("the master", (HOME / "servers/reserve").exists)  # created in the last step of startup
         return self
 
     def __exit__(self, *_: object) -> None:
@@ -51,16 +51,16 @@ class Master:
         def applicants() -> list[str]:
             return [words[0] for words in map(str.split, aionctl("device", "admit").splitlines()[1:]) if len(words) == 4]
 
-        until("the worker's request", applicants)
+        wait_until("the worker's request", applicants)
         aionctl("device", "admit", *applicants(), "press-1")
 
     def lists_alarm(self) -> bool:
         return "bar > 180" in aionctl("get", "alarms", "-o", "json")
 
-    def send_aion(self, name: str) -> None:
+    def roll_out_upgrade(self, name: str) -> None:
         """Rolls out an AION upgrade. The archive is always the same, but an extra file in its folder makes it count as a new version."""
         folder = HOME / "config" / name
         folder.mkdir()
         shutil.copy(PACKAGE / "aion.tar.gz", folder)
         (folder / name).touch()
-        aionctl("apply", "-f", "-", typed=f"aionArchives: {name}\n{self._file}")
+        aionctl("apply", "-f", "-", stdin=f"aionArchives: {name}\n{self._services_yml}")

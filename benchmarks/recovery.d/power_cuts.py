@@ -11,17 +11,32 @@ import threading
 import time
 from functools import partial
 
-from device import DISK, HOME, PACKAGE, arrives, call, first_start, kill_device, numbers, report, rows, run, send, start, until
+from device import (
+    DISK,
+    HOME,
+    PACKAGE,
+    call_api,
+    first_start,
+    kill_device,
+    print_duration,
+    query_column,
+    run,
+    send,
+    send_and_await_row,
+    serial_numbers,
+    start,
+    wait_until,
+)
 from master import Master
 
 EXT4_IOC_SHUTDOWN, NO_LOG_FLUSH = 0x8004587D, 2
-IMAGE = PACKAGE / "disk.img"
+DISK_IMAGE = PACKAGE / "disk.img"
 # The device's activity at each cut, in rotation. "apply" changes services.yml, and "work" is normal operation.
 PHASES = ("first-start", "apply", "work", "start", "work")
 # A cut comes within this many seconds of the start of its phase. The other phases use the duration of the last restart.
-SECONDS = {"apply": 3, "work": 10, "upgrade": 60}
+MAX_CUT_DELAY_SECONDS = {"apply": 3, "work": 10, "upgrade": 60}
 # Each reading has a serial number `n`. `window` lists the numbers of every 5 s, and `alarm` changes its state every 100 numbers.
-FILE = """microservices:
+SERVICES_YML = """microservices:
   reading: {readyMade: {compute: {set: {high: n % 200 >= 100}}}, nextService: {default: [{name: window}, {name: alarm}]}}
   window: {readyMade: {window: {every: 5s, fields: {n: [list]}}}, nextService: {default: [{name: windows}]}}
   alarm: {readyMade: {alarm: {when: high}}, nextService: {default: [{name: alarms}]}}
@@ -29,7 +44,7 @@ FILE = """microservices:
   alarms: {readyMade: {sql: {url: "URL", table: alarms, columns: {n: "{n}"}}}}
   rows: {readyMade: {sql: {url: "URL", table: seen, columns: {n: "{n}"}}}}
 """.replace("URL", f"sqlite:{HOME}/config/rows.db")
-confirmed: set[int] = set()
+confirmed_numbers: set[int] = set()
 
 
 def cut_power() -> None:
@@ -42,68 +57,68 @@ def cut_power() -> None:
 
 
 def send_reading() -> bool:
-    if taken := send("reading", n := next(numbers)):
-        confirmed.add(n)
-    return taken
+    if is_confirmed := send("reading", n := next(serial_numbers)):
+        confirmed_numbers.add(n)
+    return is_confirmed
 
 
 def work_until_cut(seconds: float) -> float:
     """Sends readings until the power is cut, restarts the device, and returns the time of the restart."""
-    power = threading.Timer(seconds, cut_power)
-    power.start()
-    while power.is_alive():
+    cut_timer = threading.Timer(seconds, cut_power)
+    cut_timer.start()
+    while cut_timer.is_alive():
         send_reading()
-        power.join(0.02)
+        cut_timer.join(0.02)
     run("umount", DISK)
-    run("mount", "-o", "loop", IMAGE, DISK)
+    run("mount", "-o", "loop", DISK_IMAGE, DISK)
     start()
     return time.monotonic()
 
 
-def counted() -> list[int]:
+def numbers_in_windows() -> list[int]:
     """Returns the serial numbers in all stored windows, including duplicates."""
-    return sorted(n for listed in rows("SELECT list FROM windows") for n in json.loads(listed))
+    return sorted(n for json_list in query_column("SELECT list FROM windows") for n in json.loads(json_list))
 
 
 def check_rules() -> None:
     """Checks the rules' results. A reading left unconfirmed by the cut may count or not, but windows and alarms must agree on it."""
-    until("a last reading", send_reading)
-    until("each confirmed kanban in a window", lambda: confirmed <= set(counted()))
-    readings = counted()
-    if len(set(readings)) < len(readings) or rows("SELECT start FROM windows GROUP BY start HAVING count(*) > 1"):
+    wait_until("a last reading", send_reading)
+    wait_until("each confirmed kanban in a window", lambda: confirmed_numbers <= set(numbers_in_windows()))
+    readings = numbers_in_windows()
+    if len(set(readings)) < len(readings) or query_column("SELECT start FROM windows GROUP BY start HAVING count(*) > 1"):
         sys.exit("a reading or a window counts twice")
     changes = [n for before, n in itertools.pairwise([0, *readings]) if (before % 200 >= 100) != (n % 200 >= 100)]
-    until(f"alarms at exactly {changes}", lambda: rows("SELECT n FROM alarms ORDER BY rowid") == changes)
+    wait_until(f"alarms at exactly {changes}", lambda: query_column("SELECT n FROM alarms ORDER BY rowid") == changes)
 
 
-def new_device(file: str, **variables: str) -> None:
+def reset_device(services_yml: str, **variables: str) -> None:
     kill_device()
-    confirmed.clear()
-    first_start(file, **variables)
+    confirmed_numbers.clear()
+    first_start(services_yml, **variables)
 
 
-def cuts_alone(count: int, moments: random.Random) -> None:
+def cut_standalone_device(count: int, rng: random.Random) -> None:
     """Cuts the power of a standalone device `count` times, and checks the results after each restart."""
-    start_takes = 20.0
+    restart_seconds = 20.0
     for cut, phase in zip(range(count), itertools.cycle(PHASES), strict=False):
         added = [f"step-{cut}-{n}" for n in range(6)] if phase == "apply" else []
         step = "{readyMade: {compute: {set: {x: '1'}}}, nextService: {default: [{name: rows}]}}"
-        apply = partial(call, "PUT", "/file", FILE + "".join(f"  {name}: {step}\n" for name in added), "application/yaml")
+        apply = partial(call_api, "PUT", "/file", SERVICES_YML + "".join(f"  {name}: {step}\n" for name in added), "application/yaml")
         if phase == "first-start":
-            new_device(FILE)
+            reset_device(SERVICES_YML)
         elif phase == "start":
             kill_device()
             start()
         elif phase == "apply":
             threading.Thread(target=apply).start()
-        moment = moments.uniform(0, SECONDS.get(phase, start_takes))
-        began = work_until_cut(moment)
-        until("the apply", apply)
+        delay = rng.uniform(0, MAX_CUT_DELAY_SECONDS.get(phase, restart_seconds))
+        restarted_at = work_until_cut(delay)
+        wait_until("the apply", apply)
         for service in ("rows", *added):
-            arrives(service)
-        start_takes = time.monotonic() - began
+            send_and_await_row(service)
+        restart_seconds = time.monotonic() - restarted_at
         check_rules()
-        report(f"from a cut {moment:.1f} s into the {phase} to all {len(confirmed)} confirmed kanban", began)
+        print_duration(f"from a cut {delay:.1f} s into the {phase} to all {len(confirmed_numbers)} confirmed kanban", restarted_at)
 
 
 def proven_version() -> str:
@@ -111,27 +126,29 @@ def proven_version() -> str:
     return "".join(file.read_text() for file in HOME.glob("upgrades/proven"))
 
 
-def cuts_of_upgrades(count: int, moments: random.Random, master: Master) -> None:
+def cut_during_upgrades(count: int, rng: random.Random, master: Master) -> None:
     """Cuts the power `count` times while the master, the device that manages this one, upgrades it."""
-    new_device("microservices: {}", AION_SEND_ANYTHING_INVITATION=master.invite())
+    reset_device("microservices: {}", AION_SEND_ANYTHING_INVITATION=master.invite())
     master.admit()
     check_rules()
     for cut in range(count):
-        before, moment = proven_version(), moments.uniform(0, SECONDS["upgrade"])
-        master.send_aion(f"aion-{cut}")
-        began = work_until_cut(moment)
-        until("the new version", partial(lambda old: proven_version() != old, before))
+        old_version, delay = proven_version(), rng.uniform(0, MAX_CUT_DELAY_SECONDS["upgrade"])
+        master.roll_out_upgrade(f"aion-{cut}")
+        restarted_at = work_until_cut(delay)
+        wait_until("the new version", partial(lambda old: proven_version() != old, old_version))
         check_rules()
-        report(f"from a cut {moment:.1f} s into the upgrade to the new version, with all {len(confirmed)} confirmed kanban", began)
+        print_duration(
+            f"from a cut {delay:.1f} s into the upgrade to the new version, with all {len(confirmed_numbers)} confirmed kanban", restarted_at
+        )
 
 
-def power_cuts() -> None:
+def measure_power_cuts() -> None:
     seed, count = int(os.environ.get("AION_BENCH_SEED", random.randrange(10**6))), int(os.environ.get("AION_BENCH_KILLS", "30"))
     print(f"| seed (AION_BENCH_SEED) | {seed} |")
-    moments, upgrades = random.Random(seed), count // (len(PHASES) + 1)
+    rng, upgrades = random.Random(seed), count // (len(PHASES) + 1)
     # Start the master before mounting, or its mount namespace would keep the file system busy.
-    with Master(FILE) as master:
-        run("mkfs.ext4", "-q", IMAGE, "6G")
-        run("mount", "-o", "loop", IMAGE, DISK)
-        cuts_of_upgrades(upgrades, moments, master)
-    cuts_alone(count - upgrades, moments)
+    with Master(SERVICES_YML) as master:
+        run("mkfs.ext4", "-q", DISK_IMAGE, "6G")
+        run("mount", "-o", "loop", DISK_IMAGE, DISK)
+        cut_during_upgrades(upgrades, rng, master)
+    cut_standalone_device(count - upgrades, rng)

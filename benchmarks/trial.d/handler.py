@@ -10,18 +10,18 @@ from pathlib import Path
 
 import aion
 
-AT_ONCE = 32
+CONCURRENT_SENDS = 32
 
 
 async def send(count: int) -> None:
     """Fills the handler's queue with readings."""
     async with aion.Client() as client:
-        for first in range(0, count, AT_ONCE):
-            readings = range(first, min(count, first + AT_ONCE))
+        for first in range(0, count, CONCURRENT_SENDS):
+            readings = range(first, min(count, first + CONCURRENT_SENDS))
             await asyncio.gather(*(client.send(aion.Kanban(metadata={"raw": 14_000, "strokes": n // 20})) for n in readings))
 
 
-async def handle(count: int, result: Path) -> None:
+async def handle(count: int, result_file: Path) -> None:
     """Measures from the first kanban to the last, which excludes startup time."""
     times: list[float] = []
     async with aion.Client() as client:
@@ -30,7 +30,7 @@ async def handle(count: int, result: Path) -> None:
             work.finish({**work.kanban.metadata, "bar": work.kanban.metadata["raw"] * 0.0125 - 62.5})
             times.append(time.monotonic())
             if len(times) == count:
-                result.write_text(f"{(count - 1) / (times[-1] - times[0]):.0f}")
+                result_file.write_text(f"{(count - 1) / (times[-1] - times[0]):.0f}")
                 client.stop()
 
         await client.receive(handler)

@@ -9,16 +9,16 @@ from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
-SECTOR = 512
-DAY = 86_400
+SECTOR_BYTES = 512
+SECONDS_PER_DAY = 86_400
 
 
 class Usage(NamedTuple):
     """The resource usage of one process since it started."""
 
     name: str
-    written: int  # without the file system's journal
-    seconds: float
+    written_bytes: int  # without the file system's journal
+    cpu_seconds: float
     mebibytes: float
 
 
@@ -28,10 +28,10 @@ def disk_counters(mount: Path) -> tuple[int, int]:
     device = mount.stat().st_dev
     fields = Path(f"/sys/dev/block/{os.major(device)}:{os.minor(device)}/stat").read_text().split()
     # Field 6 is the number of sectors written, and field 15 the number of flushes.
-    return int(fields[6]) * SECTOR, int(fields[15])
+    return int(fields[6]) * SECTOR_BYTES, int(fields[15])
 
 
-def processes(mount: Path) -> dict[str, Usage]:
+def process_usage(mount: Path) -> dict[str, Usage]:
     """Returns the usage of the other processes that work on the file system, keyed by process id."""
     found = {}
     for folder in Path("/proc").glob("[0-9]*"):
@@ -41,29 +41,31 @@ def processes(mount: Path) -> dict[str, Usage]:
                 name = next((jar for jar in ("all-in-one", "embedded-store") if f"{jar}.jar" in command), (folder / "comm").read_text().strip())
                 # Include the CPU time of finished children.
                 ticks = sum(map(int, (folder / "stat").read_text().rsplit(")", 1)[1].split()[11:15]))
-                written, memory = number(folder / "io", "write_bytes"), number(folder / "smaps_rollup", "Pss")
+                written, memory = read_proc_value(folder / "io", "write_bytes"), read_proc_value(folder / "smaps_rollup", "Pss")
                 found[folder.name] = Usage(name, written, ticks / os.sysconf("SC_CLK_TCK"), memory / 1024)
     return found
 
 
-def number(file: Path, key: str) -> int:
+def read_proc_value(file: Path, key: str) -> int:
     return int(file.read_text().split(f"\n{key}:")[1].split()[0])
 
 
 def measure(mount: Path, seconds: float) -> str:
     """Returns the table cells for GB per day, flushes per second, percent of a core and MiB. Prints details to standard error."""
-    (written, flushes), before, began = disk_counters(mount), processes(mount), time.time()
+    (written, flushes), before, start = disk_counters(mount), process_usage(mount), time.time()
     time.sleep(seconds)
-    (written_now, flushes_now), after, seconds = disk_counters(mount), processes(mount), time.time() - began
-    to_gigabytes_a_day = DAY / seconds / 1e9
+    (written_now, flushes_now), after, seconds = disk_counters(mount), process_usage(mount), time.time() - start
+    to_gigabytes_a_day = SECONDS_PER_DAY / seconds / 1e9
     programs = defaultdict(list)
     for pid, now in after.items():
-        then = before.get(pid, Usage(now.name, 0, 0, 0))
-        programs[now.name].append(((now.written - then.written) * to_gigabytes_a_day, 100 * (now.seconds - then.seconds) / seconds, now.mebibytes))
-    core = memory = 0.0
-    for name, each in sorted(programs.items()):
-        gigabytes, percent, mebibytes = (sum(column) for column in zip(*each, strict=True))
-        core, memory = core + percent, memory + mebibytes
-        print(f"  {len(each):2} x {name:16} {gigabytes:7.2f} GB a day {percent:5.1f} % {mebibytes:5.0f} MiB", file=sys.stderr)
-    subprocess.run(["find", mount, "-type", "f", "-newermt", f"@{began}", "-printf", "  changed: %P, %s bytes\n"], stdout=sys.stderr, check=False)
-    return f"{(written_now - written) * to_gigabytes_a_day:.1f} | {(flushes_now - flushes) / seconds:.1f} | {core:.1f} | {memory:.0f}"
+        earlier = before.get(pid, Usage(now.name, 0, 0, 0))
+        programs[now.name].append(
+            ((now.written_bytes - earlier.written_bytes) * to_gigabytes_a_day, 100 * (now.cpu_seconds - earlier.cpu_seconds) / seconds, now.mebibytes)
+        )
+    core_percent = memory = 0.0
+    for name, instances in sorted(programs.items()):
+        gigabytes, percent, mebibytes = (sum(column) for column in zip(*instances, strict=True))
+        core_percent, memory = core_percent + percent, memory + mebibytes
+        print(f"  {len(instances):2} x {name:16} {gigabytes:7.2f} GB a day {percent:5.1f} % {mebibytes:5.0f} MiB", file=sys.stderr)
+    subprocess.run(["find", mount, "-type", "f", "-newermt", f"@{start}", "-printf", "  changed: %P, %s bytes\n"], stdout=sys.stderr, check=False)
+    return f"{(written_now - written) * to_gigabytes_a_day:.1f} | {(flushes_now - flushes) / seconds:.1f} | {core_percent:.1f} | {memory:.0f}"

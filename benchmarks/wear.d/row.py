@@ -21,9 +21,9 @@ from typing import Any
 import pika
 from disk_cost import measure
 
-BARE_RATE = 10
-WARM_UP = 180  # skips a one-time write of RabbitMQ's tables, which is not part of steady operation
-FULL_LENGTH = 120  # shorter rows are quick checks and skip the long warm-up
+BARE_MESSAGES_PER_SECOND = 10
+WARM_UP_SECONDS = 180  # skips a one-time write of RabbitMQ's tables, which is not part of steady operation
+FULL_RUN_SECONDS = 120  # shorter rows are quick checks and skip the long warm-up
 
 
 class MailSink(socketserver.StreamRequestHandler):
@@ -44,59 +44,64 @@ def connect(disk: Path) -> pika.BlockingConnection:
     return pika.BlockingConnection(pika.URLParameters(settings["aion.rabbitmq.url"]))
 
 
-def reading(number: int) -> tuple[str, pika.BasicProperties]:
+def make_reading(number: int) -> tuple[str, pika.BasicProperties]:
     """Returns a message that resembles a reading of the press, with a UUIDv7 as its id."""
     micros = time.time_ns() // 1000
-    name = str(uuid.UUID(f"{micros // 1000:012x}7{uuid.uuid4().hex[13:]}"))
-    properties = pika.BasicProperties("application/json", headers={"aion-sent": micros}, delivery_mode=2, message_id=name, correlation_id=name)
+    message_id = str(uuid.UUID(f"{micros // 1000:012x}7{uuid.uuid4().hex[13:]}"))
+    properties = pika.BasicProperties(
+        "application/json", headers={"aion-sent": micros}, delivery_mode=2, message_id=message_id, correlation_id=message_id
+    )
     return json.dumps({"connectionKey": "default", "metadata": {"raw": number % 20_000, "strokes": number}}), properties
 
 
-def send_bare(disk: Path, kinds: list[str], sent: list[float]) -> None:
-    """Publishes with confirms to one queue of each kind, indefinitely, and appends the send times to `sent`."""
+def send_bare(disk: Path, queue_types: list[str], send_times: list[float]) -> None:
+    """Publishes with confirms to one queue of each kind, indefinitely, and appends the send times to `send_times`."""
     connection = connect(disk)
     channel = connection.channel()
     channel.confirm_delivery()
-    for kind in kinds:
-        channel.queue_declare(kind, durable=True, arguments={"x-queue-type": kind})
-        channel.queue_bind(kind, "amq.fanout")
+    for queue_type in queue_types:
+        channel.queue_declare(queue_type, durable=True, arguments={"x-queue-type": queue_type})
+        channel.queue_bind(queue_type, "amq.fanout")
     # Consume the quorum queue, and acknowledge every 5 s.
-    if "quorum" in kinds:
+    if "quorum" in queue_types:
         channel.basic_consume(
-            "quorum", lambda _, got, *__: None if got.delivery_tag % (5 * BARE_RATE) else channel.basic_ack(got.delivery_tag, multiple=True)
+            "quorum",
+            lambda _, delivery, *__: (
+                None if delivery.delivery_tag % (5 * BARE_MESSAGES_PER_SECOND) else channel.basic_ack(delivery.delivery_tag, multiple=True)
+            ),
         )
-    began = time.monotonic()
+    start = time.monotonic()
     for number in itertools.count(1):
-        channel.basic_publish("amq.fanout", "", *reading(number))
-        sent.append(time.time())
-        connection.sleep(max(0, began + number / BARE_RATE - time.monotonic()))
+        channel.basic_publish("amq.fanout", "", *make_reading(number))
+        send_times.append(time.time())
+        connection.sleep(max(0, start + number / BARE_MESSAGES_PER_SECOND - time.monotonic()))
 
 
-def ask(path: str) -> dict[str, Any]:
-    with urllib.request.urlopen(os.environ["AION_URL"] + path, timeout=60) as answer:
-        return json.load(answer)
+def get_json(path: str) -> dict[str, Any]:
+    with urllib.request.urlopen(os.environ["AION_URL"] + path, timeout=60) as response:
+        return json.load(response)
 
 
-def until(condition: Callable[[], object], what: str) -> None:
+def wait_until(condition: Callable[[], object], description: str) -> None:
     for _ in range(300):
         with suppress(urllib.error.HTTPError):
             if condition():
                 return
         time.sleep(1)
-    raise SystemExit(f"waited 5 minutes for {what}")
+    raise SystemExit(f"waited 5 minutes for {description}")
 
 
 def fill_log(disk: Path, count: int) -> None:
     """Fills the kanban log, and waits until AION has started removing the oldest kanban."""
-    oldest = ask("/api/kanban?limit=1")["oldest"]
+    oldest = get_json("/api/kanban?limit=1")["oldest"]
     with connect(disk) as connection:
         channel = connection.channel()
         for number in range(count):
-            channel.basic_publish("", "kanban.log", *reading(number))
-    until(lambda: ask("/api/kanban?limit=1")["oldest"] != oldest and not ask("/api/kanban/lag")["behind"], "a full log")
+            channel.basic_publish("", "kanban.log", *make_reading(number))
+    wait_until(lambda: get_json("/api/kanban?limit=1")["oldest"] != oldest and not get_json("/api/kanban/lag")["behind"], "a full log")
 
 
-def logged_readings(service: str, seconds: int) -> int:
+def count_logged_kanban(service: str, seconds: int) -> int:
     """Returns how many kanban the microservice sent in a period of `seconds` that ended 5 s ago.
 
     The count reveals a run that wrote less only because it handled fewer kanban.
@@ -104,9 +109,9 @@ def logged_readings(service: str, seconds: int) -> int:
     since = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() - seconds - 5))
     to = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() - 5))
     path = f"/api/kanban?service={service}&receipts=false&limit=1000&from={since}&to={to}"
-    pages = [ask(path)]
+    pages = [get_json(path)]
     while not pages[-1]["complete"]:
-        pages.append(ask(f"{path}&next={pages[-1]['next']}"))
+        pages.append(get_json(f"{path}&next={pages[-1]['next']}"))
     return sum(len(page["kanban"]) for page in pages)
 
 
@@ -117,26 +122,26 @@ def main() -> None:
         parser.add_argument(option, type=int, required=True)
     parser.add_argument("row")
     parser.add_argument("label")
-    given = parser.parse_args()
-    bare = given.row.startswith("bare-")
-    sent: list[float] = []
-    if bare:
-        kinds = ["stream", "quorum"] if given.row == "bare-queue" else ["stream"]
-        threading.Thread(target=send_bare, args=(given.disk, kinds, sent), daemon=True).start()
-        until(lambda: sent, "the first message")
-    elif given.row == "pictures":
-        until(lambda: ask("/api/kanban?service=drop&limit=1")["kanban"], "the first frame")
-    elif given.row != "idle":
+    args = parser.parse_args()
+    is_bare = args.row.startswith("bare-")
+    send_times: list[float] = []
+    if is_bare:
+        queue_types = ["stream", "quorum"] if args.row == "bare-queue" else ["stream"]
+        threading.Thread(target=send_bare, args=(args.disk, queue_types, send_times), daemon=True).start()
+        wait_until(lambda: send_times, "the first message")
+    elif args.row == "pictures":
+        wait_until(lambda: get_json("/api/kanban?service=drop&limit=1")["kanban"], "the first frame")
+    elif args.row != "idle":
         socketserver.ThreadingTCPServer.allow_reuse_address = socketserver.ThreadingTCPServer.daemon_threads = True
-        threading.Thread(target=socketserver.ThreadingTCPServer(("127.0.0.1", given.smtp), MailSink).serve_forever, daemon=True).start()
-        until(lambda: ask("/api/kanban?service=history&limit=1")["kanban"], "the first row in the press's table")
-    if given.row == "full-log":
-        fill_log(given.disk, given.full)
-    time.sleep(WARM_UP if given.seconds >= FULL_LENGTH else given.seconds / 4)
-    cells = measure(given.disk, given.seconds)
-    counted = "camera" if given.row == "pictures" else "to-bar"
-    readings = sum(at > time.time() - given.seconds for at in sent) if bare else logged_readings(counted, given.seconds)
-    print(f"| {given.label} | {readings / given.seconds:.1f} | {cells} |")
+        threading.Thread(target=socketserver.ThreadingTCPServer(("127.0.0.1", args.smtp), MailSink).serve_forever, daemon=True).start()
+        wait_until(lambda: get_json("/api/kanban?service=history&limit=1")["kanban"], "the first row in the press's table")
+    if args.row == "full-log":
+        fill_log(args.disk, args.full)
+    time.sleep(WARM_UP_SECONDS if args.seconds >= FULL_RUN_SECONDS else args.seconds / 4)
+    cells = measure(args.disk, args.seconds)
+    counted_service = "camera" if args.row == "pictures" else "to-bar"
+    readings = sum(sent_at > time.time() - args.seconds for sent_at in send_times) if is_bare else count_logged_kanban(counted_service, args.seconds)
+    print(f"| {args.label} | {readings / args.seconds:.1f} | {cells} |")
 
 
 if __name__ == "__main__":
