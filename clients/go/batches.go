@@ -14,8 +14,8 @@ import (
 const (
 	batchType = "application/vnd.aion.batch+ndjson"
 	// With this batch size, logging costs RabbitMQ only one message per hundred kanban.
-	fullBatch      = 100
-	fullBatchBytes = 256 << 10
+	maxBatchKanban = 100
+	maxBatchBytes  = 256 << 10
 	// The longest time that a log batch or a receipt waits for more in-memory kanban. A receipt logs a kanban that had no output.
 	inMemoryGather = 100 * time.Millisecond
 	// An in-memory kanban is acknowledged together with its log batch, so prefetch a little more than two batches.
@@ -24,9 +24,9 @@ const (
 
 // logCopy is the kanban log's copy of a kanban that was sent in memory.
 type logCopy struct {
-	key     string
-	message amqp.Publishing
-	logged  func(error)
+	key      string
+	message  amqp.Publishing
+	onLogged func(error)
 }
 
 // logBatches collects copies for the kanban log and publishes them on a separate connection. A batch is sent when it is full, or
@@ -37,37 +37,37 @@ type logBatches struct {
 	log    *Logger
 	now    func() time.Time
 
-	begun   chan struct{} // signalled when the pending batch gets its first copy
-	due     chan struct{} // signalled when the pending batch is full or urgent
-	closing chan struct{}
-	ended   chan struct{}
+	started  chan struct{} // signalled when the pending batch gets its first copy
+	flushNow chan struct{} // signalled when the pending batch is full or urgent
+	closing  chan struct{}
+	stopped  chan struct{}
 
-	mu    sync.Mutex
-	open  []logCopy
-	bytes int
-	taken chan struct{} // closed when the pending batch is taken for sending
+	mu           sync.Mutex
+	pending      []logCopy
+	pendingBytes int
+	drained      chan struct{} // closed when the pending batch is taken for sending
 }
 
 func newLogBatches(env Environment, log *Logger, now func() time.Time) *logBatches {
 	b := &logBatches{
 		env: env, sender: newSender(env, log, "log"), log: log, now: now,
-		begun: make(chan struct{}, 1), due: make(chan struct{}, 1),
-		closing: make(chan struct{}), ended: make(chan struct{}), taken: make(chan struct{}),
+		started: make(chan struct{}, 1), flushNow: make(chan struct{}, 1),
+		closing: make(chan struct{}), stopped: make(chan struct{}), drained: make(chan struct{}),
 	}
 	go b.run()
 	return b
 }
 
-// awaitRoom applies backpressure. It blocks while two full batches are pending, which means that the log is not accepting messages.
-func (b *logBatches) awaitRoom(ctx context.Context) error {
+// awaitCapacity applies backpressure. It blocks while two full batches are pending, which means that the log is not accepting messages.
+func (b *logBatches) awaitCapacity(ctx context.Context) error {
 	b.mu.Lock()
-	crowded, taken := b.holds(2), b.taken
+	isBackedUp, drained := b.hasFullBatches(2), b.drained
 	b.mu.Unlock()
-	if !crowded {
+	if !isBackedUp {
 		return nil
 	}
 	select {
-	case <-taken:
+	case <-drained:
 		return nil
 	case <-b.closing:
 		return ErrNotConfirmed
@@ -76,56 +76,56 @@ func (b *logBatches) awaitRoom(ctx context.Context) error {
 	}
 }
 
-// add appends a copy to the pending batch without blocking. If hurry is set, the batch is sent immediately.
-func (b *logBatches) add(one logCopy, hurry bool) {
+// add appends a copy to the pending batch without blocking. If urgent is set, the batch is sent immediately.
+func (b *logBatches) add(entry logCopy, urgent bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.open = append(b.open, one)
-	b.bytes += len(one.message.Body)
-	if len(b.open) == 1 {
-		b.begun <- struct{}{}
+	b.pending = append(b.pending, entry)
+	b.pendingBytes += len(entry.message.Body)
+	if len(b.pending) == 1 {
+		b.started <- struct{}{}
 	}
-	if (hurry || b.holds(1)) && len(b.due) == 0 {
-		b.due <- struct{}{}
+	if (urgent || b.hasFullBatches(1)) && len(b.flushNow) == 0 {
+		b.flushNow <- struct{}{}
 	}
 }
 
-func (b *logBatches) holds(times int) bool {
-	return len(b.open) >= times*fullBatch || b.bytes >= times*fullBatchBytes
+func (b *logBatches) hasFullBatches(count int) bool {
+	return len(b.pending) >= count*maxBatchKanban || b.pendingBytes >= count*maxBatchBytes
 }
 
 func (b *logBatches) run() {
-	defer close(b.ended)
-	var last time.Time
+	defer close(b.stopped)
+	var lastSent time.Time
 	for {
 		select {
-		case <-b.begun:
+		case <-b.started:
 		case <-b.closing:
-			b.send(b.take())
+			b.send(b.drain())
 			return
 		}
-		limit := time.NewTimer(time.Until(last.Add(inMemoryGather)))
+		linger := time.NewTimer(time.Until(lastSent.Add(inMemoryGather)))
 		select {
-		case <-limit.C:
-		case <-b.due:
+		case <-linger.C:
+		case <-b.flushNow:
 		case <-b.closing:
 		}
-		limit.Stop()
-		last = time.Now()
-		b.send(b.take())
+		linger.Stop()
+		lastSent = time.Now()
+		b.send(b.drain())
 	}
 }
 
-func (b *logBatches) take() []logCopy {
+func (b *logBatches) drain() []logCopy {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	copies := b.open
-	b.open, b.bytes = nil, 0
-	if len(b.due) > 0 {
-		<-b.due
+	copies := b.pending
+	b.pending, b.pendingBytes = nil, 0
+	if len(b.flushNow) > 0 {
+		<-b.flushNow
 	}
-	close(b.taken)
-	b.taken = make(chan struct{})
+	close(b.drained)
+	b.drained = make(chan struct{})
 	return copies
 }
 
@@ -134,7 +134,7 @@ func (b *logBatches) send(copies []logCopy) {
 		return
 	}
 	body := batchBody(copies)
-	answered := func(err error) {
+	onResult := func(err error) {
 		if err != nil {
 			b.log.Warn(fmt.Sprintf("the log may lack %d kanban that were sent: %v", len(copies), err))
 		}
@@ -142,25 +142,25 @@ func (b *logBatches) send(copies []logCopy) {
 		if refused := new(BadKanban); errors.As(err, &refused) {
 			err = nil
 		}
-		for _, one := range copies {
-			one.logged(err)
+		for _, entry := range copies {
+			entry.onLogged(err)
 		}
 	}
 	err := b.sender.send(context.Background(), &outstanding{
-		exchange: b.env.Exchange, key: batchKey(b.env.Number), done: answered,
+		exchange: b.env.Exchange, key: batchKey(b.env.Number), done: onResult,
 		message: func() amqp.Publishing { return b.env.publishing(batchType, body, b.now()) },
 	})
 	if err != nil {
-		answered(err)
+		onResult(err)
 	}
 }
 
 // batchBody encodes a batch with two lines per kanban: its routing key and trail (tracing data), and then its body.
 func batchBody(copies []logCopy) []byte {
-	const usualTrail = 256
+	const typicalTrailBytes = 256
 	size := 0
 	for i := range copies {
-		size += usualTrail + len(copies[i].message.Body)
+		size += typicalTrailBytes + len(copies[i].message.Body)
 	}
 	body := make([]byte, 0, size)
 	for i := range copies {
@@ -171,11 +171,11 @@ func batchBody(copies []logCopy) []byte {
 }
 
 // appendTrail encodes a trail by hand. It avoids the cost of encoding/json, because a batch must be written between two cycles.
-func appendTrail(to []byte, key string, message *amqp.Publishing) []byte {
-	to = appendText(append(to, `{"key":`...), key)
-	to = appendText(append(to, `,"id":`...), message.MessageId)
-	to = appendText(append(to, `,"flow":`...), message.CorrelationId)
-	for _, member := range [...]struct{ header, opening string }{
+func appendTrail(buf []byte, key string, message *amqp.Publishing) []byte {
+	buf = appendText(append(buf, `{"key":`...), key)
+	buf = appendText(append(buf, `,"id":`...), message.MessageId)
+	buf = appendText(append(buf, `,"flow":`...), message.CorrelationId)
+	for _, member := range [...]struct{ header, prefix string }{
 		{"aion-sent", `,"sent":`},
 		{"aion-parent", `,"parent":`},
 		{"aion-entered", `,"entered":`},
@@ -184,20 +184,20 @@ func appendTrail(to []byte, key string, message *amqp.Publishing) []byte {
 	} {
 		switch value := message.Headers[member.header].(type) {
 		case int64:
-			to = strconv.AppendInt(append(to, member.opening...), value, 10)
+			buf = strconv.AppendInt(append(buf, member.prefix...), value, 10)
 		case string:
-			to = appendText(append(to, member.opening...), value)
+			buf = appendText(append(buf, member.prefix...), value)
 		}
 	}
-	return append(to, "}\n"...)
+	return append(buf, "}\n"...)
 }
 
 // close sends the last batch and waits up to limit for its confirm. No copies may be added afterwards.
-func (b *logBatches) close(limit time.Duration) {
+func (b *logBatches) close(timeout time.Duration) {
 	close(b.closing)
 	select {
-	case <-b.ended:
+	case <-b.stopped:
 	case <-time.After(lateLimit): // only a full confirm window can delay the last batch
 	}
-	b.sender.close(limit)
+	b.sender.close(timeout)
 }

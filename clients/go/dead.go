@@ -11,45 +11,45 @@ import (
 )
 
 const (
-	maxReason = 4_000 // AMQP requires all headers to fit into one frame of 128 KiB
-	// If the headers are too large in total, at most fewHeaders are kept. Strings longer than smallHeader are dropped, and so are all byte
-	// arrays, tables and lists.
-	smallHeader = 255
-	fewHeaders  = 50
+	maxReasonBytes = 4_000 // AMQP requires all headers to fit into one frame of 128 KiB
+	// If the headers are too large in total, at most maxKeptHeaders are kept. Strings longer than maxKeptHeaderBytes are dropped, and so are
+	// all byte arrays, tables and lists.
+	maxKeptHeaderBytes = 255
+	maxKeptHeaders     = 50
 )
 
 // deadMessage is a kanban for the dead-letter queue: the original message plus the reason. If RabbitMQ rejects it, it is shrunk, so that it
 // does not block the kanban behind it.
 type deadMessage struct {
-	env         Environment
-	id          string
-	came        amqp.Delivery
-	reason      string
-	note        string
-	now         time.Time
-	cut, stored bool
+	env                        Environment
+	id                         string
+	original                   amqp.Delivery
+	reason                     string
+	reasonSuffix               string
+	now                        time.Time
+	headersTrimmed, bodyInFile bool
 }
 
 func newDeadMessage(env Environment, k *held, reason string, now time.Time) *deadMessage {
-	return &deadMessage{env: env, id: k.id, came: k.message, reason: reason, now: now}
+	return &deadMessage{env: env, id: k.id, original: k.message, reason: reason, now: now}
 }
 
 func (m *deadMessage) publishing() amqp.Publishing {
 	headers := amqp.Table{}
-	for name, value := range m.came.Headers {
+	for name, value := range m.original.Headers {
 		headers[name] = value
 	}
 	reason := m.reason
-	if room := maxReason - len(m.note); len(reason) > room {
-		const more = " ..."
-		reason = strings.ToValidUTF8(reason[:room-len(more)], "") + more
+	if maxLength := maxReasonBytes - len(m.reasonSuffix); len(reason) > maxLength {
+		const ellipsis = " ..."
+		reason = strings.ToValidUTF8(reason[:maxLength-len(ellipsis)], "") + ellipsis
 	}
-	headers["aion-dead-reason"] = reason + m.note
+	headers["aion-dead-reason"] = reason + m.reasonSuffix
 	headers["aion-dead-queue"] = m.env.Queue
 	headers["aion-dead-service"] = m.env.Service
 	headers["aion-dead-number"] = int32(m.env.Number)
 	headers["aion-dead-time"] = m.now.UnixMicro()
-	d := m.came
+	d := m.original
 	// Omit the user id, because RabbitMQ closes a channel that publishes another user's id. Omit the expiration, because the message must wait
 	// for an operator.
 	return amqp.Publishing{
@@ -60,52 +60,52 @@ func (m *deadMessage) publishing() amqp.Publishing {
 }
 
 // shrink makes the message smaller by moving its body to a file or by dropping large headers. It returns an error if neither is possible.
-func (m *deadMessage) shrink(refused *BadKanban) error {
+func (m *deadMessage) shrink(rejection *BadKanban) error {
 	switch {
-	case !m.stored && (m.cut || aboutSize(refused.Reason)):
-		return m.store(filepath.Join(m.env.DataPath(), "dead"))
-	case !m.cut:
-		m.cut = true
-		m.came.Headers = smallHeaders(m.came.Headers)
-		m.note += "; its headers were too large to be kept, but for the small ones"
+	case !m.bodyInFile && (m.headersTrimmed || aboutSize(rejection.Reason)):
+		return m.moveBodyToFile(filepath.Join(m.env.DataPath(), "dead"))
+	case !m.headersTrimmed:
+		m.headersTrimmed = true
+		m.original.Headers = smallHeaders(m.original.Headers)
+		m.reasonSuffix += "; its headers were too large to be kept, but for the small ones"
 		return nil
 	}
-	return refused
+	return rejection
 }
 
-func (m *deadMessage) store(folder string) error {
+func (m *deadMessage) moveBodyToFile(folder string) error {
 	// Derive the file name, because a third-party sender's id may contain any character.
 	file := filepath.Join(folder, derivedID(m.id, "", 0, 0))
 	if err := os.MkdirAll(folder, 0o755); err != nil {
 		return err
 	}
-	if err := os.WriteFile(file, m.came.Body, 0o644); err != nil {
+	if err := os.WriteFile(file, m.original.Body, 0o644); err != nil {
 		return err
 	}
 	body, err := encode(Kanban{FileList: []string{file}})
 	if err != nil {
 		return err
 	}
-	m.note += "; RabbitMQ takes no body of " + strconv.Itoa(len(m.came.Body)) + " bytes, it is in the file " + file
-	m.came.ContentType, m.came.ContentEncoding, m.came.Body = jsonType, "", body
-	m.stored = true
+	m.reasonSuffix += "; RabbitMQ takes no body of " + strconv.Itoa(len(m.original.Body)) + " bytes, it is in the file " + file
+	m.original.ContentType, m.original.ContentEncoding, m.original.Body = jsonType, "", body
+	m.bodyInFile = true
 	return nil
 }
 
-func smallHeaders(all amqp.Table) amqp.Table {
-	few := amqp.Table{}
-	for name, value := range all {
-		switch one := value.(type) {
+func smallHeaders(headers amqp.Table) amqp.Table {
+	kept := amqp.Table{}
+	for name, value := range headers {
+		switch typed := value.(type) {
 		case string:
-			if len(one) > smallHeader {
+			if len(typed) > maxKeptHeaderBytes {
 				continue
 			}
 		case []byte, amqp.Table, []any:
 			continue
 		}
-		if len(few) < fewHeaders {
-			few[name] = value
+		if len(kept) < maxKeptHeaders {
+			kept[name] = value
 		}
 	}
-	return few
+	return kept
 }

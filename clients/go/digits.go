@@ -7,38 +7,38 @@ import (
 	"strings"
 )
 
-// member identifies a number by its JSON name and value. List elements use the name of their list.
-type member struct {
+// numberKey identifies a number by its JSON name and value. List elements use the name of their list.
+type numberKey struct {
 	name  string
 	value float64
 }
 
 // asWritten records, in order, the original spelling of the received numbers that a float64 can't distinguish, such as 1.0 and 1. The
 // difference can matter to a microservice in another language, so a number that is forwarded under the same name keeps its spelling.
-type asWritten map[member][]string
+type asWritten map[numberKey][]string
 
 // numbersOf collects the spellings to preserve from a body. Most bodies have none, and neither does a body that is not JSON.
 func numbersOf(body []byte) asWritten {
-	all, found := asWritten{}, map[member]bool{}
+	spellings, isAmbiguous := asWritten{}, map[numberKey]bool{}
 	if !mayHaveFractions(body) || !json.Valid(body) {
-		return all
+		return spellings
 	}
 	decoder := json.NewDecoder(bytes.NewReader(body))
 	decoder.UseNumber()
-	read(decoder, "", func(name string, number json.Number) {
+	walkNumbers(decoder, "", func(name string, number json.Number) {
 		value, err := number.Float64()
 		if err == nil && value == math.Trunc(value) {
-			one := member{name, value}
-			all[one] = append(all[one], string(number))
-			found[one] = found[one] || strings.ContainsAny(string(number), ".eE")
+			key := numberKey{name, value}
+			spellings[key] = append(spellings[key], string(number))
+			isAmbiguous[key] = isAmbiguous[key] || strings.ContainsAny(string(number), ".eE")
 		}
 	})
-	for one := range all {
-		if !found[one] {
-			delete(all, one)
+	for key := range spellings {
+		if !isAmbiguous[key] {
+			delete(spellings, key)
 		}
 	}
-	return all
+	return spellings
 }
 
 // mayHaveFractions is a fast check for a digit that is followed by ".0" or an exponent. It rules out most bodies.
@@ -53,19 +53,19 @@ func mayHaveFractions(body []byte) bool {
 
 func digit(c byte) bool { return '0' <= c && c <= '9' }
 
-// read walks one value of valid JSON and calls `number` for each number in it. name is the JSON name of that value.
-func read(decoder *json.Decoder, name string, number func(string, json.Number)) {
+// walkNumbers walks one value of valid JSON and calls visit for each number in it. name is the JSON name of that value.
+func walkNumbers(decoder *json.Decoder, name string, visit func(string, json.Number)) {
 	switch token, _ := decoder.Token(); value := token.(type) {
 	case json.Number:
-		number(name, value)
+		visit(name, value)
 	case json.Delim:
 		for decoder.More() {
-			inner := name
+			childName := name
 			if value == '{' {
 				key, _ := decoder.Token()
-				inner, _ = key.(string)
+				childName, _ = key.(string)
 			}
-			read(decoder, inner, number)
+			walkNumbers(decoder, childName, visit)
 		}
 		_, _ = decoder.Token() // the closing delimiter
 	}
@@ -74,15 +74,15 @@ func read(decoder *json.Decoder, name string, number func(string, json.Number)) 
 // next returns the original spelling of a number, or "" if it should be formatted normally. Each call advances to the next recorded
 // spelling, and the last one repeats.
 func (w asWritten) next(name string, value float64) string {
-	one := member{name, value}
-	all := w[one]
-	if len(all) == 0 {
+	key := numberKey{name, value}
+	spellings := w[key]
+	if len(spellings) == 0 {
 		return ""
 	}
-	if len(all) > 1 {
-		w[one] = all[1:]
+	if len(spellings) > 1 {
+		w[key] = spellings[1:]
 	}
-	return all[0]
+	return spellings[0]
 }
 
 // clone returns a copy for one output, so that each output starts at the first spelling.
@@ -90,9 +90,9 @@ func (w asWritten) clone() asWritten {
 	if len(w) == 0 {
 		return nil
 	}
-	all := make(asWritten, len(w))
-	for one, texts := range w {
-		all[one] = texts
+	spellings := make(asWritten, len(w))
+	for key, texts := range w {
+		spellings[key] = texts
 	}
-	return all
+	return spellings
 }

@@ -9,8 +9,8 @@ import (
 )
 
 const (
-	maxFrames = 3
-	maxStack  = 100
+	maxShownFrames = 3
+	maxStackDepth  = 100
 )
 
 // panicOrigin describes the innermost frames of the user's code, such as " at main.parse (main.go:5), from main.watch (main.go:8)".
@@ -20,26 +20,26 @@ func panicOrigin() string {
 	if len(frames) == 0 {
 		return ""
 	}
-	handler := packageOf(frames[len(frames)-1].Function)
-	module := handler
+	handlerPackage := packageOf(frames[len(frames)-1].Function)
+	module := handlerPackage
 	if build, ok := debug.ReadBuildInfo(); ok && build.Main.Path != "" {
 		module = build.Main.Path
 	}
-	var shown []string
+	var descriptions []string
 	for _, frame := range frames {
-		from := packageOf(frame.Function)
-		if own := from == handler || from == "main" || strings.HasPrefix(from+"/", module+"/"); own && len(shown) < maxFrames {
-			shown = append(shown, fmt.Sprintf("%s (%s:%d)", path.Base(frame.Function), path.Base(frame.File), frame.Line))
+		framePackage := packageOf(frame.Function)
+		if isUserCode := framePackage == handlerPackage || framePackage == "main" || strings.HasPrefix(framePackage+"/", module+"/"); isUserCode && len(descriptions) < maxShownFrames {
+			descriptions = append(descriptions, fmt.Sprintf("%s (%s:%d)", path.Base(frame.Function), path.Base(frame.File), frame.Line))
 		}
 	}
-	return " at " + strings.Join(shown, ", from ")
+	return " at " + strings.Join(descriptions, ", from ")
 }
 
 // handlerFrames returns the stack frames from the panic up to the handler.
 func handlerFrames() []runtime.Frame {
-	const skipped = 4 // Callers, this function, panicOrigin, and the function that recovers
-	counters := make([]uintptr, maxStack)
-	stack := runtime.CallersFrames(counters[:runtime.Callers(skipped, counters)])
+	const skippedFrames = 4 // Callers, this function, panicOrigin, and the function that recovers
+	counters := make([]uintptr, maxStackDepth)
+	stack := runtime.CallersFrames(counters[:runtime.Callers(skippedFrames, counters)])
 	var frames []runtime.Frame
 	for {
 		frame, more := stack.Next()

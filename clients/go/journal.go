@@ -12,9 +12,9 @@ import (
 
 const (
 	// Delay before an fsync. Syncing after every kanban would wear out flash storage and slow down the handler.
-	syncAfter = time.Second
+	syncDelay = time.Second
 	// A journal is compacted once it exceeds twice its compacted size plus this many bytes.
-	compactAfter = 1 << 20
+	compactionSlackBytes = 1 << 20
 )
 
 // record is one line of the journal; docs/clients/amqp.md specifies it. A nil value deletes an entry or a timer. Handled is the id of the
@@ -43,7 +43,7 @@ type storedOutput struct {
 	Body string `json:"body"`
 }
 
-func (r record) line() []byte {
+func (r record) encode() []byte {
 	text, _ := writeJSON(r) // can't fail, because a record has only strings and numbers
 	return append(text, '\n')
 }
@@ -51,10 +51,10 @@ func (r record) line() []byte {
 // journal is the append-only file that stores an instance's state. An appended record survives a process kill immediately, and a power cut
 // after one second. It is not safe for concurrent use.
 type journal struct {
-	path            string
-	log             *Logger
-	size, compacted int64
-	unsynced        atomic.Bool
+	path                string
+	log                 *Logger
+	size, compactedSize int64
+	needsSync           atomic.Bool
 }
 
 // read applies all records up to the first incomplete one. If the file can't be read, all later appends fail.
@@ -62,20 +62,20 @@ func (j *journal) read(apply func(record)) {
 	if _, err := os.Stat(j.path); err != nil {
 		return
 	}
-	rest, err := os.ReadFile(j.path)
+	unread, err := os.ReadFile(j.path)
 	for {
-		var one record
-		line, after, complete := bytes.Cut(rest, []byte("\n"))
-		if !complete || json.Unmarshal(line, &one) != nil {
+		var entry record
+		line, after, complete := bytes.Cut(unread, []byte("\n"))
+		if !complete || json.Unmarshal(line, &entry) != nil {
 			break
 		}
-		apply(one)
-		j.size, rest = j.size+int64(len(line))+1, after
+		apply(entry)
+		j.size, unread = j.size+int64(len(line))+1, after
 	}
-	if err == nil && len(rest) > 0 {
-		j.log.Warn(fmt.Sprintf("the last %d bytes of %s are incomplete, as after a power cut; they move to journal.damaged", len(rest), j.path))
+	if err == nil && len(unread) > 0 {
+		j.log.Warn(fmt.Sprintf("the last %d bytes of %s are incomplete, as after a power cut; they move to journal.damaged", len(unread), j.path))
 		if err = os.Truncate(j.path, j.size); err == nil {
-			err = os.WriteFile(j.path+".damaged", rest, 0o666)
+			err = os.WriteFile(j.path+".damaged", unread, 0o666)
 		}
 	}
 	if err != nil {
@@ -98,46 +98,46 @@ func (j *journal) append(r record) error {
 	if info, err := file.Stat(); err != nil || info.Size() != j.size {
 		return fmt.Errorf("%s is not as this process left it. Only one process may use the state of an instance; restart it", j.path)
 	}
-	written, err := file.Write(r.line())
+	written, err := file.Write(r.encode())
 	if err != nil {
 		_ = file.Truncate(j.size) // if this fails too, the next append notices
 		return err
 	}
 	j.size += int64(written)
-	if !j.unsynced.Swap(true) {
-		time.AfterFunc(syncAfter, j.sync)
+	if !j.needsSync.Swap(true) {
+		time.AfterFunc(syncDelay, j.sync)
 	}
 	return nil
 }
 
-// compact replaces the file with these records once it exceeds twice its last compacted size plus compactAfter.
+// compact replaces the file with these records once it exceeds twice its last compacted size plus compactionSlackBytes.
 func (j *journal) compact(records func() []record) {
-	if j.size <= 2*j.compacted+compactAfter {
+	if j.size <= 2*j.compactedSize+compactionSlackBytes {
 		return
 	}
 	var content []byte
-	for _, one := range records() {
-		content = append(content, one.line()...)
+	for _, entry := range records() {
+		content = append(content, entry.encode()...)
 	}
-	fresh := j.path + ".new"
-	err := os.WriteFile(fresh, content, 0o666)
+	tempPath := j.path + ".new"
+	err := os.WriteFile(tempPath, content, 0o666)
 	if err == nil {
-		err = syncPath(fresh)
+		err = syncPath(tempPath)
 	}
 	if err == nil {
-		err = os.Rename(fresh, j.path)
+		err = os.Rename(tempPath, j.path)
 	}
 	if err == nil {
 		j.size = int64(len(content))
 	} else {
 		j.log.Warn(fmt.Sprintf("%s can't be compacted: %v", j.path, err))
 	}
-	j.compacted = j.size
+	j.compactedSize = j.size
 }
 
 // sync flushes all appended records to disk. It may be called from any goroutine.
 func (j *journal) sync() {
-	if !j.unsynced.Swap(false) {
+	if !j.needsSync.Swap(false) {
 		return
 	}
 	for _, path := range []string{j.path, filepath.Dir(j.path)} {

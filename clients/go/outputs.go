@@ -39,7 +39,7 @@ func inMemoryKeys(value string) (keys map[string]bool, err error) {
 	return keys, nil
 }
 
-func (o *outputSender) goesInMemory(routingKey string) bool {
+func (o *outputSender) isInMemory(routingKey string) bool {
 	if o.batches == nil || strings.Count(routingKey, ".") > 1 { // a routing key with four words targets another device
 		return false
 	}
@@ -52,7 +52,7 @@ func (o *outputSender) goesInMemory(routingKey string) bool {
 
 // begin sends the first kanban of a flow. done is called once the target queues have accepted it.
 func (o *outputSender) begin(ctx context.Context, key string, message func() amqp.Publishing, done func(error)) error {
-	if !o.goesInMemory(key) {
+	if !o.isInMemory(key) {
 		return o.sender.send(ctx, &outstanding{exchange: o.exchange, key: key, message: message, done: done})
 	}
 	// Nobody waits for the log's copy, so its batch is not urgent.
@@ -61,25 +61,25 @@ func (o *outputSender) begin(ctx context.Context, key string, message func() amq
 
 // finish sends an output of a received kanban. done is called once both the target queues and the log have accepted it.
 func (o *outputSender) finish(k *held, key string, message func() amqp.Publishing, done func(error)) error {
-	if !o.goesInMemory(key) {
+	if !o.isInMemory(key) {
 		return o.begin(context.Background(), key, message, done)
 	}
-	both := afterBoth(done)
+	onEither := afterBoth(done)
 	// Send the batch immediately for a redelivered kanban. These arrive one at a time, so no other kanban would join the batch.
-	return o.sendInMemory(context.Background(), key, message, both, both, k.repeated)
+	return o.sendInMemory(context.Background(), key, message, onEither, onEither, k.repeated)
 }
 
 func (o *outputSender) sendInMemory(
-	ctx context.Context, key string, message func() amqp.Publishing, confirmed, logged func(error), hurry bool,
+	ctx context.Context, key string, message func() amqp.Publishing, onConfirmed, onLogged func(error), urgent bool,
 ) error {
-	if err := o.batches.awaitRoom(ctx); err != nil {
+	if err := o.batches.awaitCapacity(ctx); err != nil {
 		return err
 	}
-	return o.sender.send(ctx, &outstanding{exchange: o.route, key: key, done: confirmed, message: func() amqp.Publishing {
-		made := message()
-		made.DeliveryMode = amqp.Transient
-		o.batches.add(logCopy{key, made, logged}, hurry)
-		return made
+	return o.sender.send(ctx, &outstanding{exchange: o.route, key: key, done: onConfirmed, message: func() amqp.Publishing {
+		publishing := message()
+		publishing.DeliveryMode = amqp.Transient
+		o.batches.add(logCopy{key, publishing, onLogged}, urgent)
+		return publishing
 	}})
 }
 
@@ -90,11 +90,11 @@ func afterBoth(done func(error)) func(error) {
 	return func(err error) {
 		mu.Lock()
 		results = append(results, err)
-		both := results
+		snapshot := results
 		mu.Unlock()
-		if len(both) == 2 {
-			if both[0] != nil {
-				err = both[0]
+		if len(snapshot) == 2 {
+			if snapshot[0] != nil {
+				err = snapshot[0]
 			}
 			done(err)
 		}

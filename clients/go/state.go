@@ -9,16 +9,16 @@ import (
 	"unicode/utf8"
 )
 
-const maxStateName = 255
+const maxStateNameBytes = 255
 
 // State holds an instance's named JSON values. They survive a process kill, and are committed atomically with the handler's outputs.
 //
 // A name has 1 to 255 bytes, and a value has the same limits as a kanban's metadata. The state holds at most 10,000 entries and 16 MiB of
 // JSON. If a limit is exceeded, the kanban is dead-lettered, even if the handler ignores the error.
 type State struct {
-	work    *Work
-	changes record
-	refused error
+	work     *Work
+	changes  record
+	limitErr error
 }
 
 // State returns the state that this instance keeps from one kanban to the next.
@@ -38,24 +38,24 @@ func (w *Work) SetTimer(name string, at time.Time) error {
 	s, id := w.State(), newID(at)
 	switch millis, _ := timeOfID(id); {
 	case millis != at.UnixMilli():
-		return s.refuse(bad("the time of the timer '%s' must be from 1970 to the year 9999", name))
+		return s.reject(bad("the time of the timer '%s' must be from 1970 to the year 9999", name))
 	case w.Timer != "" && millis <= w.trail.millis():
-		return s.refuse(bad("the call of a timer can only set later ones, but '%s' is not later", name))
+		return s.reject(bad("the call of a timer can only set later ones, but '%s' is not later", name))
 	}
-	return s.change(s.changes.Timers, name, &id)
+	return s.recordChange(s.changes.Timers, name, &id)
 }
 
 // CancelTimer removes the timer of this name, if there is one.
 func (w *Work) CancelTimer(name string) error {
-	return w.State().change(w.State().changes.Timers, name, nil)
+	return w.State().recordChange(w.State().changes.Timers, name, nil)
 }
 
 // Get decodes an entry into a pointer, like [json.Unmarshal]. If the entry does not exist, the target is left unchanged.
 func (s *State) Get(name string, into any) (found bool, err error) {
 	text, found := s.work.entries[name]
-	if changed, isChanged := s.changes.State[name]; isChanged {
-		if found = changed != nil; found {
-			text = *changed
+	if newValue, isChanged := s.changes.State[name]; isChanged {
+		if found = newValue != nil; found {
+			text = *newValue
 		}
 	}
 	if !found {
@@ -75,14 +75,14 @@ func (s *State) Set(name string, value any) error {
 		err = checkShape(body, maxSentValues, 1)
 	}
 	if err != nil {
-		return s.refuse(bad("the state's entry '%s' must fit into a kanban: %v", name, err))
+		return s.reject(bad("the state's entry '%s' must fit into a kanban: %v", name, err))
 	}
 	text := string(body)
-	return s.change(s.changes.State, name, &text)
+	return s.recordChange(s.changes.State, name, &text)
 }
 
 // Delete removes the entry of this name, if there is one.
-func (s *State) Delete(name string) error { return s.change(s.changes.State, name, nil) }
+func (s *State) Delete(name string) error { return s.recordChange(s.changes.State, name, nil) }
 
 // Names returns the sorted names of all entries.
 func (s *State) Names() []string {
@@ -101,28 +101,28 @@ func (s *State) Names() []string {
 	return names
 }
 
-func (s *State) change(changes map[string]*string, name string, value *string) error {
+func (s *State) recordChange(changes map[string]*string, name string, value *string) error {
 	if atomic.LoadUint32(&s.work.over) != 0 {
 		return fmt.Errorf("the state was used after the handler of kanban %s had returned; wait for what uses it", s.work.ID)
 	}
-	if name == "" || len(name) > maxStateName || !utf8.ValidString(name) {
-		return s.refuse(bad("the name of an entry or a timer must be a text of 1 to %d bytes", maxStateName))
+	if name == "" || len(name) > maxStateNameBytes || !utf8.ValidString(name) {
+		return s.reject(bad("the name of an entry or a timer must be a text of 1 to %d bytes", maxStateNameBytes))
 	}
 	changes[name] = value
 	return nil
 }
 
 // reject remembers the error, so that the kanban is dead-lettered even if the handler ignores it.
-func (s *State) refuse(err error) error {
-	s.refused = err
+func (s *State) reject(err error) error {
+	s.limitErr = err
 	return err
 }
 
-// changes returns the record of the handler's changes. If ofTimer is set, the record also removes the timer that fired.
-func (w *Work) changes(ofTimer bool) (record, error) {
+// changes returns the record of the handler's changes. If isTimerCall is set, the record also removes the timer that fired.
+func (w *Work) changes(isTimerCall bool) (record, error) {
 	s := w.State()
-	if _, replaced := s.changes.Timers[w.Timer]; ofTimer && !replaced {
+	if _, replaced := s.changes.Timers[w.Timer]; isTimerCall && !replaced {
 		s.changes.Timers[w.Timer] = nil
 	}
-	return s.changes, s.refused
+	return s.changes, s.limitErr
 }

@@ -70,7 +70,7 @@ func TestTheJournalStaysSmallAndKeepsAllThatCounts(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "journal")
 	stored, id := storedAt(path), newID(time.Now())
 	err := stored.commit(record{Timers: map[string]*string{"t": &id}, Unsent: &unsent{ID: "open"}})
-	for n := 0; n < rememberedStored+500 && err == nil; n++ {
+	for n := 0; n < maxHandledIDs+500 && err == nil; n++ {
 		value := fmt.Sprintf(`"%1000d"`, n)
 		err = stored.commit(record{State: map[string]*string{"n": &value}, Handled: strconv.Itoa(n)})
 	}
@@ -78,7 +78,7 @@ func TestTheJournalStaysSmallAndKeepsAllThatCounts(t *testing.T) {
 		t.Fatal(err, info)
 	}
 	again := storedAt(path)
-	if !reflect.DeepEqual(again.records(), stored.records()) || len(again.byTime) != 1 || len(again.unsent) != 1 {
+	if !reflect.DeepEqual(again.records(), stored.records()) || len(again.sortedTimers) != 1 || len(again.unsent) != 1 {
 		t.Fatal("the journal has another state")
 	}
 	if !again.handled.has("500") || again.handled.has("499") {

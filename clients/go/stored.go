@@ -9,7 +9,7 @@ const (
 	maxStateNames = 10_000   // applies to entries and to timers separately
 	maxStateBytes = 16 << 20 // total size of all values as JSON
 	// The number of handled ids kept to detect redeliveries. It equals the largest prefetch, which bounds the redeliveries after a crash.
-	rememberedStored = 2_000
+	maxHandledIDs = 2_000
 )
 
 type timer struct {
@@ -21,11 +21,11 @@ type timer struct {
 // storedState is the result of applying all journal records: entries, timers, handled ids and unconfirmed outputs. Only the handler's
 // goroutine changes entries and timers, so that goroutine reads them without the lock.
 type storedState struct {
-	entries   map[string]string // the values as JSON
-	bytes     int
-	timers    map[string]timer
-	byTime    []timer
-	committed bool // whether this process has committed a record
+	entries      map[string]string // the values as JSON
+	totalBytes   int
+	timers       map[string]timer
+	sortedTimers []timer
+	hasCommitted bool // whether this process has committed a record
 
 	mu      sync.Mutex
 	journal *journal // nil if the state is only in memory
@@ -34,7 +34,7 @@ type storedState struct {
 }
 
 func newStoredState(j *journal) *storedState {
-	s := &storedState{entries: map[string]string{}, timers: map[string]timer{}, journal: j, handled: newLastIDs(rememberedStored)}
+	s := &storedState{entries: map[string]string{}, timers: map[string]timer{}, journal: j, handled: newLastIDs(maxHandledIDs)}
 	if j != nil {
 		j.read(s.apply)
 	}
@@ -43,10 +43,10 @@ func newStoredState(j *journal) *storedState {
 
 // due returns the earliest timer if it is due by until, in epoch milliseconds.
 func (s *storedState) due(until int64) (timer, bool) {
-	if len(s.byTime) == 0 || s.byTime[0].millis > until {
+	if len(s.sortedTimers) == 0 || s.sortedTimers[0].millis > until {
 		return timer{}, false
 	}
-	return s.byTime[0], true
+	return s.sortedTimers[0], true
 }
 
 // commit stores the record atomically. It returns a *BadKanban if a limit is exceeded.
@@ -56,7 +56,7 @@ func (s *storedState) commit(r record) error {
 		return bad("the state would have more than %d entries; delete those that are no longer needed", maxStateNames)
 	case countAfter(s.timers, r.Timers) > maxStateNames:
 		return bad("the state would have more than %d timers; delete those that are no longer needed", maxStateNames)
-	case s.bytes+s.growth(r.State) > maxStateBytes:
+	case s.totalBytes+s.sizeChange(r.State) > maxStateBytes:
 		return bad("the state would have more than %d bytes; keep large data in files", maxStateBytes)
 	}
 	s.mu.Lock()
@@ -68,7 +68,7 @@ func (s *storedState) commit(r record) error {
 		defer s.journal.compact(s.records)
 	}
 	s.apply(r)
-	s.committed = true
+	s.hasCommitted = true
 	return nil
 }
 
@@ -84,10 +84,10 @@ func (s *storedState) note(r record) {
 
 func (s *storedState) apply(r record) {
 	for name, value := range r.State {
-		s.bytes -= len(s.entries[name])
+		s.totalBytes -= len(s.entries[name])
 		delete(s.entries, name)
 		if value != nil {
-			s.bytes += len(*value)
+			s.totalBytes += len(*value)
 			s.entries[name] = *value
 		}
 	}
@@ -109,27 +109,27 @@ func (s *storedState) apply(r record) {
 }
 
 func (s *storedState) setTimer(name string, id *string) {
-	place := func(t timer) int {
-		return sort.Search(len(s.byTime), func(i int) bool {
-			return s.byTime[i].millis > t.millis || s.byTime[i].millis == t.millis && s.byTime[i].name >= t.name
+	indexOf := func(t timer) int {
+		return sort.Search(len(s.sortedTimers), func(i int) bool {
+			return s.sortedTimers[i].millis > t.millis || s.sortedTimers[i].millis == t.millis && s.sortedTimers[i].name >= t.name
 		})
 	}
-	if before, found := s.timers[name]; found {
-		i := place(before)
-		s.byTime = append(s.byTime[:i], s.byTime[i+1:]...)
+	if previous, found := s.timers[name]; found {
+		i := indexOf(previous)
+		s.sortedTimers = append(s.sortedTimers[:i], s.sortedTimers[i+1:]...)
 		delete(s.timers, name)
 	}
 	if id != nil {
 		millis, _ := timeOfID(*id)
 		t := timer{millis, name, *id}
-		i := place(t)
-		s.byTime = append(s.byTime, t)
-		copy(s.byTime[i+1:], s.byTime[i:])
-		s.byTime[i], s.timers[name] = t, t
+		i := indexOf(t)
+		s.sortedTimers = append(s.sortedTimers, t)
+		copy(s.sortedTimers[i+1:], s.sortedTimers[i:])
+		s.sortedTimers[i], s.timers[name] = t, t
 	}
 }
 
-func (s *storedState) growth(changes map[string]*string) (bytes int) {
+func (s *storedState) sizeChange(changes map[string]*string) (bytes int) {
 	for name, value := range changes {
 		bytes -= len(s.entries[name])
 		if value != nil {
@@ -140,10 +140,10 @@ func (s *storedState) growth(changes map[string]*string) (bytes int) {
 }
 
 // countAfter returns the number of keys that the map would have after the changes.
-func countAfter[T any](all map[string]T, changes map[string]*string) int {
-	count := len(all)
+func countAfter[T any](current map[string]T, changes map[string]*string) int {
+	count := len(current)
 	for name, value := range changes {
-		if _, found := all[name]; found {
+		if _, found := current[name]; found {
 			count--
 		}
 		if value != nil {
@@ -155,21 +155,21 @@ func countAfter[T any](all map[string]T, changes map[string]*string) int {
 
 // records returns the records that recreate the current state, for compacting the journal.
 func (s *storedState) records() []record {
-	all := []record{{State: map[string]*string{}, Timers: map[string]*string{}}}
+	result := []record{{State: map[string]*string{}, Timers: map[string]*string{}}}
 	for name := range s.entries {
 		value := s.entries[name]
-		all[0].State[name] = &value
+		result[0].State[name] = &value
 	}
-	for i := range s.byTime {
-		all[0].Timers[s.byTime[i].name] = &s.byTime[i].id
+	for i := range s.sortedTimers {
+		result[0].Timers[s.sortedTimers[i].name] = &s.sortedTimers[i].id
 	}
 	for i := range s.handled.ring {
 		if id := s.handled.ring[(s.handled.next+i)%len(s.handled.ring)]; id != "" {
-			all = append(all, record{Handled: id})
+			result = append(result, record{Handled: id})
 		}
 	}
-	for _, one := range s.unsent {
-		all = append(all, record{Unsent: one})
+	for _, outputs := range s.unsent {
+		result = append(result, record{Unsent: outputs})
 	}
-	return all
+	return result
 }

@@ -9,16 +9,16 @@ import (
 const (
 	timerHeader = "aion-timer"
 	// When the wall clock fires a timer, it does so this much later, to allow for kanban that are still in transit.
-	timerSlack = time.Second
+	timerGracePeriod = time.Second
 	// The interval at which the clock is checked.
-	timerTick = 200 * time.Millisecond
+	timerPollInterval = 200 * time.Millisecond
 )
 
-// local creates an empty kanban that did not come from a queue. It represents a timer call, or the input of stored outputs.
-func (r *receiver) local(id, flow string, headers amqp.Table) *held {
+// newLocalKanban creates an empty kanban that did not come from a queue. It represents a timer call, or the input of stored outputs.
+func (r *receiver) newLocalKanban(id, flow string, headers amqp.Table) *held {
 	d := amqp.Delivery{ContentType: jsonType, MessageId: id, CorrelationId: flow, AppId: r.env.Service, Headers: headers, Body: []byte("{}")}
 	// Treat it as redelivered until this process has committed something, because the next timer may be what crashed the previous process.
-	return &held{trail: readTrail(d, r.settings.Now()), message: d, repeated: !r.stored.committed, local: true}
+	return &held{trail: readTrail(d, r.settings.Now()), message: d, repeated: !r.stored.hasCommitted, local: true}
 }
 
 // commit stores the state changes together with the outputs, if the handler has used the state or was called by a timer. entered and left
@@ -60,25 +60,25 @@ func (r *receiver) catchUp(until int64) bool {
 		return false
 	}
 	if len(r.unsent) > 0 {
-		first := r.unsent[0]
+		oldest := r.unsent[0]
 		r.unsent = r.unsent[1:]
-		outputs := make([]finished, len(first.Outputs))
-		for i, output := range first.Outputs {
+		outputs := make([]finished, len(oldest.Outputs))
+		for i, output := range oldest.Outputs {
 			outputs[i] = finished{key: output.Key, body: []byte(output.Body)}
 		}
-		k := r.local(first.ID, first.Flow, amqp.Table{"traceparent": first.Traceparent})
+		k := r.newLocalKanban(oldest.ID, oldest.Flow, amqp.Table{"traceparent": oldest.Traceparent})
 		k.stored = true
-		r.publish(k, outputs, time.UnixMicro(first.Entered), time.UnixMicro(first.Left))
+		r.publish(k, outputs, time.UnixMicro(oldest.Entered), time.UnixMicro(oldest.Left))
 		return true
 	}
 	due, found := r.stored.due(until)
 	if found {
-		r.handleMarked(r.local(due.id, due.id, amqp.Table{timerHeader: due.name}))
+		r.handleMarked(r.newLocalKanban(due.id, due.id, amqp.Table{timerHeader: due.name}))
 	}
 	return found
 }
 
-func (r *receiver) pending() bool { return len(r.unsent) > 0 || len(r.stored.byTime) > 0 }
+func (r *receiver) pending() bool { return len(r.unsent) > 0 || len(r.stored.sortedTimers) > 0 }
 
 // watchClock starts the goroutine that fires timers by the wall clock, if any work is pending.
 func (r *receiver) watchClock() {
@@ -87,10 +87,10 @@ func (r *receiver) watchClock() {
 	}
 	r.watching = true
 	go func() {
-		for r.wait(timerTick); !r.isStopping(); r.wait(timerTick) {
+		for r.wait(timerPollInterval); !r.isStopping(); r.wait(timerPollInterval) {
 			// This channel is the lock that allows one handler call at a time.
 			r.handling <- struct{}{}
-			for r.isQuiet() && r.catchUp(r.settings.Now().Add(-timerSlack).UnixMilli()) {
+			for r.isIdle() && r.catchUp(r.settings.Now().Add(-timerGracePeriod).UnixMilli()) {
 				continue
 			}
 			<-r.handling
@@ -98,9 +98,9 @@ func (r *receiver) watchClock() {
 	}()
 }
 
-// isQuiet reports whether the queue has been idle for at least timerSlack.
-func (r *receiver) isQuiet() bool {
+// isIdle reports whether the queue has been idle for at least timerGracePeriod.
+func (r *receiver) isIdle() bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return r.sub != nil && len(r.window.all) == 0 && time.Since(r.lastActive) >= timerSlack
+	return r.sub != nil && len(r.window.all) == 0 && time.Since(r.lastActive) >= timerGracePeriod
 }

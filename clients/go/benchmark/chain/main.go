@@ -17,11 +17,11 @@ import (
 	"aion.io/kanban"
 )
 
-// A carrier carries timestamps, in epoch microseconds, to the next process.
-type carrier interface {
-	send(stamp int64)
-	// receive calls arrived for each timestamp, and forwards a new timestamp if arrived returns true.
-	receive(arrived func(stamp int64) bool)
+// A transport carries timestamps, in epoch microseconds, to the next process.
+type transport interface {
+	send(timestamp int64)
+	// receive calls onArrival for each timestamp, and forwards a new timestamp if onArrival returns true.
+	receive(onArrival func(timestamp int64) bool)
 	close()
 }
 
@@ -34,83 +34,83 @@ func main() {
 	must(err)
 	env, err := kanban.EnvironmentFrom(os.Getenv)
 	must(err)
-	var way carrier
+	var link transport
 	if os.Args[1] == "bare" {
-		way = openBare(env.URL, role)
+		link = openBare(env.URL, role)
 	} else {
 		client, err := kanban.Connect()
 		must(err)
-		way = withClient{client}
+		link = clientTransport{client}
 	}
-	defer way.close()
+	defer link.close()
 	if role == "a" {
-		send(way, env.Cycle, count)
+		send(link, env.Cycle, count)
 	} else {
-		receive(way, role == "b", count)
+		receive(link, role == "b", count)
 	}
 }
 
-func send(way carrier, cycle time.Duration, count int) {
+func send(link transport, cycle time.Duration, count int) {
 	due := time.Now()
 	for i := 0; i < count; i++ {
 		// Skip missed cycles, as the "cycle" template does.
 		if due = due.Add(cycle); time.Until(due) < 0 {
 			due = time.Now()
 		}
-		for left := time.Until(due); left > 0; left = time.Until(due) {
-			pause := syscall.NsecToTimespec(int64(left))
+		for remaining := time.Until(due); remaining > 0; remaining = time.Until(due) {
+			pause := syscall.NsecToTimespec(int64(remaining))
 			_ = syscall.Nanosleep(&pause, nil) // if a signal interrupts the sleep, the loop continues it
 		}
-		way.send(time.Now().UnixMicro())
+		link.send(time.Now().UnixMicro())
 	}
 }
 
-func receive(way carrier, passOn bool, count int) {
-	delays := make([]int64, 0, count)
+func receive(link transport, forwards bool, count int) {
+	latencies := make([]int64, 0, count)
 	done := make(chan struct{})
-	way.receive(func(stamp int64) bool {
-		if delays = append(delays, time.Now().UnixMicro()-stamp); len(delays) == count {
+	link.receive(func(timestamp int64) bool {
+		if latencies = append(latencies, time.Now().UnixMicro()-timestamp); len(latencies) == count {
 			close(done)
 		}
-		return passOn
+		return forwards
 	})
 	<-done
 	time.Sleep(time.Second) // the next process is still measuring, and printing would disturb it
 	hop := 2
-	if passOn {
+	if forwards {
 		hop = 1
 	}
 	var lines strings.Builder
-	for _, delay := range delays {
+	for _, delay := range latencies {
 		fmt.Fprintln(&lines, hop, delay)
 	}
 	fmt.Print(lines.String())
 }
 
-type withClient struct{ client *kanban.Client }
+type clientTransport struct{ client *kanban.Client }
 
-// fill brings a kanban to about the size of a bare message.
-var fill = strings.Repeat("x", 220)
+// padding brings a kanban to about the size of a bare message.
+var padding = strings.Repeat("x", 220)
 
-func stamped(stamp int64) kanban.Kanban {
-	return kanban.Kanban{Metadata: map[string]any{"stamp": stamp, "fill": fill}}
+func kanbanWith(timestamp int64) kanban.Kanban {
+	return kanban.Kanban{Metadata: map[string]any{"stamp": timestamp, "fill": padding}}
 }
 
-func (w withClient) send(stamp int64) {
-	_, _, err := w.client.SendAsync(context.Background(), stamped(stamp))
+func (w clientTransport) send(timestamp int64) {
+	_, _, err := w.client.SendAsync(context.Background(), kanbanWith(timestamp))
 	must(err)
 }
 
-func (w withClient) receive(arrived func(int64) bool) {
+func (w clientTransport) receive(onArrival func(int64) bool) {
 	must(w.client.Receive(func(_ context.Context, work *kanban.Work) error {
-		if stamp, _ := work.Kanban.Metadata["stamp"].(float64); arrived(int64(stamp)) {
-			return work.Finish(stamped(time.Now().UnixMicro()))
+		if timestamp, _ := work.Kanban.Metadata["stamp"].(float64); onArrival(int64(timestamp)) {
+			return work.Finish(kanbanWith(time.Now().UnixMicro()))
 		}
 		return nil
 	}))
 }
 
-func (w withClient) close() { w.client.Close() }
+func (w clientTransport) close() { w.client.Close() }
 
 func must(err error) {
 	if err != nil {

@@ -34,7 +34,7 @@ func main() {
 }
 
 func send(client *kanban.Client, count int) {
-	fill := strings.Repeat("x", 60)
+	padding := strings.Repeat("x", 60)
 	// The first send waits for the connection.
 	_, err := client.Send(context.Background(), kanban.Kanban{Metadata: map[string]any{"due": time.Now().UnixMicro()}})
 	must(err)
@@ -42,27 +42,27 @@ func send(client *kanban.Client, count int) {
 	for i := 1; i < count; i++ {
 		due = due.Add(client.Environment().Cycle)
 		// On Linux, time.Sleep wakes up to a millisecond late.
-		for left := time.Until(due); left > 0; left = time.Until(due) {
-			pause := syscall.NsecToTimespec(int64(left))
+		for remaining := time.Until(due); remaining > 0; remaining = time.Until(due) {
+			pause := syscall.NsecToTimespec(int64(remaining))
 			_ = syscall.Nanosleep(&pause, nil) // if a signal interrupts the sleep, the loop continues it
 		}
-		_, _, err := client.SendAsync(context.Background(), kanban.Kanban{Metadata: map[string]any{"due": due.UnixMicro(), "fill": fill}})
+		_, _, err := client.SendAsync(context.Background(), kanban.Kanban{Metadata: map[string]any{"due": due.UnixMicro(), "fill": padding}})
 		must(err)
 	}
 }
 
 func receive(client *kanban.Client, count int) {
-	delays := make([]int64, 0, count)
+	latencies := make([]int64, 0, count)
 	done := make(chan struct{})
 	must(client.Receive(func(_ context.Context, work *kanban.Work) error {
 		due, _ := work.Kanban.Metadata["due"].(float64)
-		if delays = append(delays, time.Now().UnixMicro()-int64(due)); len(delays) == count {
+		if latencies = append(latencies, time.Now().UnixMicro()-int64(due)); len(latencies) == count {
 			close(done)
 		}
 		return nil
 	}))
 	<-done
-	for _, delay := range delays {
+	for _, delay := range latencies {
 		fmt.Println(delay)
 	}
 }
