@@ -3,9 +3,9 @@ import { open } from 'node:fs/promises';
 import { describe, type Log } from './log.js';
 
 /** Delay before an fsync. Syncing after every kanban would wear out flash storage and slow down the handler. */
-const SYNC_AFTER = 1_000;
+const SYNC_DELAY_MILLIS = 1_000;
 /** A journal is compacted once it exceeds twice its compacted size plus this many bytes. */
-const COMPACT_AFTER = 1024 * 1024;
+const COMPACTION_SLACK_BYTES = 1024 * 1024;
 
 /** New values by name. Null deletes an entry. */
 export type Changes = Readonly<Record<string, string | null>>;
@@ -39,8 +39,8 @@ export interface Unsent {
 export class Journal {
   readonly #path: string;
   #size = 0;
-  #compacted = 0;
-  #sync: NodeJS.Timeout | undefined;
+  #compactedSize = 0;
+  #syncTimer: NodeJS.Timeout | undefined;
 
   constructor(private readonly folder: string, private readonly log: Log) {
     this.#path = `${folder}/journal`;
@@ -57,11 +57,11 @@ export class Journal {
         apply(record);
         this.#size = end + 1;
       }
-      const rest = content.subarray(this.#size);
-      if (rest.length === 0) return;
-      this.log.warn(`the last ${rest.length} bytes of ${this.#path} are incomplete, as after a power cut; they move to journal.damaged`);
+      const damaged = content.subarray(this.#size);
+      if (damaged.length === 0) return;
+      this.log.warn(`the last ${damaged.length} bytes of ${this.#path} are incomplete, as after a power cut; they move to journal.damaged`);
       truncateSync(this.#path, this.#size);
-      writeFileSync(`${this.#path}.damaged`, rest);
+      writeFileSync(`${this.#path}.damaged`, damaged);
     } catch (error) {
       this.log.warn(`the state in ${this.#path} can't be read or repaired: ${describe(error)}`);
     }
@@ -69,7 +69,7 @@ export class Journal {
 
   /** Appends the record atomically, or throws. */
   append(record: JournalRecord): void {
-    const bytes = Buffer.from(line(record));
+    const bytes = Buffer.from(encode(record));
     if (this.#size === 0) mkdirSync(this.folder, { recursive: true });
     withFile(this.#path, 'a', (file) => {
       if (fstatSync(file).size !== this.#size) {
@@ -83,11 +83,11 @@ export class Journal {
       }
     });
     this.#size += bytes.length;
-    this.#sync ??= setTimeout(() => void this.sync(), SYNC_AFTER).unref();
+    this.#syncTimer ??= setTimeout(() => void this.sync(), SYNC_DELAY_MILLIS).unref();
   }
 
   /** Like `append`, but logs a failure instead of throwing. */
-  note(record: JournalRecord): void {
+  tryAppend(record: JournalRecord): void {
     try {
       this.append(record);
     } catch (error) {
@@ -95,11 +95,11 @@ export class Journal {
     }
   }
 
-  /** Replaces the file with these records once it exceeds twice its last compacted size plus COMPACT_AFTER. */
+  /** Replaces the file with these records once it exceeds twice its last compacted size plus COMPACTION_SLACK_BYTES. */
   compact(records: () => readonly JournalRecord[]): void {
-    if (this.#size <= 2 * this.#compacted + COMPACT_AFTER) return;
+    if (this.#size <= 2 * this.#compactedSize + COMPACTION_SLACK_BYTES) return;
     try {
-      const content = Buffer.from(records().map(line).join(''));
+      const content = Buffer.from(records().map(encode).join(''));
       withFile(`${this.#path}.new`, 'w', (file) => {
         writeFileSync(file, content);
         fsyncSync(file);
@@ -109,14 +109,14 @@ export class Journal {
     } catch (error) {
       this.log.warn(`${this.#path} can't be compacted: ${describe(error)}`);
     }
-    this.#compacted = this.#size;
+    this.#compactedSize = this.#size;
   }
 
   /** Flushes all appended records to disk. */
   async sync(): Promise<void> {
-    if (!this.#sync) return;
-    clearTimeout(this.#sync);
-    this.#sync = undefined;
+    if (!this.#syncTimer) return;
+    clearTimeout(this.#syncTimer);
+    this.#syncTimer = undefined;
     try {
       for (const path of [this.#path, this.folder]) {
         const file = await open(path);
@@ -128,7 +128,7 @@ export class Journal {
   }
 }
 
-function line(record: JournalRecord): string {
+function encode(record: JournalRecord): string {
   return `${JSON.stringify(record)}\n`;
 }
 

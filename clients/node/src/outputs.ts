@@ -7,12 +7,12 @@ import { Sender } from './sender.js';
 import { plain, write, type Trail } from './trail.js';
 
 const BATCH_TYPE = 'application/vnd.aion.batch+ndjson';
-/** A log batch is full at this many kanban, or at FULL_BYTES. Logging then costs RabbitMQ only one message per hundred kanban. */
-const FULL_KANBAN = 100;
-const FULL_BYTES = 256 * 1024;
+/** A log batch is full at this many kanban, or at MAX_BATCH_BYTES. Logging then costs RabbitMQ only one message per hundred kanban. */
+const MAX_BATCH_KANBAN = 100;
+const MAX_BATCH_BYTES = 256 * 1024;
 /** The longest time that a batch waits for more kanban. */
-const GATHER_MILLIS = 100;
-const TRANSIENT = 1;
+const LINGER_MILLIS = 100;
+const TRANSIENT_DELIVERY_MODE = 1;
 const LINE_END = Buffer.from('\n');
 
 /** A kanban that has been published but may not be confirmed yet. */
@@ -42,37 +42,37 @@ export class OutputSender {
     const keys = Object.entries(environment.inMemory ?? {});
     this.#inMemory = new Map(keys.map(([key, inMemory]) => [escape(key), inMemory]));
     // If AION_EXCHANGE replaces the service's own exchange, `after.<service>`, all kanban are durable.
-    const anyKey = keys.some(([, inMemory]) => inMemory) && environment.exchange === after(environment.service);
-    this.#batches = anyKey ? new LogBatches(environment, clock, log) : undefined;
+    const usesInMemory = keys.some(([, inMemory]) => inMemory) && environment.exchange === after(environment.service);
+    this.#batches = usesInMemory ? new LogBatches(environment, clock, log) : undefined;
   }
 
   /**
    * Publishes a kanban, and waits if RabbitMQ applies backpressure.
    *
-   * @param hurry whether to send its log batch immediately
+   * @param urgent whether to send its log batch immediately
    */
-  async submit(key: string, body: Buffer, trail: Trail, hurry = false): Promise<SentOutput> {
+  async submit(key: string, body: Buffer, trail: Trail, urgent = false): Promise<SentOutput> {
     const { exchange, service } = this.environment;
-    if (!this.#batches || !this.#goesInMemory(key)) {
+    if (!this.#batches || !this.#isInMemory(key)) {
       const properties = () => write(trail, this.clock.micros());
       const { confirmed } = await this.sender.submit({ exchange, key, body, properties });
       return { confirmed, logged: confirmed };
     }
-    let sent = 0;
-    const properties = () => ({ ...write(trail, (sent = this.clock.micros())), deliveryMode: TRANSIENT });
+    let sentMicros = 0;
+    const properties = () => ({ ...write(trail, (sentMicros = this.clock.micros())), deliveryMode: TRANSIENT_DELIVERY_MODE });
     const { confirmed } = await this.sender.submit({ exchange: route(service), key, body, properties });
-    const { logged, room } = this.#batches.add(linesOf(key, trail, sent, body), hurry);
-    await room;
+    const { logged, writable } = this.#batches.add(encodeBatchEntry(key, trail, sentMicros, body), urgent);
+    await writable;
     return { confirmed, logged };
   }
 
-  /** Waits up to `millis` for the outstanding confirms of each connection, and closes it. */
-  async close(millis: number): Promise<void> {
-    await this.sender.close(millis);
-    await this.#batches?.close(millis);
+  /** Waits up to `timeoutMillis` for the outstanding confirms of each connection, and closes it. */
+  async close(timeoutMillis: number): Promise<void> {
+    await this.sender.close(timeoutMillis);
+    await this.#batches?.close(timeoutMillis);
   }
 
-  #goesInMemory(routingKey: string): boolean {
+  #isInMemory(routingKey: string): boolean {
     // A routing key is `<connection key>.<instance number>[.device.<device>]`. A kanban for another device is always durable.
     const [key = '', , device] = routingKey.split('.');
     return device === undefined && (this.#inMemory.get(key) ?? this.#inMemory.get('default') ?? false);
@@ -80,8 +80,8 @@ export class OutputSender {
 }
 
 /** Encodes a kanban's two lines in a batch: its routing key and tracing data, and then its body. */
-function linesOf(key: string, { id, flow, parents, handled, traceparent }: Trail, sent: number, body: Buffer): Buffer {
-  const line = { key, id, flow, sent, parent: parents[0], ...handled, ...(traceparent ? { traceparent } : {}) };
+function encodeBatchEntry(key: string, { id, flow, parents, handled, traceparent }: Trail, sentMicros: number, body: Buffer): Buffer {
+  const line = { key, id, flow, sent: sentMicros, parent: parents[0], ...handled, ...(traceparent ? { traceparent } : {}) };
   return Buffer.concat([Buffer.from(JSON.stringify(line)), LINE_END, body, LINE_END]);
 }
 
@@ -90,18 +90,18 @@ class Batch {
   readonly lines: Buffer[] = [];
   bytes = 0;
   /** Makes `logged` follow the outcome of sending the batch. */
-  answer: (logged: Promise<void>) => void = () => undefined;
-  readonly logged = new Promise<void>((resolve) => (this.answer = resolve));
+  settleWith: (logged: Promise<void>) => void = () => undefined;
+  readonly logged = new Promise<void>((resolve) => (this.settleWith = resolve));
 }
 
-/** Sends a batch when it is full, or GATHER_MILLIS after the previous one. The first kanban after a pause is logged immediately. */
+/** Sends a batch when it is full, or LINGER_MILLIS after the previous one. The first kanban after a pause is logged immediately. */
 class LogBatches {
   readonly #sender: Sender;
-  #open: Batch | undefined;
+  #pending: Batch | undefined;
   #timer: NodeJS.Timeout | undefined;
-  #last = -Infinity;
+  #lastSentAt = -Infinity;
   /** Resolves when the most recent batch has been written to the connection. */
-  #written: Promise<unknown> = Promise.resolve();
+  #lastWrite: Promise<unknown> = Promise.resolve();
 
   constructor(
     private readonly environment: Environment,
@@ -112,35 +112,35 @@ class LogBatches {
   }
 
   /**
-   * Adds a kanban to the pending batch. `logged` resolves when RabbitMQ confirms that batch. Await `room` for backpressure: it does not
+   * Adds a kanban to the pending batch. `logged` resolves when RabbitMQ confirms that batch. Await `writable` for backpressure: it does not
    * resolve until the most recently sent batch has been written to the connection.
    */
-  add(lines: Buffer, hurry: boolean): { logged: Promise<void>; room: Promise<unknown> } {
-    const batch = (this.#open ??= new Batch());
+  add(lines: Buffer, urgent: boolean): { logged: Promise<void>; writable: Promise<unknown> } {
+    const batch = (this.#pending ??= new Batch());
     batch.lines.push(lines);
     batch.bytes += lines.length;
-    if (hurry || batch.lines.length >= FULL_KANBAN || batch.bytes >= FULL_BYTES) this.#send();
-    else this.#timer ??= setTimeout(this.#send, Math.max(0, this.#last + GATHER_MILLIS - performance.now()));
-    return { logged: batch.logged, room: this.#written };
+    if (urgent || batch.lines.length >= MAX_BATCH_KANBAN || batch.bytes >= MAX_BATCH_BYTES) this.#send();
+    else this.#timer ??= setTimeout(this.#send, Math.max(0, this.#lastSentAt + LINGER_MILLIS - performance.now()));
+    return { logged: batch.logged, writable: this.#lastWrite };
   }
 
-  async close(millis: number): Promise<void> {
+  async close(timeoutMillis: number): Promise<void> {
     this.#send();
-    await this.#sender.close(millis);
+    await this.#sender.close(timeoutMillis);
   }
 
   readonly #send = (): void => {
-    const batch = this.#open;
+    const batch = this.#pending;
     clearTimeout(this.#timer);
-    this.#open = this.#timer = undefined;
+    this.#pending = this.#timer = undefined;
     if (!batch) return;
-    this.#last = performance.now();
+    this.#lastSentAt = performance.now();
     const { exchange, number } = this.environment;
     const properties = () => plain(this.environment, BATCH_TYPE, this.clock.micros());
     const key = `kanban.batch.${String(number)}`;
     const written = this.#sender.submit({ exchange, key, body: Buffer.concat(batch.lines), properties });
-    this.#written = written.catch(() => undefined);
-    batch.answer(
+    this.#lastWrite = written.catch(() => undefined);
+    batch.settleWith(
       written
         .then(({ confirmed }) => confirmed)
         .catch((error: unknown) => {

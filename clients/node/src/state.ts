@@ -2,7 +2,7 @@ import type { Changes } from './journal.js';
 import { KanbanRefused, type Json } from './kanban.js';
 import { ValueCheck, WRITING, checkBytes } from './limits.js';
 
-const MAX_NAME = 255;
+const MAX_NAME_BYTES = 255;
 
 /**
  * An instance's named JSON values. They survive a process kill, and are committed atomically with the handler's outputs.
@@ -52,18 +52,18 @@ export class StateChanges implements State {
 
   /** Returns the changed values as JSON. Throws KanbanRefused if one exceeds a limit. */
   changes(): Changes {
-    const texts = [...this.#values].map(([name, value]) => [name, value === undefined ? null : encoded(name, value)] as const);
+    const texts = [...this.#values].map(([name, value]) => [name, value === undefined ? null : encodeChecked(name, value)] as const);
     return Object.fromEntries(texts.filter(([name, text]) => text !== (this.stored.get(name) ?? null)));
   }
 }
 
 /** Validates and returns the name of an entry or a timer. Throws KanbanRefused if it is invalid. */
 export function checkedName(name: string): string {
-  if (typeof name === 'string' && name !== '' && Buffer.byteLength(name) <= MAX_NAME) return name;
-  throw new KanbanRefused(`the name of an entry or a timer must be a text of 1 to ${MAX_NAME} bytes`);
+  if (typeof name === 'string' && name !== '' && Buffer.byteLength(name) <= MAX_NAME_BYTES) return name;
+  throw new KanbanRefused(`the name of an entry or a timer must be a text of 1 to ${MAX_NAME_BYTES} bytes`);
 }
 
-function encoded(name: string, value: Json): string {
+function encodeChecked(name: string, value: Json): string {
   try {
     // 2 is the nesting depth of a value in a kanban's metadata, so that the same depth limit applies.
     new ValueCheck(WRITING).value(name, value, 2);
