@@ -6,7 +6,7 @@ import json
 
 import pytest
 from aion.environment import Environment
-from aion.outputs import BATCH, LogBatches
+from aion.outputs import BATCH_CONTENT_TYPE, LogBatches
 from aion.sender import Message, Trail
 from conftest import PATIENCE, Rabbit
 
@@ -27,5 +27,5 @@ def test_a_batch_is_packed_if_nothing_waits_for_it(rabbit: Rabbit, cycle: str, p
     _, properties, body = rabbit.channel.basic_get("out", auto_ack=True)
     assert properties is not None
     assert body is not None
-    assert properties.content_type == (f"{BATCH}+gzip" if packed else BATCH)
+    assert properties.content_type == (f"{BATCH_CONTENT_TYPE}+gzip" if packed else BATCH_CONTENT_TYPE)
     assert [json.loads(line)["id"] for line in (gzip.decompress(body) if packed else body).splitlines()[::2]] == ids

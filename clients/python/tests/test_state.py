@@ -15,7 +15,7 @@ import aion
 import pytest
 from aion import ids
 from aion.journal import Journal
-from aion.stored import REMEMBERED, StoredState
+from aion.stored import MAX_HANDLED_IDS, StoredState
 from aion.testing import START, Simulation, hand
 from conftest import Rabbit
 from example import peak
@@ -54,7 +54,7 @@ def test_a_time_without_a_zone_is_refused() -> None:
 def test_the_journal_stays_small_and_keeps_all_that_counts(tmp_path: Path) -> None:
     stored = StoredState(Journal(tmp_path))
     stored.commit({"timers": {"t": ids.first_id(5_000)}, "unsent": {"id": "open"}})
-    for n in range(REMEMBERED + 500):
+    for n in range(MAX_HANDLED_IDS + 500):
         stored.commit({"state": {"n": f'"{n:1000}"'}, "handled": str(n)})
     assert (tmp_path / "journal").stat().st_size < 1_300_000
     again = StoredState(Journal(tmp_path))

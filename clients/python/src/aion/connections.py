@@ -17,9 +17,9 @@ MAX_CONNECTIONS = 8  # concurrent connections; further callers wait
 class Connections:
     """A thread-safe pool, in which each connection runs one command at a time. Requires redis-py."""
 
-    def __init__(self, host: str, port: int, limit: float) -> None:
-        """``limit`` is in seconds. It applies to getting a connection from the pool, to connecting, and to each response."""
-        self._host, self._port, self._timeout = host, port, limit
+    def __init__(self, host: str, port: int, timeout: float) -> None:
+        """``timeout`` is in seconds. It applies to getting a connection from the pool, to connecting, and to each response."""
+        self._host, self._port, self._timeout = host, port, timeout
         self._slots = threading.BoundedSemaphore(MAX_CONNECTIONS)
         self._idle: list[Connection] = []
         self._pid = os.getpid()
@@ -29,15 +29,15 @@ class Connections:
         if not self._slots.acquire(timeout=self._timeout):
             raise ConnectionError(f"its {MAX_CONNECTIONS} connections are all in use")
         try:
-            connection = self._take()
-            reused = connection is not None
+            connection = self._take_idle()
+            is_reused = connection is not None
             connection = connection or Connection(
                 self._host, self._port, socket_timeout=self._timeout, socket_connect_timeout=self._timeout, retry=Retry(NoBackoff(), 0), protocol=2
             )
             try:
                 return _execute(connection, command)
             except ConnectionError:
-                if not reused:
+                if not is_reused:
                     raise
                 return _execute(connection, command)  # Redis may have closed the idle connection; this reconnects
             finally:
@@ -47,10 +47,10 @@ class Connections:
 
     def close(self) -> None:
         """Closes the idle connections."""
-        while connection := self._take():
+        while connection := self._take_idle():
             connection.disconnect()
 
-    def _take(self) -> Connection | None:
+    def _take_idle(self) -> Connection | None:
         if self._pid != os.getpid():  # a forked process must not use its parent's connections
             self._idle, self._pid = [], os.getpid()
         try:

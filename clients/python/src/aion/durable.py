@@ -34,9 +34,9 @@ class Unsent(NamedTuple):
 class DurableState:
     """The state of one instance, stored in its data folder."""
 
-    def __init__(self, here: Environment) -> None:
-        self._here = here
-        self.journal = Journal(here.data_path / ".state")
+    def __init__(self, environment: Environment) -> None:
+        self._environment = environment
+        self.journal = Journal(environment.data_path / ".state")
         self.stored = StoredState(self.journal)
         self.unsent = deque(map(self._restore_unsent, self.stored.unsent.values()))
         """Outputs that must be resent before anything else."""
@@ -49,7 +49,7 @@ class DurableState:
     def due(self, until: int) -> Delivery | None:
         """Returns the call of the earliest timer if it is due by ``until``, in epoch milliseconds."""
         timer = self.stored.due(until)
-        return local(self._here, timer.id, {TIMER: timer.name}, self.stored.restarted) if timer else None
+        return local(self._environment, timer.id, {TIMER: timer.name}, self.stored.restarted) if timer else None
 
     def commit(self, delivery: Delivery, work: Work, entered: int, left: int) -> None:
         """Stores the state changes together with the outputs, if the handler has used the state or was called by a timer.
@@ -77,6 +77,6 @@ class DurableState:
 
     def _restore_unsent(self, stored: Record) -> Unsent:
         # `True` marks the input as redelivered, because an earlier process has already handled it.
-        parent = local(self._here, stored["id"], {"traceparent": stored["traceparent"]}, True, stored["flow"])
+        parent = local(self._environment, stored["id"], {"traceparent": stored["traceparent"]}, True, stored["flow"])
         outputs = [Output(Kanban(), output["key"], output["body"].encode()) for output in stored["outputs"]]
         return Unsent(parent, outputs, stored["entered"], stored["left"])

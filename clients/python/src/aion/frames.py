@@ -7,34 +7,34 @@ import traceback
 from pathlib import Path
 
 MAX_FRAMES = 3
-_CLIENT = Path(__file__).parent
+_CLIENT_FOLDER = Path(__file__).parent
 _STANDARD_LIBRARY = Path(sysconfig.get_path("stdlib"))
 
 
 def own_frames(error: BaseException) -> str:
     """Describes the innermost non-library frames, as in `` at parse (watch.py:5), from handle (watch.py:8)``, or returns ''."""
-    frames = _frames(error)
+    frames = _non_runtime_frames(error)
     # The microservice may itself be an installed package, so count the package of the handler (the outermost frame) as user code.
-    own = [frame for frame in frames if _package(frame.filename) in ("", _package(frames[0].filename))]
-    shown = [f"{frame.name} ({Path(frame.filename).name}:{frame.lineno})" for frame in reversed(own[-MAX_FRAMES:])]
-    return " at " + ", from ".join(shown) if shown else ""
+    user_frames = [frame for frame in frames if _installed_package(frame.filename) in ("", _installed_package(frames[0].filename))]
+    descriptions = [f"{frame.name} ({Path(frame.filename).name}:{frame.lineno})" for frame in reversed(user_frames[-MAX_FRAMES:])]
+    return " at " + ", from ".join(descriptions) if descriptions else ""
 
 
-def _frames(error: BaseException) -> list[traceback.FrameSummary]:
+def _non_runtime_frames(error: BaseException) -> list[traceback.FrameSummary]:
     """Returns the frames, outermost first, except those of Python and this client.
 
     For an exception group, appends the frames of its first exception.
     """
     frames = [frame for frame in traceback.extract_tb(error.__traceback__) if not _is_runtime(frame.filename)]
-    return frames + _frames(error.exceptions[0]) if isinstance(error, BaseExceptionGroup) else frames
+    return frames + _non_runtime_frames(error.exceptions[0]) if isinstance(error, BaseExceptionGroup) else frames
 
 
 def _is_runtime(file: str) -> bool:
     path = Path(file)
-    return path.parent == _CLIENT or file.startswith("<frozen ") or (path.is_relative_to(_STANDARD_LIBRARY) and not _package(file))
+    return path.parent == _CLIENT_FOLDER or file.startswith("<frozen ") or (path.is_relative_to(_STANDARD_LIBRARY) and not _installed_package(file))
 
 
-def _package(file: str) -> str:
+def _installed_package(file: str) -> str:
     """Returns the installed package that contains the file, or an empty string."""
     parts = Path(file).parts
-    return next((parts[at + 1] for at, part in enumerate(parts[:-1]) if part in ("site-packages", "dist-packages")), "")
+    return next((parts[index + 1] for index, part in enumerate(parts[:-1]) if part in ("site-packages", "dist-packages")), "")

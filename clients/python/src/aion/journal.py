@@ -13,7 +13,7 @@ from typing import Any
 from aion.codec import MIB
 
 Record = dict[str, Any]
-SYNC_AFTER = 1.0  # syncing after every kanban would wear out flash storage and slow down the handler
+SYNC_DELAY_SECONDS = 1.0  # syncing after every kanban would wear out flash storage and slow down the handler
 
 log = logging.getLogger("aion")
 
@@ -25,7 +25,7 @@ class Journal:
         self._path = folder / "journal"
         self._size = 0
         self._compacted_size = 0
-        self._sync: threading.Timer | None = None
+        self._sync_timer: threading.Timer | None = None
 
     def read(self) -> Iterator[Record]:
         """Yields all records up to the first incomplete one, and moves the rest to journal.damaged. After a read error, ``append`` fails
@@ -38,10 +38,12 @@ class Journal:
                 while record := _parse(line := file.readline()):
                     self._size += len(line)
                     yield record
-                if rest := line + file.read():
-                    log.warning("the last %d bytes of %s are incomplete, as after a power cut; they move to journal.damaged", len(rest), self._path)
+                if damaged := line + file.read():
+                    log.warning(
+                        "the last %d bytes of %s are incomplete, as after a power cut; they move to journal.damaged", len(damaged), self._path
+                    )
                     file.truncate(self._size)
-                    self._path.with_suffix(".damaged").write_bytes(rest)
+                    self._path.with_suffix(".damaged").write_bytes(damaged)
         except OSError as error:
             log.warning("the state in %s can't be read or repaired: %s", self._path, error)
 
@@ -54,28 +56,28 @@ class Journal:
             if file.tell() != self._size:
                 raise OSError(f"{self._path} is not as this process left it. Only one process may use the state of an instance; restart it")
             try:
-                rest = memoryview(line)
-                while rest:
-                    rest = rest[file.write(rest) :]
+                unwritten = memoryview(line)
+                while unwritten:
+                    unwritten = unwritten[file.write(unwritten) :]
             except OSError:
                 file.truncate(self._size)
                 raise
         self._size += len(line)
-        if self._sync is None:
-            self._sync = threading.Timer(SYNC_AFTER, self.sync)
-            self._sync.daemon = True
-            self._sync.start()
+        if self._sync_timer is None:
+            self._sync_timer = threading.Timer(SYNC_DELAY_SECONDS, self.sync)
+            self._sync_timer.daemon = True
+            self._sync_timer.start()
 
     def compact(self, records: Callable[[], Iterable[Record]]) -> None:
         """Replaces the file with these records once it exceeds twice its last compacted size plus 1 MiB."""
         if self._size <= 2 * self._compacted_size + MIB:
             return
-        fresh = self._path.with_suffix(".new")
+        temp_path = self._path.with_suffix(".new")
         try:
-            with fresh.open("wb") as file:
+            with temp_path.open("wb") as file:
                 size = sum(file.write(_encode(record)) for record in records())
-            _sync(fresh)
-            fresh.replace(self._path)
+            _fsync(temp_path)
+            temp_path.replace(self._path)
             self._size = size
         except OSError as error:
             log.warning("%s can't be compacted: %s", self._path, error)
@@ -83,12 +85,12 @@ class Journal:
 
     def sync(self) -> None:
         """Flushes all appended records to disk. May be called from any thread."""
-        pending, self._sync = self._sync, None
-        if pending is not None:
-            pending.cancel()
+        timer, self._sync_timer = self._sync_timer, None
+        if timer is not None:
+            timer.cancel()
             try:
-                _sync(self._path)
-                _sync(self._path.parent)
+                _fsync(self._path)
+                _fsync(self._path.parent)
             except OSError as error:
                 log.warning("%s may not be on the disk: %s", self._path, error)
 
@@ -105,7 +107,7 @@ def _parse(line: bytes) -> Record | None:
     return record if isinstance(record, dict) and line.endswith(b"\n") else None
 
 
-def _sync(path: Path) -> None:
+def _fsync(path: Path) -> None:
     descriptor = os.open(path, os.O_RDONLY)
     try:
         os.fsync(descriptor)

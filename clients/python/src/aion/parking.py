@@ -19,8 +19,8 @@ log = logging.getLogger("aion")
 class Parking:
     """Publishes dead letters on a separate, lazily opened connection, so that a full dead-letter queue can't block regular outputs."""
 
-    def __init__(self, here: Environment, now: Callable[[], int], stopping: asyncio.Event) -> None:
-        self._here = here
+    def __init__(self, environment: Environment, now: Callable[[], int], stopping: asyncio.Event) -> None:
+        self._environment = environment
         self._now = now
         self._stopping = stopping
         self._sender: Sender | None = None
@@ -30,11 +30,11 @@ class Parking:
 
         Returns False if the client stops first. RabbitMQ then redelivers the kanban.
         """
-        dead = DeadMessage(self._here, self._now(), delivery.properties, delivery.body, delivery.trail.id, reason)
-        pauses = Pauses()
+        dead_message = DeadMessage(self._environment, self._now(), delivery.properties, delivery.body, delivery.trail.id, reason)
+        backoff = Pauses()
         while True:
             try:
-                message = await self._open().send(Message("dead", self._here.queue, dead.body, None, dead.properties()))
+                message = await self._get_sender().send(Message("dead", self._environment.queue, dead_message.body, None, dead_message.properties()))
                 await message.confirmed
                 return True
             except NotConfirmed:
@@ -42,14 +42,14 @@ class Parking:
             except Refused as refusal:
                 try:
                     # The message may be too large. Retry at once if its body can move to a file, or large headers can be dropped.
-                    if dead.shrink(str(refusal)):
+                    if dead_message.shrink(str(refusal)):
                         continue
                     failure = str(refusal)
                 except OSError as error:
                     failure = str(error)
-                log.warning("%s is not put into dead yet, and stays in %s: %s", delivery.trail.id, self._here.queue, failure)
+                log.warning("%s is not put into dead yet, and stays in %s: %s", delivery.trail.id, self._environment.queue, failure)
                 try:
-                    async with asyncio.timeout(pauses.next()):
+                    async with asyncio.timeout(backoff.next()):
                         await self._stopping.wait()
                     return False
                 except TimeoutError:
@@ -60,8 +60,8 @@ class Parking:
         if self._sender is not None:
             await self._sender.close(0)
 
-    def _open(self) -> Sender:
+    def _get_sender(self) -> Sender:
         if self._sender is None:
-            self._sender = Sender(self._here.url, f"{self._here.instance} dead", True, self._now)
+            self._sender = Sender(self._environment.url, f"{self._environment.instance} dead", True, self._now)
             self._sender.start()
         return self._sender

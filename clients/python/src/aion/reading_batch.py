@@ -13,23 +13,23 @@ import zlib
 
 from pika import BasicProperties
 
-from aion.outputs import BATCH
+from aion.outputs import BATCH_CONTENT_TYPE
 from aion.sender import Trail, properties_of
 
-CONTENT_TYPE = f"{BATCH}+gzip"
+CONTENT_TYPE = f"{BATCH_CONTENT_TYPE}+gzip"
 CONSUMER_TAG = "aion-batches"  # tells the service broker that this consumer unpacks batches
 MOST = 64  # kanban per batch
 MAX_BYTES = 1 << 20  # uncompressed
-_SHARED = slice(14, 34)
-_BITS = {f"{ordinal:02x}": 1 << ordinal for ordinal in range(MOST)}
+_SHARED_DIGITS = slice(14, 34)
+_BIT_BY_POSITION = {f"{position:02x}": 1 << position for position in range(MOST)}
 
 
-def member_id(own: str, first: str, ordinal: int) -> str:
+def member_id(own_id: str, first_id: str, position: int) -> str:
     """Returns a kanban's id in a batch.
 
-    It combines the time from the UUIDv7 ``own``, the random digits from the UUIDv7 ``first``, and the position.
+    It combines the time from the UUIDv7 ``own_id``, the random digits from the UUIDv7 ``first_id``, and the position.
     """
-    return f"{own[: _SHARED.start]}{first[_SHARED]}{ordinal:02x}"
+    return f"{own_id[: _SHARED_DIGITS.start]}{first_id[_SHARED_DIGITS]}{position:02x}"
 
 
 def batch_and_bit(id: str) -> tuple[tuple[str], int]:
@@ -37,7 +37,7 @@ def batch_and_bit(id: str) -> tuple[tuple[str], int]:
 
     The key is a tuple, so that it can't collide with a plain id in the same dict.
     """
-    return (id[_SHARED],), _BITS.get(id[_SHARED.stop :], 0)
+    return (id[_SHARED_DIGITS],), _BIT_BY_POSITION.get(id[_SHARED_DIGITS.stop :], 0)
 
 
 def members(properties: BasicProperties, body: bytes) -> list[tuple[BasicProperties, bytes]]:
@@ -46,13 +46,13 @@ def members(properties: BasicProperties, body: bytes) -> list[tuple[BasicPropert
         return [(properties, body)]
     try:
         # Adding 16 selects the gzip format.
-        gzip = zlib.decompressobj(zlib.MAX_WBITS + 16)
-        lines = gzip.decompress(body, MAX_BYTES).splitlines()
+        decompressor = zlib.decompressobj(zlib.MAX_WBITS + 16)
+        lines = decompressor.decompress(body, MAX_BYTES).splitlines()
         service, number = str(properties.app_id or ""), int(str((properties.headers or {})["aion-number"]))
-        singles = [
-            (properties_of(Trail(str(head["id"]), str(head["flow"]), (), service, number), head["sent"]), kanban)
-            for head, kanban in zip(json.loads(b"[%b]" % b",".join(lines[::2])), lines[1::2], strict=True)
+        messages = [
+            (properties_of(Trail(str(header["id"]), str(header["flow"]), (), service, number), header["sent"]), kanban)
+            for header, kanban in zip(json.loads(b"[%b]" % b",".join(lines[::2])), lines[1::2], strict=True)
         ]
     except (zlib.error, ValueError, LookupError, TypeError, OverflowError, RecursionError):
         return [(properties, body)]
-    return singles if singles and gzip.eof else [(properties, body)]
+    return messages if messages and decompressor.eof else [(properties, body)]

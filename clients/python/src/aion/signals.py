@@ -9,7 +9,7 @@ import threading
 from collections.abc import Callable
 from types import FrameType
 
-SIGNALS = (signal.SIGTERM, signal.SIGINT)
+STOP_SIGNALS = (signal.SIGTERM, signal.SIGINT)
 
 
 class _StopSignalHandler:
@@ -19,7 +19,7 @@ class _StopSignalHandler:
         self._stop = stop
 
     def __call__(self, _number: int, _frame: FrameType | None) -> None:
-        for number in SIGNALS:
+        for number in STOP_SIGNALS:
             signal.signal(number, signal.SIG_DFL)
         self._stop()
 
@@ -30,7 +30,7 @@ def stop_by_signals(stop: Callable[[], object]) -> contextlib.ExitStack:
     Closing the returned stack restores the previous handlers.
     """
     restore, handler = contextlib.ExitStack(), _StopSignalHandler(stop)
-    for number in SIGNALS:
+    for number in STOP_SIGNALS:
         # signal.signal installs the handler, and returns the previous one.
         restore.callback(signal.signal, number, signal.signal(number, handler) or signal.SIG_DFL)
     return restore
@@ -38,15 +38,15 @@ def stop_by_signals(stop: Callable[[], object]) -> contextlib.ExitStack:
 
 # A forked child has no client to stop, so SIGTERM must terminate it, as multiprocessing expects. The signal is blocked during the fork,
 # because Python loses a signal that reaches the child before it is ready.
-_masks = threading.local()
+_saved_masks = threading.local()
 
 
 def _block_sigterm() -> None:
-    _masks.before = signal.pthread_sigmask(signal.SIG_BLOCK, (signal.SIGTERM,))
+    _saved_masks.before = signal.pthread_sigmask(signal.SIG_BLOCK, (signal.SIGTERM,))
 
 
 def _restore_mask() -> None:
-    signal.pthread_sigmask(signal.SIG_SETMASK, _masks.before)
+    signal.pthread_sigmask(signal.SIG_SETMASK, _saved_masks.before)
 
 
 def _reset_in_child() -> None:

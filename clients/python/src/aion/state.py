@@ -9,7 +9,7 @@ from typing import Any
 
 from aion.codec import Refused, encode_value
 
-MAX_NAME = 255
+MAX_NAME_BYTES = 255
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 MILLISECOND = timedelta(milliseconds=1)
 
@@ -60,8 +60,8 @@ class State(MutableMapping[str, Any]):
 
 def checked_name(name: str) -> str:
     """Validates and returns the name of an entry or a timer. Raises Refused if it is invalid."""
-    if not isinstance(name, str) or not 1 <= len(name.encode()) <= MAX_NAME:
-        raise Refused(f"the name of an entry or a timer must be a text of 1 to {MAX_NAME} bytes")
+    if not isinstance(name, str) or not 1 <= len(name.encode()) <= MAX_NAME_BYTES:
+        raise Refused(f"the name of an entry or a timer must be a text of 1 to {MAX_NAME_BYTES} bytes")
     return name
 
 

@@ -15,7 +15,7 @@ from aion.journal import Journal, Record
 MAX_NAMES = 10_000  # applies to entries and to timers separately
 MAX_BYTES = 16 * MIB  # total size of all values as JSON
 # The number of handled ids kept to detect redeliveries. It equals the largest prefetch, which bounds the redeliveries after a crash.
-REMEMBERED = 2_000
+MAX_HANDLED_IDS = 2_000
 
 log = logging.getLogger("aion")
 
@@ -40,9 +40,9 @@ class StoredState:
         """The timers, earliest first."""
         self.unsent: dict[str, Record] = {}
         """The outputs that RabbitMQ has not confirmed, keyed by the id of their input kanban, oldest first."""
-        self._timers: dict[str, Timer] = {}
-        self._handled: OrderedDict[str, None] = OrderedDict()
-        self._bytes = 0
+        self._timers_by_name: dict[str, Timer] = {}
+        self._handled_ids: OrderedDict[str, None] = OrderedDict()
+        self._total_bytes = 0
         self._journal = journal
         for record in journal.read() if journal else ():
             self._apply(record)
@@ -51,7 +51,7 @@ class StoredState:
 
     def knows(self, id: str) -> bool:
         """Returns whether this kanban's changes have already been committed."""
-        return id in self._handled
+        return id in self._handled_ids
 
     def due(self, until: int) -> Timer | None:
         """Returns the earliest timer if it is due by ``until``, in epoch milliseconds."""
@@ -59,18 +59,18 @@ class StoredState:
 
     def commit(self, record: Record) -> None:
         """Stores the record atomically. Raises Refused if a limit is exceeded, or OSError if writing fails."""
-        changed, timers = record.get("state", {}), record.get("timers", {})
-        for what, names, changes in (("entries", self.entries, changed), ("timers", self._timers, timers)):
+        entry_changes, timers = record.get("state", {}), record.get("timers", {})
+        for kind, names, changes in (("entries", self.entries, entry_changes), ("timers", self._timers_by_name, timers)):
             if len(names) + sum((value is not None) - (name in names) for name, value in changes.items()) > MAX_NAMES:
-                raise Refused(f"the state would have more than {MAX_NAMES} {what}; delete those that are no longer needed")
-        if self._bytes + self._growth(changed) > MAX_BYTES:
+                raise Refused(f"the state would have more than {MAX_NAMES} {kind}; delete those that are no longer needed")
+        if self._total_bytes + self._size_change(entry_changes) > MAX_BYTES:
             raise Refused(f"the state would have more than {MAX_BYTES} bytes; keep large data in files")
         if self._journal:
             self._journal.append(record)
         self._apply(record)
         self.restarted = False
         if self._journal:
-            self._journal.compact(self._records)
+            self._journal.compact(self._snapshot_records)
 
     def sent(self, id: str) -> None:
         """Records that this kanban's outputs are confirmed, so that the next process does not resend them."""
@@ -79,7 +79,7 @@ class StoredState:
 
     def drop_timer(self, name: str, id: str) -> None:
         """Removes a timer whose call was dead-lettered, unless it has since been replaced."""
-        if name in self._timers and self._timers[name].id == id:
+        if name in self._timers_by_name and self._timers_by_name[name].id == id:
             self._apply_and_append({"timers": {name: None}})
 
     def _apply_and_append(self, record: Record) -> None:
@@ -92,32 +92,32 @@ class StoredState:
 
     def _apply(self, record: Record) -> None:
         """Applies a record in memory. In `state` and `timers`, None deletes a name. `sent` removes an earlier `unsent`."""
-        changed = record.get("state", {})
-        self._bytes += self._growth(changed)
-        for name, value in changed.items():
+        entry_changes = record.get("state", {})
+        self._total_bytes += self._size_change(entry_changes)
+        for name, value in entry_changes.items():
             if value is None:
                 self.entries.pop(name, None)
             else:
                 self.entries[name] = value
         for name, id in record.get("timers", {}).items():
-            if before := self._timers.pop(name, None):
-                del self.timers[bisect.bisect_left(self.timers, before)]
+            if previous := self._timers_by_name.pop(name, None):
+                del self.timers[bisect.bisect_left(self.timers, previous)]
             if id is not None:
-                self._timers[name] = Timer(ids.time_of(id) or 0, name, id)
-                bisect.insort(self.timers, self._timers[name])
+                self._timers_by_name[name] = Timer(ids.time_of(id) or 0, name, id)
+                bisect.insort(self.timers, self._timers_by_name[name])
         if "handled" in record:
-            self._handled[record["handled"]] = None
-            if len(self._handled) > REMEMBERED:
-                self._handled.popitem(last=False)
+            self._handled_ids[record["handled"]] = None
+            if len(self._handled_ids) > MAX_HANDLED_IDS:
+                self._handled_ids.popitem(last=False)
         if "unsent" in record:
             self.unsent[record["unsent"]["id"]] = record["unsent"]
         self.unsent.pop(record.get("sent", ""), None)
 
-    def _growth(self, changed: dict[str, str | None]) -> int:
-        return sum(len((value or "").encode()) - len(self.entries.get(name, "").encode()) for name, value in changed.items())
+    def _size_change(self, entry_changes: dict[str, str | None]) -> int:
+        return sum(len((value or "").encode()) - len(self.entries.get(name, "").encode()) for name, value in entry_changes.items())
 
-    def _records(self) -> Iterator[Record]:
+    def _snapshot_records(self) -> Iterator[Record]:
         """Yields the records that recreate the current state, for compacting the journal."""
         yield {"state": self.entries, "timers": {timer.name: timer.id for timer in self.timers}}
-        yield from ({"handled": id} for id in self._handled)
+        yield from ({"handled": id} for id in self._handled_ids)
         yield from ({"unsent": unsent} for unsent in self.unsent.values())

@@ -44,66 +44,66 @@ class Subscription:
     It uses the full prefetch from the start. If it fetched only some redelivered kanban, a restart would reorder them.
     """
 
-    def __init__(self, here: Environment, at_once: int, freeing: Freeing, on_message: Callable[[Received], None]) -> None:
+    def __init__(self, environment: Environment, concurrency: int, freeing: Freeing, on_message: Callable[[Received], None]) -> None:
         self.channel: Channel | None = None
-        self._queue = here.queue
+        self._queue = environment.queue
         # The prefetch follows the first case that applies: the number of concurrent handler calls, the larger prefetch for in-memory
         # kanban, 1 if several processes share the queue (`multiple`), or the default.
-        self._prefetch = at_once if at_once > 1 else IN_MEMORY_PREFETCH if here.in_memory else 1 if here.multiple else PREFETCH
+        self._prefetch = concurrency if concurrency > 1 else IN_MEMORY_PREFETCH if environment.in_memory else 1 if environment.multiple else PREFETCH
         self._freeing = freeing
         self._on_message = on_message
         self._acks = Acks()
-        self._consuming = False
-        self._batching = False  # whether a `together` block is deferring acknowledgements
-        self._packed: deque[tuple[Any, BasicProperties, bytes]] = deque()
+        self._is_consuming = False
+        self._defers_acks = False  # whether a `together` block is deferring acknowledgements
+        self._waiting_messages: deque[tuple[Any, BasicProperties, bytes]] = deque()
         # By delivery tag: the ids in each unpacked batch, and how many of its kanban are unsettled.
-        self._batches: dict[int, list[str]] = {}
-        self._unsettled: dict[int, int] = {}
+        self._batch_ids: dict[int, list[str]] = {}
+        self._unsettled_counts: dict[int, int] = {}
         # The numbers of kanban passed to `on_message` and settled on this channel.
-        self._passed = self._settled = 0
+        self._passed_count = self._settled_count = 0
 
     @property
     def reading(self) -> bool:
         """Whether the queue is currently being consumed."""
-        return self.channel is not None and self._consuming
+        return self.channel is not None and self._is_consuming
 
     async def open(self, channel: Channel) -> None:
         """Starts consuming on the channel. Raises Lost if the channel fails."""
-        self._acks, self._consuming = Acks(), False
-        self._packed, self._batches, self._unsettled, self._passed, self._settled = deque(), {}, {}, 0, 0
+        self._acks, self._is_consuming = Acks(), False
+        self._waiting_messages, self._batch_ids, self._unsettled_counts, self._passed_count, self._settled_count = deque(), {}, {}, 0, 0
         self.channel = channel
-        await channel.consume(self._queue, self._prefetch, self._arrived, reading_batch.CONSUMER_TAG)
-        self._consuming = True
+        await channel.consume(self._queue, self._prefetch, self._on_delivery, reading_batch.CONSUMER_TAG)
+        self._is_consuming = True
 
     def in_open_batches(self) -> list[str]:
         """Returns the ids of all kanban whose batch is unpacked but not acknowledged."""
-        return [id for ids in self._batches.values() for id in ids]
+        return [id for ids in self._batch_ids.values() for id in ids]
 
-    def _arrived(self, deliver: Any, properties: BasicProperties, body: bytes) -> None:
-        self._packed.append((deliver, properties, body))
-        self._pass_on()
+    def _on_delivery(self, deliver: Any, properties: BasicProperties, body: bytes) -> None:
+        self._waiting_messages.append((deliver, properties, body))
+        self._dispatch()
 
-    def _pass_on(self) -> None:
-        while self._packed and self.channel and self._passed - self._settled < self._prefetch:
-            deliver, properties, body = self._packed.popleft()
+    def _dispatch(self) -> None:
+        while self._waiting_messages and self.channel and self._passed_count - self._settled_count < self._prefetch:
+            deliver, properties, body = self._waiting_messages.popleft()
             tag, kanban = Tag(self.channel.number, deliver.delivery_tag), reading_batch.members(properties, body)
             if batched := len(kanban) > 1:
-                self._batches[tag.number] = [str(own.message_id) for own, _ in kanban]
-                self._unsettled[tag.number] = len(kanban)
+                self._batch_ids[tag.number] = [str(member_properties.message_id) for member_properties, _ in kanban]
+                self._unsettled_counts[tag.number] = len(kanban)
             # An earlier process unpacked at most the prefetch plus one batch, so later batches can't have crashed it.
-            suspect = deliver.redelivered and (not batched or self._passed < self._prefetch + reading_batch.MOST)
-            self._passed += len(kanban)
-            for own, content in kanban:
-                self._on_message(Received(tag, own, content, deliver.redelivered, batched, suspect))
+            suspect = deliver.redelivered and (not batched or self._passed_count < self._prefetch + reading_batch.MOST)
+            self._passed_count += len(kanban)
+            for member_properties, content in kanban:
+                self._on_message(Received(tag, member_properties, content, deliver.redelivered, batched, suspect))
 
     @contextlib.contextmanager
     def together(self) -> Iterator[None]:
         """Combines the acknowledgements made in the block, because each costs RabbitMQ a disk write. The block must not await."""
-        self._batching = True
+        self._defers_acks = True
         try:
             yield
         finally:
-            self._batching = False
+            self._defers_acks = False
             self.acknowledge([])
 
     def acknowledge(self, tags: list[Tag], freed: Sequence[PayloadReference] = ()) -> None:
@@ -111,22 +111,22 @@ class Subscription:
         channel = self.channel
         if channel is None:
             return
-        numbers = [tag.number for tag in tags if tag.channel == channel.number]
-        for number in numbers:
-            self._settled += 1
-            if left := self._unsettled.pop(number, 1) - 1:
-                self._unsettled[number] = left
+        delivery_tags = [tag.number for tag in tags if tag.channel == channel.number]
+        for delivery_tag in delivery_tags:
+            self._settled_count += 1
+            if remaining := self._unsettled_counts.pop(delivery_tag, 1) - 1:
+                self._unsettled_counts[delivery_tag] = remaining
             else:
-                self._batches.pop(number, None)
-                self._acks.settle(number)
-        if self._batching and not freed:
+                self._batch_ids.pop(delivery_tag, None)
+                self._acks.settle(delivery_tag)
+        if self._defers_acks and not freed:
             return
-        if self._packed:
-            asyncio.get_running_loop().call_soon(self._pass_on)
+        if self._waiting_messages:
+            asyncio.get_running_loop().call_soon(self._dispatch)
         try:
-            for number, multiple in self._acks.take():
-                channel.ack(number, multiple)
+            for delivery_tag, multiple in self._acks.take():
+                channel.ack(delivery_tag, multiple)
         except Lost:
             return  # the kanban will be redelivered, perhaps to another process, so keep their payloads
-        if numbers and freed:
+        if delivery_tags and freed:
             self._freeing.free(freed)
