@@ -7,12 +7,12 @@ export function useStatus(page) {
 
 /** @type {typeof import("./react.js").useLatest} */
 export function useLatest(page, service) {
-  return useFollowed(useCallback((listener) => page.latest(service, listener), [page, service]));
+  return useSubscription(useCallback((listener) => page.latest(service, listener), [page, service]));
 }
 
 /** @type {typeof import("./react.js").useStatic} */
 export function useStatic(page, topic) {
-  return useFollowed(useCallback((listener) => page.static.follow(topic, listener), [page, topic]));
+  return useSubscription(useCallback((listener) => page.static.follow(topic, listener), [page, topic]));
 }
 
 /**
@@ -21,7 +21,7 @@ export function useStatic(page, topic) {
  *
  * @param {(listener: (value: T) => void) => () => void} follow
  */
-function useFollowed(follow) {
+function useSubscription(follow) {
   const [last, setLast] = useState(/** @type {{ follow: unknown, value: T } | undefined} */ (undefined));
   useEffect(() => follow((value) => setLast({ follow, value })), [follow]);
   return last?.follow === follow ? last.value : undefined;
