@@ -13,45 +13,46 @@ from camera_address import shown
 from readymade.frame_check import FrameCheck
 from video_source import Frame, Source
 from watch import frames, pictures, settings
-from watch.silence import Silence
+from watch.silence import SilenceDetector
 from watch.turn import FrameGate
 
-SILENT = 60.0  # the time without a frame before the camera is reported as silent
-REPORT = 60.0
+DEFAULT_SILENT_SECONDS = 60.0  # the time without a frame before the camera is reported as silent
+STATISTICS_INTERVAL_SECONDS = 60.0
 log = logging.getLogger("camera")
 
 
-def run(here: aion.Environment) -> None:
+def run(environment: aion.Environment) -> None:
     """Sends frames until the process is stopped."""
     address = settings.text("CAMERA")
     if "://" not in address:
         address = str(settings.path("CAMERA"))
     source = Source(address, settings.number("FRAMES_PER_SECOND", 5, 0.1, 60), check=FrameCheck())
-    silence = Silence(settings.number("SILENT_SECONDS", SILENT, 5, 86_400), time.monotonic())
-    sent = busy = 0
-    reported = time.monotonic()
+    silence = SilenceDetector(settings.number("SILENT_SECONDS", DEFAULT_SILENT_SECONDS, 5, 86_400), time.monotonic())
+    sent_count = skipped_count = 0
+    last_report_at = time.monotonic()
     log.info("reads %s", shown(address))
-    turn = FrameGate(here.data_path)
-    with source, aion.SyncClient(here) as client:
+    gate = FrameGate(environment.data_path)
+    with source, aion.SyncClient(environment) as client:
         while True:
             frame = source.take(1.0)
             now = time.monotonic()
-            if state := silence.see(frame is not None, now):
-                client.send(aion.Kanban(connection_key="state", metadata={"camera": here.instance, "state": state, "at": time.time()}))
-            if frame and turn.free(now):
-                turn.sent(send(client, here, frame), time.monotonic())
-                sent += 1
+            if state := silence.update(frame is not None, now):
+                client.send(aion.Kanban(connection_key="state", metadata={"camera": environment.instance, "state": state, "at": time.time()}))
+            if frame and gate.may_send(now):
+                gate.record_sent(send_frame(client, environment, frame), time.monotonic())
+                sent_count += 1
             elif frame:
-                busy += 1
-            if now - reported >= REPORT:
-                log.info("frames handed on: %d, skipped because the detector was busy: %d", sent, busy + source.passed_over)
-                reported = now
+                skipped_count += 1
+            if now - last_report_at >= STATISTICS_INTERVAL_SECONDS:
+                log.info("frames handed on: %d, skipped because the detector was busy: %d", sent_count, skipped_count + source.passed_over)
+                last_report_at = now
 
 
-def send(client: aion.SyncClient, here: aion.Environment, frame: Frame) -> str:
+def send_frame(client: aion.SyncClient, environment: aion.Environment, frame: Frame) -> str:
     """Sends the frame as the first kanban of a new flow, and returns the kanban's id."""
     return client.send(
-        replace(client.first_kanban(), metadata=frames.facts(here.instance, frame.at, frame.clock)), payloads={"frame": pictures.write(frame.picture)}
+        replace(client.first_kanban(), metadata=frames.create_metadata(environment.instance, frame.at, frame.clock)),
+        payloads={"frame": pictures.encode(frame.picture)},
     )
 
 

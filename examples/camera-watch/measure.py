@@ -14,7 +14,7 @@ from __future__ import annotations
 import sys
 from pathlib import Path
 
-SECONDS = "60"
+DEFAULT_SECONDS = "60"
 
 
 def main(arguments: list[str]) -> int:
@@ -31,27 +31,29 @@ def main(arguments: list[str]) -> int:
         case ["steps"]:
             from measures import models
 
-            models.steps()
-        case ["aion" | "alerts" | "payloads" as what, *seconds] if len(seconds) < 2 and all(given.isdecimal() for given in seconds):
+            models.compare_steps()
+        case ["aion" | "alerts" | "payloads" as command, *seconds] if len(seconds) < 2 and all(value.isdecimal() for value in seconds):
             from measures import payloads, pipeline
 
-            return {"aion": pipeline.costs, "alerts": pipeline.alerts, "payloads": payloads.payloads}[what](*seconds or [SECONDS])
+            return {"aion": pipeline.measure_costs, "alerts": pipeline.measure_alerts, "payloads": payloads.measure_payloads}[command](
+                *seconds or [DEFAULT_SECONDS]
+            )
         # Internal subcommands, which the measurements above start. `*-beside` measures a running AION from another process, `within*` runs
         # a program and records its CPU time, and `sender` and `taker` are the microservices of `payloads`.
-        case ["costs-beside" | "alerts-beside" | "payloads-beside" as what, seconds]:
+        case ["costs-beside" | "alerts-beside" | "payloads-beside" as command, seconds]:
             from measures import payloads, pipeline
 
-            {"costs-beside": pipeline.costs_beside, "alerts-beside": pipeline.alerts_beside, "payloads-beside": payloads.payloads_beside}[what](
+            {"costs-beside": pipeline.sample_costs, "alerts-beside": pipeline.sample_alerts, "payloads-beside": payloads.sample_payloads}[command](
                 float(seconds)
             )
-        case ["within" | "within-alerting" as how, program]:
+        case ["within" | "within-alerting" as mode, program]:
             from measures import inside
 
-            inside.run(program, how == "within-alerting")
+            inside.run(program, mode == "within-alerting")
         case ["sender" | "taker" as program]:
             from measures import payloads
 
-            {"sender": payloads.sender, "taker": payloads.taker}[program]()
+            {"sender": payloads.run_sender, "taker": payloads.run_receiver}[program]()
         case _:
             sys.exit(__doc__)
     return 0

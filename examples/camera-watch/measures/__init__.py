@@ -3,4 +3,4 @@
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parents[1]
-MODEL, SAMPLE, PEOPLE = (HERE / "files" / name for name in ("ssd-mobilenet-v2.tflite", "sample.mp4", "people.avi"))
+MODEL, SAMPLE_VIDEO, PEOPLE_VIDEO = (HERE / "files" / name for name in ("ssd-mobilenet-v2.tflite", "sample.mp4", "people.avi"))

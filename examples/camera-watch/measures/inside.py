@@ -16,48 +16,50 @@ import aion
 
 from measures import HERE
 
-FILE = "used.json"  # in the instance's folder
-SENDING = "sending"  # a file in AION's home: frames are sent while it exists
+FIGURES_FILE = "used.json"  # in the instance's folder
+SENDING_FLAG = "sending"  # a file in AION's home: frames are sent while it exists
 # The steps to which CPU time is attributed: encoding and decoding pictures, and the program's own work, such as detecting or counting.
-JPEG, OWN = "JPEG", "own"
+JPEG_STEP, OWN_WORK_STEP = "JPEG", "own"
 
 
 class CpuRecorder:
     """Records CPU time in seconds, in total and per step."""
 
     def __init__(self) -> None:
-        self.frames = 0
-        self._steps: defaultdict[str, float] = defaultdict(float)
+        self.frame_count = 0
+        self._seconds_by_step: defaultdict[str, float] = defaultdict(float)
 
-    def time(self, owner: Any, name: str, step: str, frame: bool = False) -> None:
-        """Wraps the function ``owner.name`` to add its CPU time to the step. If ``frame`` is true, each call also counts as a frame."""
-        work: Callable[..., Any] = getattr(owner, name)
+    def instrument(self, owner: Any, name: str, step: str, counts_frame: bool = False) -> None:
+        """Wraps the function ``owner.name`` to add its CPU time to the step. With ``counts_frame``, each call also counts as a frame."""
+        original: Callable[..., Any] = getattr(owner, name)
 
-        def timed(*arguments: Any, **named: Any) -> Any:
-            began = time.thread_time()
+        def timed(*arguments: Any, **keywords: Any) -> Any:
+            start = time.thread_time()
             try:
-                return work(*arguments, **named)
+                return original(*arguments, **keywords)
             finally:
-                self._steps[step] += time.thread_time() - began
-                self.frames += frame
+                self._seconds_by_step[step] += time.thread_time() - start
+                self.frame_count += counts_frame
 
         setattr(owner, name, timed)
 
-    def write(self, folder: Path) -> None:
+    def start_writing(self, folder: Path) -> None:
         """Starts a thread that writes the figures to the folder every second."""
         folder.mkdir(parents=True, exist_ok=True)
 
         def run() -> None:
             while True:
-                beside = folder / f".{FILE}"
-                beside.write_text(json.dumps({"frames": self.frames, "process": time.process_time(), **self._steps, "video": _video()}))
-                beside.replace(folder / FILE)
+                temp_file = folder / f".{FIGURES_FILE}"
+                temp_file.write_text(
+                    json.dumps({"frames": self.frame_count, "process": time.process_time(), **self._seconds_by_step, "video": _video_cpu_seconds()})
+                )
+                temp_file.replace(folder / FIGURES_FILE)
                 time.sleep(1)
 
         threading.Thread(target=run, name="used", daemon=True).start()
 
 
-def _video() -> float:
+def _video_cpu_seconds() -> float:
     """Returns the CPU time for reading the video, or 0 in a program without the camera's reader thread ("source").
 
     Python can't list FFmpeg's threads, so this is the process total minus all Python threads except the reader.
@@ -69,36 +71,36 @@ def _video() -> float:
     return time.process_time() - sum(time.clock_gettime(time.pthread_getcpuclockid(ident)) for ident in others)
 
 
-def run(program: str, alerting: bool) -> None:
-    """Runs a program of the example with instrumentation. With ``alerting``, every frame causes an alert, which gives many samples."""
+def run(program: str, always_alert: bool) -> None:
+    """Runs a program of the example with instrumentation. With ``always_alert``, every frame causes an alert, which gives many samples."""
     import cv2
     from watch import pictures
     from watch.closer import CroppingModel
-    from watch.counting import Counting, CountResult
-    from watch.hiding import Hiding
+    from watch.counting import CountResult, ObjectCounter
+    from watch.hiding import PersonBlurrer
     from watch.turn import FrameGate
 
-    here, free = aion.Environment.current(), FrameGate.free
+    environment, original_check = aion.Environment.current(), FrameGate.may_send
 
-    def free_if_wanted(turn: FrameGate, now: float) -> bool:
-        """Lets the camera send a frame only while the SENDING file exists."""
-        return (here.home / SENDING).exists() and free(turn, now)
+    def check_with_flag(gate: FrameGate, now: float) -> bool:
+        """Lets the camera send a frame only while the SENDING_FLAG file exists."""
+        return (environment.home / SENDING_FLAG).exists() and original_check(gate, now)
 
-    FrameGate.free = free_if_wanted  # type: ignore[assignment, method-assign]
-    if alerting:
-        see = Counting.see
+    FrameGate.may_send = check_with_flag  # type: ignore[assignment, method-assign]
+    if always_alert:
+        original_update = ObjectCounter.update
 
-        def see_change(*arguments: Any) -> CountResult:
-            return replace(see(*arguments), changes={"person": (0, 1)})
+        def update_with_change(*arguments: Any) -> CountResult:
+            return replace(original_update(*arguments), changes={"person": (0, 1)})
 
-        Counting.see = see_change  # type: ignore[assignment, method-assign]
+        ObjectCounter.update = update_with_change  # type: ignore[assignment, method-assign]
     cv2.setNumThreads(1)  # time on other threads would not be attributed to its step
-    used = CpuRecorder()
-    used.time(pictures, "write", JPEG, frame=program == "camera")
-    used.time(pictures, "read", JPEG)
-    used.time(pictures, "draw", OWN)
-    used.time(CroppingModel, "watch", OWN, frame=True)
-    used.time(Counting, "see", OWN, frame=True)
-    used.time(Hiding, "see", OWN)
-    used.write(here.data_path)
+    recorder = CpuRecorder()
+    recorder.instrument(pictures, "encode", JPEG_STEP, counts_frame=program == "camera")
+    recorder.instrument(pictures, "decode", JPEG_STEP)
+    recorder.instrument(pictures, "draw", OWN_WORK_STEP)
+    recorder.instrument(CroppingModel, "detect_next", OWN_WORK_STEP, counts_frame=True)
+    recorder.instrument(ObjectCounter, "update", OWN_WORK_STEP, counts_frame=True)
+    recorder.instrument(PersonBlurrer, "update", OWN_WORK_STEP)
+    recorder.start_writing(environment.data_path)
     runpy.run_path(str(HERE / f"{program}.py"), run_name="__main__")

@@ -12,83 +12,86 @@ from urllib.parse import urlsplit
 import aion
 
 from measures import HERE
-from measures.device import IDLE, SETTLE, Device, beside_aion
-from measures.inside import SENDING, CpuRecorder
+from measures.device import COOL_DOWN_SECONDS, IDLE_SECONDS, Device, run_with_aion
+from measures.inside import SENDING_FLAG, CpuRecorder
 
-CAMERAS, RATE, BYTES = 4, 10, 200_000
-WARM = 120  # the JVMs compile most of their code in this time
+CAMERA_COUNT, FRAMES_PER_SECOND, FRAME_BYTES = 4, 10, 200_000
+WARM_UP_SECONDS = 120  # the JVMs compile most of their code in this time
 PROGRAMS = "sender", "taker"
 
 
-def payloads(seconds: str) -> int:
+def measure_payloads(seconds: str) -> int:
     """Starts AION, and prints the CPU load and the number of payloads that were not deleted."""
     lines = ["deviceName: this-machine", "microservices:"]
-    for program, more in zip(PROGRAMS, ("startup: yes, nextService: {default: [{name: taker}]}", "startup: yes"), strict=True):
+    for program, extra_settings in zip(PROGRAMS, ("startup: yes, nextService: {default: [{name: taker}]}", "startup: yes"), strict=True):
         command = json.dumps([str(HERE / "run"), "measure", program])
-        lines.append(f"  {program}: {{command: {command}, always: yes, scale: {CAMERAS}, {more}}}")
-    return beside_aion("\n".join(lines), "payloads-beside", seconds)
+        lines.append(f"  {program}: {{command: {command}, always: yes, scale: {CAMERA_COUNT}, {extra_settings}}}")
+    return run_with_aion("\n".join(lines), "payloads-beside", seconds)
 
 
-def sender() -> None:
+def run_sender() -> None:
     """Simulates a camera."""
-    here, used, frame = aion.Environment.current(), CpuRecorder(), os.urandom(BYTES)
-    used.write(here.data_path)
-    with aion.SyncClient(here) as client:
+    environment, recorder, frame = aion.Environment.current(), CpuRecorder(), os.urandom(FRAME_BYTES)
+    recorder.start_writing(environment.data_path)
+    with aion.SyncClient(environment) as client:
         due = time.monotonic()
         while True:
-            if (here.home / SENDING).exists():
-                client.send(replace(client.first_kanban(), metadata={"number": used.frames}), payloads={"frame": frame})
-                used.frames += 1
+            if (environment.home / SENDING_FLAG).exists():
+                client.send(replace(client.first_kanban(), metadata={"number": recorder.frame_count}), payloads={"frame": frame})
+                recorder.frame_count += 1
             now = time.monotonic()
-            due = max(due + 1 / RATE, now)
+            due = max(due + 1 / FRAMES_PER_SECOND, now)
             time.sleep(due - now)
 
 
-def taker() -> None:
+def run_receiver() -> None:
     """Runs the microservice `taker`, which only reads each frame."""
-    used = CpuRecorder()
-    used.write(aion.Environment.current().data_path)
+    recorder = CpuRecorder()
+    recorder.start_writing(aion.Environment.current().data_path)
 
     def handle(work: aion.Work) -> None:
-        used.frames += len(work.payload("frame")) == BYTES
+        recorder.frame_count += len(work.payload("frame")) == FRAME_BYTES
 
     aion.run(handle)
 
 
-def payloads_beside(seconds: float) -> None:
-    """Measures the CPU load with and without frames. ``payloads`` runs this as `measure payloads-beside` once AION has started."""
+def sample_payloads(seconds: float) -> None:
+    """Measures the CPU load with and without frames. ``measure_payloads`` runs this as `measure payloads-beside` once AION has started."""
     device = Device()
-    device.await_true(lambda: all(device.used(f"{program}_{number + 1}") for program in PROGRAMS for number in range(CAMERAS)))
-    (device.home / SENDING).touch()
-    time.sleep(WARM)
-    begin = _cpu_seconds(device)
+    device.wait_until(lambda: all(device.recorded_figures(f"{program}_{number + 1}") for program in PROGRAMS for number in range(CAMERA_COUNT)))
+    (device.home / SENDING_FLAG).touch()
+    time.sleep(WARM_UP_SECONDS)
+    load_start = _cpu_seconds(device)
     time.sleep(seconds)
-    end = _cpu_seconds(device)
-    (device.home / SENDING).unlink()
-    time.sleep(SETTLE)
-    before = _cpu_seconds(device)
-    time.sleep(IDLE)
-    idle = _cpu_seconds(device)
+    load_end = _cpu_seconds(device)
+    (device.home / SENDING_FLAG).unlink()
+    time.sleep(COOL_DOWN_SECONDS)
+    idle_start = _cpu_seconds(device)
+    time.sleep(IDLE_SECONDS)
+    idle_end = _cpu_seconds(device)
 
-    sent, taken = _frames(device)
-    print(f"{sent:.0f} frames of {BYTES / 1000:.0f} KB sent in {WARM + seconds:.0f} s, {taken:.0f} taken, {_leftover_payloads(device)} left behind")
+    sent, received = _frame_counts(device)
+    print(
+        f"{sent:.0f} frames of {FRAME_BYTES / 1000:.0f} KB sent in {WARM_UP_SECONDS + seconds:.0f} s, {received:.0f} taken, {_leftover_payloads(device)} left behind"
+    )
     print(f"\n{'% of a core':24} {'idle':>6} {'for the frames':>15}")
-    for name in end:
-        idle_load = (idle[name] - before[name]) * 100 / IDLE
-        print(f"{name:24} {idle_load:6.1f} {(end[name] - begin[name]) * 100 / seconds - idle_load:15.1f}")
+    for name in load_end:
+        idle_load = (idle_end[name] - idle_start[name]) * 100 / IDLE_SECONDS
+        print(f"{name:24} {idle_load:6.1f} {(load_end[name] - load_start[name]) * 100 / seconds - idle_load:15.1f}")
 
 
 def _cpu_seconds(device: Device) -> dict[str, float]:
     """Returns the CPU seconds so far of all senders, of all receivers, and of each server."""
     programs = {
-        f"{CAMERAS} {program}s": sum(device.instance(f"{program}-{number + 1:03}").seconds for number in range(CAMERAS)) for program in PROGRAMS
+        f"{CAMERA_COUNT} {program}s": sum(device.instance_usage(f"{program}-{number + 1:03}").cpu_seconds for number in range(CAMERA_COUNT))
+        for program in PROGRAMS
     }
-    return programs | {name: process.seconds for name, process in device.servers().items()}
+    return programs | {name: process.cpu_seconds for name, process in device.server_usage().items()}
 
 
-def _frames(device: Device) -> list[float]:
+def _frame_counts(device: Device) -> list[float]:
     """Returns the numbers of frames sent and received."""
-    return [sum(device.used(f"{program}_{number + 1}")["frames"] for number in range(CAMERAS)) for program in PROGRAMS]
+    return [sum(device.recorded_figures(f"{program}_{number + 1}")["frames"] for number in range(CAMERA_COUNT)) for program in PROGRAMS]
 
 
 def _leftover_payloads(device: Device) -> int:

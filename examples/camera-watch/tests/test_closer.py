@@ -2,9 +2,9 @@ import unittest
 from dataclasses import replace
 
 import numpy as np
-from watch.boxes import WHOLE, Box, kept
-from watch.closer import CroppingModel, parts
-from watch.counting import Counting
+from watch.boxes import WHOLE_FRAME, Box, without_dropped
+from watch.closer import CroppingModel, best_crops
+from watch.counting import ObjectCounter
 
 
 class Bright:
@@ -65,16 +65,16 @@ class CloserTest(unittest.TestCase):
         """Otherwise a counter would wait for a closer look to learn that he has gone."""
         model = CroppingModel(Faint(), 1)
         self.assertEqual([], model.look(street(1000, high=120), 0.3))
-        self.assertEqual([(0.9, False)], [(box.score, box.small) for box in model.look(street(1020, high=120), 0.3)])
+        self.assertEqual([(0.9, False)], [(box.score, box.only_in_crop) for box in model.look(street(1020, high=120), 0.3)])
 
     def test_whom_only_a_closer_look_finds_well_still_counts_when_he_stands(self) -> None:
         """Also three of them, of whom the one closer look of a frame shows one."""
         for pause, places in ((0.2, [900]), (1.0, [200, 900, 1600])):
-            model, counting, numbers = CroppingModel(Faint(), 1), Counting(["person"], 0, 0.4), []
+            model, counting, numbers = CroppingModel(Faint(), 1), ObjectCounter(["person"], 0, 0.4), []
             for number in range(60):
                 picture = np.max([street(x + 5 * min(number, 10), 120) for x in places], axis=0) if number < 30 else street(None)
-                boxes, parts = model.watch(picture, 0.25, number * pause)
-                numbers.append(counting.see(kept(boxes), number * pause, parts).numbers["person"])
+                boxes, parts = model.detect_next(picture, 0.25, number * pause)
+                numbers.append(counting.update(without_dropped(boxes), number * pause, parts).counts["person"])
             self.assertEqual([len(places)] * 20, numbers[10:30])
             self.assertEqual(0, numbers[-1])
 
@@ -91,20 +91,20 @@ class CloserTest(unittest.TestCase):
         for pause, looks, both in ((0.2, 20, 0), (1.0, 39, 19)):
             bright = Bright()
             model = CroppingModel(bright, 1)
-            parts = [model.watch(street(1000 + 20 * number), 0.3, number * pause)[1] for number in range(20)]
-            self.assertEqual((looks, True, both), (bright.looks, any(parts), sum(WHOLE in some for some in parts)))
+            parts = [model.detect_next(street(1000 + 20 * number), 0.3, number * pause)[1] for number in range(20)]
+            self.assertEqual((looks, True, both), (bright.looks, any(parts), sum(WHOLE_FRAME in some for some in parts)))
 
     def test_somebody_small_is_counted_by_a_slow_camera(self) -> None:
         """So are two others elsewhere, and the one closer look of a frame goes from one to the next."""
-        model, counting, numbers = CroppingModel(Bright(), 1), Counting(["person"], 0, 0.5), []
+        model, counting, numbers = CroppingModel(Bright(), 1), ObjectCounter(["person"], 0, 0.5), []
         for number in range(30):
             picture = np.max([street(x + 5 * number) for x in (200, 900, 1600)], axis=0)
-            boxes, parts = model.watch(picture, 0.3, number)
-            numbers.append(counting.see(kept(boxes), number, parts).numbers["person"])
+            boxes, parts = model.detect_next(picture, 0.3, number)
+            numbers.append(counting.update(without_dropped(boxes), number, parts).counts["person"])
         self.assertEqual([3] * 20, numbers[10:])
         for number in range(30, 50):
-            boxes, parts = model.watch(street(None), 0.3, number)
-            numbers.append(counting.see(kept(boxes), number, parts).numbers["person"])
+            boxes, parts = model.detect_next(street(None), 0.3, number)
+            numbers.append(counting.update(without_dropped(boxes), number, parts).counts["person"])
         self.assertEqual(0, numbers[-1])
 
     def test_somebody_small_who_stands_is_found_wherever_that_is(self) -> None:
@@ -117,13 +117,13 @@ class CloserTest(unittest.TestCase):
     def test_a_part_has_the_shape_of_the_model(self) -> None:
         moving = np.ones((18, 32))
         for width, height, ratio in ((1920, 1080, 960 / 544), (1080, 1920, 960 / 544), (1920, 1080, 0.5), (640, 480, 1)):
-            [(_, _, wide, high)] = parts(moving, width, height, 1, ratio)
+            [(_, _, wide, high)] = best_crops(moving, width, height, 1, ratio)
             self.assertAlmostEqual(1, wide * width / (high * height) / ratio, delta=0.1)
 
     def test_each_square_is_elsewhere_and_in_the_picture(self) -> None:
         moving = np.zeros((18, 32))
         moving[17, 31] = moving[0, 0] = 5
-        found = parts(moving, 1920, 1080, 9)
+        found = best_crops(moving, 1920, 1080, 9)
         self.assertEqual(2, len(found))
         for left, top, wide, high in found:
             self.assertTrue(0 <= left <= 1 - wide and 0 <= top <= 1 - high)

@@ -5,25 +5,25 @@ from pathlib import Path
 import zones
 from watch import turn
 from watch.settled import DebouncedCount
-from watch.silence import Silence
+from watch.silence import SilenceDetector
 
 
 class SettledTest(unittest.TestCase):
     def test_it_takes_what_was_there_all_the_time(self) -> None:
         settled = DebouncedCount(3)
-        self.assertEqual([False, False, False, True], [settled.see(number, at) for at, number in enumerate([2, 3, 2, 4])])
+        self.assertEqual([False, False, False, True], [settled.update(number, at) for at, number in enumerate([2, 3, 2, 4])])
         self.assertEqual(2, settled.value)
 
     def test_a_break_begins_anew(self) -> None:
         settled = DebouncedCount(3)
-        self.assertFalse(any(settled.see(number, at) for at, number in enumerate([1, 1, 1, 0, 1, 1, 1])))
+        self.assertFalse(any(settled.update(number, at) for at, number in enumerate([1, 1, 1, 0, 1, 1, 1])))
 
 
 class SilenceTest(unittest.TestCase):
     def test_a_silence_is_told_once_and_so_is_its_end(self) -> None:
-        silence = Silence(60, 0)
+        silence = SilenceDetector(60, 0)
         frames = {0, 1, 2, 200, 201}
-        told = [(state, now) for now in range(300) if (state := silence.see(now in frames, now))]
+        told = [(state, now) for now in range(300) if (state := silence.update(now in frames, now))]
         self.assertEqual([("there", 0), ("silent", 62), ("there", 200), ("silent", 261)], told)
 
 
@@ -35,21 +35,21 @@ class TurnTest(unittest.TestCase):
         self.turn = turn.FrameGate(self.folder)
 
     def test_one_frame_waits_at_most(self) -> None:
-        self.assertTrue(self.turn.free(0))
-        self.turn.sent("one", 0)
-        self.assertFalse(self.turn.free(1))
-        turn.take(self.folder, "one")
-        self.assertTrue(self.turn.free(1))
+        self.assertTrue(self.turn.may_send(0))
+        self.turn.record_sent("one", 0)
+        self.assertFalse(self.turn.may_send(1))
+        turn.mark_taken(self.folder, "one")
+        self.assertTrue(self.turn.may_send(1))
         for id in "a longer one", "short":
-            self.turn.sent(id, 1)
-            turn.take(self.folder, id)
-            self.assertTrue(self.turn.free(1))
+            self.turn.record_sent(id, 1)
+            turn.mark_taken(self.folder, id)
+            self.assertTrue(self.turn.may_send(1))
 
     def test_without_an_answer_frames_go_ever_more_seldom(self) -> None:
         gone = []
         for now in range(300):
-            if self.turn.free(now):
-                self.turn.sent(str(now), now)
+            if self.turn.may_send(now):
+                self.turn.record_sent(str(now), now)
                 gone.append(now)
         self.assertEqual([0, 10, 30, 70, 130, 190, 250], gone)
 

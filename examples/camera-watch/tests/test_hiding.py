@@ -3,7 +3,7 @@ from dataclasses import replace
 
 import numpy as np
 from watch.boxes import Box
-from watch.hiding import Hiding
+from watch.hiding import PersonBlurrer
 
 PERSON = Box("Person", 0.8, 0.4, 0.2, 0.5, 0.8)
 NOISE = np.random.default_rng(1).integers(0, 256, (480, 640, 3), np.uint8)
@@ -11,8 +11,8 @@ NOISE = np.random.default_rng(1).integers(0, 256, (480, 640, 3), np.uint8)
 
 def changed(what: str, *boxes: Box) -> np.ndarray:
     """Which rows and columns of the picture are others after that."""
-    picture, hiding = NOISE.copy(), Hiding(what)
-    hiding.hide(picture, hiding.see(boxes, 1))
+    picture, hiding = NOISE.copy(), PersonBlurrer(what)
+    hiding.blur(picture, hiding.update(boxes, 1))
     return (picture != NOISE).any(axis=2)
 
 
@@ -33,35 +33,35 @@ class HidingTest(unittest.TestCase):
         self.assertFalse(changed("none", PERSON).any() or changed("faces", Box("Car", 0.8, 0.4, 0.2, 0.5, 0.8)).any())
 
     def test_few_colours_are_left(self) -> None:
-        picture, hiding = NOISE.copy(), Hiding("people")
-        hiding.hide(picture, [PERSON])
+        picture, hiding = NOISE.copy(), PersonBlurrer("people")
+        hiding.blur(picture, [PERSON])
         self.assertLess(len(np.unique(picture[96:384, 256:320].reshape(-1, 3), axis=0)), 100)
 
     def test_who_is_missed_for_a_moment_is_hidden_where_he_would_be(self) -> None:
-        hiding = Hiding("faces")
+        hiding = PersonBlurrer("faces")
         for step in range(5):
-            hiding.see([PERSON.moved(step * 0.02, 0)], step / 5)
-        [box] = hiding.see([], 1)
+            hiding.update([PERSON.shifted(step * 0.02, 0)], step / 5)
+        [box] = hiding.update([], 1)
         self.assertAlmostEqual(PERSON.left + 0.1, box.left, delta=0.01)
 
     def test_of_a_piece_of_somebody_new_all_is_hidden_and_what_is_above(self) -> None:
         """Of whom the closer look at the lower half shows the legs."""
-        picture, hiding, legs = NOISE.copy(), Hiding("faces"), Box("Person", 0.8, 0.4, 0.5, 0.5, 0.8)
-        hiding.hide(picture, hiding.see([], 1, [(0.3, 0.5, 0.4, 0.5)], [legs]))
+        picture, hiding, legs = NOISE.copy(), PersonBlurrer("faces"), Box("Person", 0.8, 0.4, 0.5, 0.5, 0.8)
+        hiding.blur(picture, hiding.update([], 1, [(0.3, 0.5, 0.4, 0.5)], [legs]))
         self.assertGreater((picture != NOISE).any(axis=2)[96:384, 256:320].mean(), 0.95)
-        hiding.see([PERSON], 2)
-        self.assertEqual([PERSON], hiding.see([], 2.2, [(0.3, 0.5, 0.4, 0.5)], [legs]))
+        hiding.update([PERSON], 2)
+        self.assertEqual([PERSON], hiding.update([], 2.2, [(0.3, 0.5, 0.4, 0.5)], [legs]))
 
     def test_a_piece_of_a_driver_is_hidden_although_it_is_in_the_box_of_his_forklift(self) -> None:
-        hiding, driver = Hiding("faces"), Box("Person", 0.8, 0.4, 0.5, 0.5, 0.8)
-        hidden = hiding.see([Box("Forklift", 0.8, 0.3, 0.4, 0.7, 0.9)], 1, cut=[driver])
+        hiding, driver = PersonBlurrer("faces"), Box("Person", 0.8, 0.4, 0.5, 0.5, 0.8)
+        hidden = hiding.update([Box("Forklift", 0.8, 0.3, 0.4, 0.7, 0.9)], 1, cut_off_boxes=[driver])
         self.assertTrue(any(box.left == driver.left and box.top < driver.top for box in hidden))
 
     def test_where_the_model_has_not_looked_all_is_hidden(self) -> None:
         """Somebody may have come there since the frame before."""
         for what, hidden in (("faces", True), ("people", True), ("none", False)):
             picture = NOISE.copy()
-            Hiding(what).hide(picture, [], [(0.25, 0.5, 0.5, 0.25)])
+            PersonBlurrer(what).blur(picture, [], [(0.25, 0.5, 0.5, 0.25)])
             same = (picture == NOISE).all(axis=2)
             self.assertTrue(same[240:360, 160:480].all())
             same[240:360, 160:480] = False

@@ -6,7 +6,7 @@ from unittest import mock
 
 import numpy as np
 import onnxruntime
-from watch.models import GPU, PROCESSOR, open_model
+from watch.models import CPU_PROVIDER, GPU_PROVIDER, open_model
 
 from tests import onnx_file
 
@@ -99,15 +99,15 @@ class OwnModelTest(unittest.TestCase):
         for older in (False, True):
             with (
                 self.subTest(older=older),
-                mock.patch("onnxruntime.get_available_providers", return_value=[GPU, PROCESSOR]),
-                mock.patch("onnxruntime.InferenceSession.get_providers", return_value=[PROCESSOR]),
+                mock.patch("onnxruntime.get_available_providers", return_value=[GPU_PROVIDER, CPU_PROVIDER]),
+                mock.patch("onnxruntime.InferenceSession.get_providers", return_value=[CPU_PROVIDER]),
                 mock.patch("onnxruntime.preload_dlls"),
                 warnings.catch_warnings(action="ignore"),
                 self.assertLogs("models", "WARNING") as told,
             ):
                 if older:
                     del onnxruntime.preload_dlls
-                self.assertIn(PROCESSOR, open_model(path, threads=1).name)
+                self.assertIn(CPU_PROVIDER, open_model(path, threads=1).name)
             self.assertRegex(told.output[0], r"driver.*onnxruntime-gpu\[cuda,cudnn\]")
 
     def test_what_is_no_model_is_refused(self) -> None:

@@ -9,7 +9,7 @@ from watch.models import InspectableModel
 
 def height(wide: int, high: int, side: float, kind: str = ".jpg") -> int:
     """Of such a picture when it is read."""
-    picture = pictures.read(cv2.imencode(kind, np.zeros((high, wide, 3), np.uint8))[1].tobytes(), side)
+    picture = pictures.decode(cv2.imencode(kind, np.zeros((high, wide, 3), np.uint8))[1].tobytes(), side)
     assert picture is not None
     return picture.shape[0]
 
@@ -27,12 +27,12 @@ class PicturesTest(unittest.TestCase):
             self.assertLess(pictures.scale(stripes, 300, 300).std(), 1, (wide, high))
 
     def test_a_broken_picture_is_none(self) -> None:
-        whole = pictures.write(np.zeros((1080, 1920, 3), np.uint8))
+        whole = pictures.encode(np.zeros((1080, 1920, 3), np.uint8))
         for end in range(0, 700, 7):
-            self.assertIsNone(pictures.read(whole[:end], 300))
-        self.assertIsNone(pictures.read(b"\xff\xd8" + b"\xff\xe0\x00\x00" * 50, 300))
+            self.assertIsNone(pictures.decode(whole[:end], 300))
+        self.assertIsNone(pictures.decode(b"\xff\xd8" + b"\xff\xe0\x00\x00" * 50, 300))
 
     def test_whoever_looks_closer_needs_more(self) -> None:
         model = InspectableModel()
-        model.name, model.side = "any", 300
-        self.assertEqual([300, 540], [CroppingModel(model, looks).side for looks in (0, 1)])
+        model.name, model.useful_side_pixels = "any", 300
+        self.assertEqual([300, 540], [CroppingModel(model, looks).useful_side_pixels for looks in (0, 1)])

@@ -18,14 +18,14 @@ from aion.receiver import ATTEMPTS
 from aion.sender import Trail
 from aion.store import Store
 from aion.testing import hand
-from alert import KEPT, Alert
+from alert import MAX_PICTURES, Alert
 from counter import Counter
 from detector import Detector
 from watch import frames, pictures
-from watch.boxes import Box, to_fields
+from watch.boxes import Box, to_metadata
 from watch.closer import CroppingModel
-from watch.counting import Counting
-from watch.hiding import Hiding
+from watch.counting import ObjectCounter
+from watch.hiding import PersonBlurrer
 from watch.page import Page
 
 from tests.test_closer import Bright
@@ -54,12 +54,12 @@ class Nearsighted(Bright):
 
 
 def jpeg(width: int = 64, height: int = 48) -> bytes:
-    return pictures.write(np.zeros((height, width, 3), np.uint8))
+    return pictures.encode(np.zeros((height, width, 3), np.uint8))
 
 
 def frame(age: float = 0) -> dict[str, object]:
     """As the detector hands it on, so many seconds old."""
-    return {**frames.facts("camera-001", 1e9, time.monotonic() - age), "boxes": to_fields([PERSON])}
+    return {**frames.create_metadata("camera-001", 1e9, time.monotonic() - age), "boxes": to_metadata([PERSON])}
 
 
 class ProgramsTest(unittest.TestCase):
@@ -68,16 +68,16 @@ class ProgramsTest(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         self.folder = Path(folder.name)
         self.model = OnePerson()
-        self.enterContext(mock.patch("watch.page.ASKED", 60))  # seconds: a busy machine needs longer from one frame to the next
+        self.enterContext(mock.patch("watch.page.OPEN_SECONDS", 60))  # seconds: a busy machine needs longer from one frame to the next
 
     def detect(self, data: bytes, age: float = 0.0):
-        taken = Kanban(data_path=str(self.folder), metadata=frames.facts("camera-001", 1e9, time.monotonic() - age))
+        taken = Kanban(data_path=str(self.folder), metadata=frames.create_metadata("camera-001", 1e9, time.monotonic() - age))
         return hand(Detector(self.model, 0.3).handle, taken, id="the frame", payloads={"frame": data})
 
     def test_detector_hands_boxes_and_the_very_frame_on_and_tells_the_camera(self) -> None:
         data = jpeg()
         outcome = self.detect(data)
-        self.assertEqual(to_fields([PERSON]), outcome.outputs[0].metadata["boxes"])
+        self.assertEqual(to_metadata([PERSON]), outcome.outputs[0].metadata["boxes"])
         self.assertEqual([{"frame": data}], outcome.payloads)
         self.assertEqual("the frame", (self.folder / "taken").read_text())
 
@@ -92,26 +92,26 @@ class ProgramsTest(unittest.TestCase):
         path.write_bytes(jpeg())
         handle = Detector(self.model, 0.3).handle
         outcome = hand(handle, Kanban(file_list=[str(path)]))
-        self.assertEqual(to_fields([PERSON]), outcome.outputs[0].metadata["boxes"])
+        self.assertEqual(to_metadata([PERSON]), outcome.outputs[0].metadata["boxes"])
         self.assertEqual([{"frame": jpeg()}], outcome.payloads)
-        self.assertFalse(frames.old(outcome.outputs[0].metadata))
+        self.assertFalse(frames.is_stale(outcome.outputs[0].metadata))
         path.write_text("no picture")
         for wrong in path, self.folder / "none.jpg":
             self.assertTrue(hand(handle, Kanban(file_list=[str(wrong)])).given_up)
 
     def test_a_camera_may_change_its_size(self) -> None:
         page = Page(1)
-        counter = Counter(Counting(["person"], 0, 0.5), Hiding("faces"), page, [(0, 0), (1, 1)])
+        counter = Counter(ObjectCounter(["person"], 0, 0.5), PersonBlurrer("faces"), page, [(0, 0), (1, 1)])
         for width, height in (64, 48), (640, 480), (33, 99), (1, 1):
             self.detect(jpeg(width, height))
             hand(counter.handle, frame(), payloads={"frame": jpeg(width, height)})
             self.assertEqual((height, width, 3), self.model.sizes[-1])
-            shown = pictures.read(page.picture())
+            shown = pictures.decode(page.picture())
             assert shown is not None
             self.assertEqual((height, width, 3), shown.shape)
 
     def test_counter_hands_on_only_the_frame_that_changes_something(self) -> None:
-        counter = Counter(Counting(["person"], 1, 0.5), Hiding("faces"), Page(1), [])
+        counter = Counter(ObjectCounter(["person"], 1, 0.5), PersonBlurrer("faces"), Page(1), [])
         [(age, output)] = [
             (age, output) for age in range(9, 0, -1) for output in hand(counter.handle, frame(age), payloads={"frame": jpeg()}).outputs
         ]
@@ -120,9 +120,9 @@ class ProgramsTest(unittest.TestCase):
     def test_no_face_is_kept(self) -> None:
         noise = np.random.default_rng(1).integers(0, 256, (480, 640, 3), np.uint8)
         for what, most in (("faces", 20), ("none", 256)):
-            counter = Counter(Counting(["person"], 0, 0.5), Hiding(what), Page(1), [])
-            outcomes = [hand(counter.handle, frame(age), payloads={"frame": pictures.write(noise)}) for age in (3, 2, 1)]
-            kept = pictures.read(outcomes[-1].payloads[0]["frame"])
+            counter = Counter(ObjectCounter(["person"], 0, 0.5), PersonBlurrer(what), Page(1), [])
+            outcomes = [hand(counter.handle, frame(age), payloads={"frame": pictures.encode(noise)}) for age in (3, 2, 1)]
+            kept = pictures.decode(outcomes[-1].payloads[0]["frame"])
             assert kept is not None
             head = np.abs(np.diff(kept[100:160, 260:380].astype(int), axis=1))
             self.assertLess(np.median(head), most)
@@ -135,14 +135,14 @@ class ProgramsTest(unittest.TestCase):
         close[24:460, 280:360] = noise
         for pause, new in (0.2, False), (1.0, True):  # seconds from frame to frame; whether the second one is shown
             detector, page = Detector(CroppingModel(Nearsighted(), 1), 0.3), Page(1)
-            counter, now = Counter(Counting(["person"], 0, 0.5), Hiding("faces"), page, []), time.monotonic()
+            counter, now = Counter(ObjectCounter(["person"], 0, 0.5), PersonBlurrer("faces"), page, []), time.monotonic()
             for number, picture in enumerate((empty, close)):
-                data = pictures.write(picture)
-                taken = Kanban(data_path=str(self.folder), metadata=frames.facts("camera-001", 1e9, now + number * pause))
+                data = pictures.encode(picture)
+                taken = Kanban(data_path=str(self.folder), metadata=frames.create_metadata("camera-001", 1e9, now + number * pause))
                 [found] = hand(detector.handle, taken, payloads={"frame": data}).outputs
                 self.assertEqual([], found.metadata["boxes"])
                 hand(counter.handle, found.metadata, payloads={"frame": data})
-                shown = pictures.read(page.picture())
+                shown = pictures.decode(page.picture())
             self.assertTrue(found.metadata["cut"])
             assert shown is not None
             head = shown[40:120, 290:350].astype(int)
@@ -155,14 +155,14 @@ class ProgramsTest(unittest.TestCase):
     def test_whoever_comes_where_the_model_does_not_look_is_neither_shown_nor_kept(self) -> None:
         noise = np.random.default_rng(1).integers(0, 256, (480, 640, 3), np.uint8)
         page, line = Page(1), [(0.75, 0.0), (0.75, 1.0)]
-        counter = Counter(Counting(["car"], 3, 0.5, line=line), Hiding("faces"), page, line)
+        counter = Counter(ObjectCounter(["car"], 3, 0.5, line=line), PersonBlurrer("faces"), page, line)
         for number in range(4):
             x = 0.6 + 0.04 * number
-            facts = {**frame(1 - number / 5), "boxes": to_fields([Box("Car", 0.9, x, 0.5, x + 0.1, 0.6)])}
+            facts = {**frame(1 - number / 5), "boxes": to_metadata([Box("Car", 0.9, x, 0.5, x + 0.1, 0.6)])}
             new, parts = number == 3, [(0.5, 0.25, 0.5, 0.5)]
-            data = pictures.write(noise if new else np.zeros_like(noise))
+            data = pictures.encode(noise if new else np.zeros_like(noise))
             outputs = hand(counter.handle, {**facts, "parts": parts if new else []}, payloads={"frame": data})
-        kept, shown = pictures.read(outputs.payloads[0]["frame"]), pictures.read(page.picture())
+        kept, shown = pictures.decode(outputs.payloads[0]["frame"]), pictures.decode(page.picture())
         assert kept is not None and shown is not None
         elsewhere, there = (np.abs(np.diff(kept[130:220, left : left + 150].astype(int), axis=1)) for left in (100, 330))
         self.assertEqual((True, True), (np.median(elsewhere) < 3, np.median(there) > 20))
@@ -194,7 +194,7 @@ class ProgramsTest(unittest.TestCase):
             return len(work.outputs)
 
         self.assertEqual(0, outputs(Detector(self.model, 0.3).handle, 1))
-        changes = Counter(Counting(["person"], 0, 0.5), Hiding("faces"), Page(1), [])
+        changes = Counter(ObjectCounter(["person"], 0, 0.5), PersonBlurrer("faces"), Page(1), [])
         for age in (3, 2):  # nothing has changed yet
             facts["clock"] = time.monotonic() - age
             self.assertEqual(0, outputs(changes.handle, 1))
@@ -207,7 +207,7 @@ class ProgramsTest(unittest.TestCase):
 
     def test_counter_reads_a_frame_only_if_somebody_wants_it(self) -> None:
         page = Page(1)
-        counter = Counter(Counting(["car"], 0, 0.5), Hiding("faces"), page, [])
+        counter = Counter(ObjectCounter(["car"], 0, 0.5), PersonBlurrer("faces"), page, [])
         gone = {"in": "cache", "of": "camera_1", "key": "0191e0a0-0000-7000-8000-000000000001", "bytes": 3, "readers": 1}
 
         def reads() -> bool:
@@ -221,9 +221,9 @@ class ProgramsTest(unittest.TestCase):
 
     def test_pictures_of_alerts_do_not_fill_the_disk(self) -> None:
         alert = Alert(self.folder)
-        for at in range(KEPT + 5):
+        for at in range(MAX_PICTURES + 5):
             hand(alert.handle, {"camera": "c", "at": at, "boxes": [], "changes": {}}, payloads={"frame": jpeg()})
-        self.assertEqual(KEPT, len(list((self.folder / "alerts").iterdir())))
+        self.assertEqual(MAX_PICTURES, len(list((self.folder / "alerts").iterdir())))
 
     def test_a_silent_camera_is_one_alert_and_so_is_its_return(self) -> None:
         alert = Alert(self.folder)

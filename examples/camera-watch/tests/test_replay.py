@@ -32,10 +32,10 @@ class ReplayTest(unittest.TestCase):
         self.enterContext(mock.patch.dict(os.environ))
 
     def test_each_box_has_the_rule_that_drops_it_and_a_change_shows(self) -> None:
-        ways = replay.ways_of(self.settings, {"AREA": ""})
+        ways = replay.create_runs(self.settings, {"AREA": ""})
         boxes: list[str] = []
         pictures: list[np.ndarray] = []
-        number = replay.run(self.clip, ways, True, lambda _, box: boxes.append(box.dropped), pictures.append)
+        number = replay.run(self.clip, ways, True, lambda _, box: boxes.append(box.drop_reason), pictures.append)
         self.assertEqual((10, 10, 60), (number, len(pictures), len(boxes)))
         self.assertEqual([["1.4 s: person 0 -> 1"], ["1.4 s: person 0 -> 2"]], [way.changes for way in ways])
         counted = {
@@ -48,13 +48,13 @@ class ReplayTest(unittest.TestCase):
             ("person", "below LEAST_SCORE"): (10, 10),
             ("others", "not in COUNT"): (10, 10),
         }
-        self.assertEqual(counted, {row: tuple(way.rows.get(row, replay.Sum()).boxes for way in ways) for row in counted})
-        self.assertRegex(replay.table(ways), r"person +outside AREA +0 +8\n")
+        self.assertEqual(counted, {row: tuple(way.rows.get(row, replay.RowTotals()).box_count for way in ways) for row in counted})
+        self.assertRegex(replay.format_table(ways), r"person +outside AREA +0 +8\n")
 
     def test_a_wrong_setting_is_named(self) -> None:
         for text, said in {"sure=3": "did you mean SURE_SCORE", "AREA": "did you mean AREA", "x=1": "it takes MODEL"}.items():
             with self.assertRaisesRegex(ValueError, said):
-                replay.changed([text])
+                replay.parse_overrides([text])
 
     def test_settings_come_from_services_yml(self) -> None:
-        self.assertEqual("3", replay.of_services(replay.HERE / "services.yml")["MOMENT_SECONDS"])
+        self.assertEqual("3", replay.read_settings(replay.HERE / "services.yml")["MOMENT_SECONDS"])

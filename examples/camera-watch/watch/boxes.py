@@ -13,12 +13,12 @@ import numpy as np
 from detection import MOST, SAME, Candidates, best_rows
 
 # The reason for dropping a box that non-maximum suppression removes.
-DOUBLE = "overlaps a better one"
-EDGE = 0.01  # fraction of a crop's size: a box this close to the border may be cut off
+DUPLICATE = "overlaps a better one"
+BORDER_MARGIN = 0.01  # fraction of a crop's size: a box this close to the border may be cut off
 
-Part = Sequence[float]
+Region = Sequence[float]
 """A region of a picture: left, top, width and height, as fractions of the picture."""
-WHOLE: tuple[float, ...] = (0.0, 0.0, 1.0, 1.0)
+WHOLE_FRAME: tuple[float, ...] = (0.0, 0.0, 1.0, 1.0)
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,9 +31,9 @@ class Box:
     top: float
     right: float
     bottom: float
-    dropped: str = ""
+    drop_reason: str = ""
     """The rule that dropped the box, or empty. The text is drawn next to the box."""
-    small: bool = False
+    only_in_crop: bool = False
     """Whether the object was detected only in a crop, and not in the full frame."""
 
     @property
@@ -41,74 +41,74 @@ class Box:
         """The point where the object stands: the middle of the bottom edge."""
         return (self.left + self.right) / 2, self.bottom
 
-    def moved(self, across: float, down: float) -> Box:
-        """Returns a copy that is shifted by the given offsets, with ``dropped`` and ``small`` reset."""
-        return Box(self.label, self.score, self.left + across, self.top + down, self.right + across, self.bottom + down)
+    def shifted(self, dx: float, dy: float) -> Box:
+        """Returns a copy that is shifted by the given offsets, with ``drop_reason`` and ``only_in_crop`` reset."""
+        return Box(self.label, self.score, self.left + dx, self.top + dy, self.right + dx, self.bottom + dy)
 
     def drop(self, rule: str) -> Box:
         """Returns a copy that is marked as dropped by the rule."""
-        return replace(self, dropped=rule)
+        return replace(self, drop_reason=rule)
 
 
-def overlap(one: Box, other: Box) -> float:
+def overlap(first: Box, second: Box) -> float:
     """Returns the intersection over union, from 0 to 1."""
-    width = min(one.right, other.right) - max(one.left, other.left)
-    height = min(one.bottom, other.bottom) - max(one.top, other.top)
+    width = min(first.right, second.right) - max(first.left, second.left)
+    height = min(first.bottom, second.bottom) - max(first.top, second.top)
     if width <= 0 or height <= 0:
         return 0.0
-    both = width * height
-    areas = (one.right - one.left) * (one.bottom - one.top) + (other.right - other.left) * (other.bottom - other.top)
-    return both / (areas - both)
+    intersection = width * height
+    areas = (first.right - first.left) * (first.bottom - first.top) + (second.right - second.left) * (second.bottom - second.top)
+    return intersection / (areas - intersection)
 
 
-def within(box: Box, part: Part) -> bool:
+def is_inside(box: Box, region: Region) -> bool:
     """Returns whether the box is inside the region and clear of its borders. It may touch the border of the picture itself."""
-    left, top, wide, high = part
+    left, top, width, height = region
     return (
-        (box.left > left + EDGE * wide or left <= 0)
-        and (box.top > top + EDGE * high or top <= 0)
-        and (box.right < left + (1 - EDGE) * wide or left + wide >= 1)
-        and (box.bottom < top + (1 - EDGE) * high or top + high >= 1)
+        (box.left > left + BORDER_MARGIN * width or left <= 0)
+        and (box.top > top + BORDER_MARGIN * height or top <= 0)
+        and (box.right < left + (1 - BORDER_MARGIN) * width or left + width >= 1)
+        and (box.bottom < top + (1 - BORDER_MARGIN) * height or top + height >= 1)
     )
 
 
-def best(found: Candidates, labels: Sequence[str], least: float) -> list[Box]:
-    """Returns up to MOST boxes with a score of at least ``least``. Duplicates come last, and are marked as dropped."""
-    staying, doubles = best_rows(found, least)
-    rows = (staying + doubles)[:MOST]
-    sides = np.clip(found.corners[rows], 0, 1).tolist()
-    boxes = [Box(labels[found.classes[row]], float(found.scores[row]), *four) for row, four in zip(rows, sides, strict=True)]
-    return boxes[: len(staying)] + [box.drop(DOUBLE) for box in boxes[len(staying) :]]
+def best_boxes(candidates: Candidates, labels: Sequence[str], min_score: float) -> list[Box]:
+    """Returns up to MOST boxes with a score of at least ``min_score``. Duplicates come last, and are marked as dropped."""
+    kept_rows, duplicate_rows = best_rows(candidates, min_score)
+    rows = (kept_rows + duplicate_rows)[:MOST]
+    sides = np.clip(candidates.corners[rows], 0, 1).tolist()
+    boxes = [Box(labels[candidates.classes[row]], float(candidates.scores[row]), *coordinates) for row, coordinates in zip(rows, sides, strict=True)]
+    return boxes[: len(kept_rows)] + [box.drop(DUPLICATE) for box in boxes[len(kept_rows) :]]
 
 
-def drop_doubles(boxes: Iterable[Box]) -> list[Box]:
+def drop_duplicates(boxes: Iterable[Box]) -> list[Box]:
     """Applies non-maximum suppression: if boxes of one class overlap by more than half, all but the best are marked as dropped."""
-    staying: list[Box] = []
+    survivors: list[Box] = []
     dropped: list[Box] = []
     for box in sorted(boxes, key=lambda box: -box.score):
-        if box.dropped:
+        if box.drop_reason:
             dropped.append(box)
-        elif any(one.label == box.label and overlap(one, box) > SAME for one in staying):
-            dropped.append(box.drop(DOUBLE))
+        elif any(survivor.label == box.label and overlap(survivor, box) > SAME for survivor in survivors):
+            dropped.append(box.drop(DUPLICATE))
         else:
-            staying.append(box)
-    return staying + dropped
+            survivors.append(box)
+    return survivors + dropped
 
 
-def kept(boxes: Iterable[Box]) -> list[Box]:
+def without_dropped(boxes: Iterable[Box]) -> list[Box]:
     """Returns the boxes that no rule has dropped."""
-    return [box for box in boxes if not box.dropped]
+    return [box for box in boxes if not box.drop_reason]
 
 
-def to_fields(boxes: Iterable[Box]) -> list[dict[str, Any]]:
+def to_metadata(boxes: Iterable[Box]) -> list[dict[str, Any]]:
     """Converts boxes to kanban metadata."""
     return [
         {"label": box.label, "score": round(box.score, 3), "box": [round(side, 4) for side in (box.left, box.top, box.right, box.bottom)]}
-        | ({"small": True} if box.small else {})
+        | ({"small": True} if box.only_in_crop else {})
         for box in boxes
     ]
 
 
-def from_fields(fields: Iterable[Mapping[str, Any]]) -> list[Box]:
+def from_metadata(fields: Iterable[Mapping[str, Any]]) -> list[Box]:
     """Converts kanban metadata to boxes."""
-    return [replace(Box(one["label"], one["score"], *one["box"]), small=one.get("small", False)) for one in fields]
+    return [replace(Box(entry["label"], entry["score"], *entry["box"]), only_in_crop=entry.get("small", False)) for entry in fields]

@@ -9,6 +9,6 @@ import ssd
 from yolo import COCO
 
 FACE = "face"  # among the supported models, only PeopleNet detects faces
-FACES = FACE, "head"
+FACE_LABELS = FACE, "head"
 # A user's own model may use any label for people, so every label that is not in this set is treated as a person.
-THINGS = {label.casefold() for label in (*COCO, *ssd.LABELS, *chain(*detectnet.LABELS.values()))} - {"person", *FACES}
+NON_PERSON_LABELS = {label.casefold() for label in (*COCO, *ssd.LABELS, *chain(*detectnet.LABELS.values()))} - {"person", *FACE_LABELS}

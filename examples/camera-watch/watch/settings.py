@@ -10,24 +10,24 @@ from pathlib import Path
 
 import aion
 
-PROGRAMS = Path(__file__).resolve().parents[1]
+PROGRAM_FOLDER = Path(__file__).resolve().parents[1]
 
 
-def text(name: str, otherwise: str = "") -> str:
-    """Returns the trimmed environment variable, or ``otherwise`` if it is empty."""
-    return os.environ.get(name, "").strip() or otherwise
+def text(name: str, default: str = "") -> str:
+    """Returns the trimmed environment variable, or ``default`` if it is empty."""
+    return os.environ.get(name, "").strip() or default
 
 
-def number(name: str, otherwise: float, least: float, most: float) -> float:
+def number(name: str, default: float, minimum: float, maximum: float) -> float:
     """Returns the variable as a number. Raises ValueError if it is not a number within the limits."""
-    given = text(name, str(otherwise))
+    raw_value = text(name, str(default))
     try:
-        value = float(given)
+        value = float(raw_value)
     except ValueError:
         # Out of range, so that the check below reports it.
-        value = least - 1
-    if not least <= value <= most:
-        raise ValueError(f"{name} is '{given}'; it takes a number from {least:g} to {most:g}")
+        value = minimum - 1
+    if not minimum <= value <= maximum:
+        raise ValueError(f"{name} is '{raw_value}'; it takes a number from {minimum:g} to {maximum:g}")
     return value
 
 
@@ -43,18 +43,18 @@ def path(name: str) -> Path:
     """Returns the variable as a path, relative to services.yml or else to the programs. Raises ValueError if it is not set."""
     if not text(name):
         raise ValueError(f"{name} is not set; docs/guides/camera.md says what it takes")
-    named = Path(os.environ.get("AION_SERVICES_DIR", "."), text(name))
-    own = PROGRAMS / text(name)
-    return own if own.exists() and not named.exists() else named
+    beside_services = Path(os.environ.get("AION_SERVICES_DIR", "."), text(name))
+    beside_programs = PROGRAM_FOLDER / text(name)
+    return beside_programs if beside_programs.exists() and not beside_services.exists() else beside_services
 
 
 def start(program: Callable[[aion.Environment], None]) -> None:
     """Sets up logging and runs a program of this example. An invalid setting is reported in one line, without a stack trace."""
     try:
-        here = aion.Environment.current()
-        lines = logging.StreamHandler(sys.stdout)
-        lines.setFormatter(aion.JsonLines(here.service, here.number))
-        logging.basicConfig(level=logging.INFO, handlers=[lines])
-        program(here)
-    except ValueError as wrong:
-        sys.exit(f"{Path(sys.argv[0]).name}: {wrong}")
+        environment = aion.Environment.current()
+        handler = logging.StreamHandler(sys.stdout)
+        handler.setFormatter(aion.JsonLines(environment.service, environment.number))
+        logging.basicConfig(level=logging.INFO, handlers=[handler])
+        program(environment)
+    except ValueError as error:
+        sys.exit(f"{Path(sys.argv[0]).name}: {error}")

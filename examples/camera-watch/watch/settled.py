@@ -9,23 +9,23 @@ class DebouncedCount:
     The new value is the observation closest to the old value: from 0, the observations 2, 3, 2 give 2.
     """
 
-    def __init__(self, moment: float) -> None:
-        """``moment`` is how long a change must last."""
+    def __init__(self, debounce_seconds: float) -> None:
+        """``debounce_seconds`` is how long a change must last."""
         self.value = 0
-        self._moment = moment
-        self._since: float | None = None
-        self._new = 0
+        self._debounce_seconds = debounce_seconds
+        self._changed_at: float | None = None
+        self._candidate = 0
 
-    def see(self, number: int, at: float) -> bool:
+    def update(self, observed: int, timestamp: float) -> bool:
         """Records an observation, and returns whether ``value`` has changed."""
-        if number == self.value:
-            self._since = None
+        if observed == self.value:
+            self._changed_at = None
             return False
-        more = number > self.value
-        if self._since is None or more != (self._new > self.value):
-            self._since, self._new = at, number
-        self._new = min(self._new, number) if more else max(self._new, number)
-        if at - self._since < self._moment:
+        is_higher = observed > self.value
+        if self._changed_at is None or is_higher != (self._candidate > self.value):
+            self._changed_at, self._candidate = timestamp, observed
+        self._candidate = min(self._candidate, observed) if is_higher else max(self._candidate, observed)
+        if timestamp - self._changed_at < self._debounce_seconds:
             return False
-        self.value, self._since = self._new, None
+        self.value, self._changed_at = self._candidate, None
         return True

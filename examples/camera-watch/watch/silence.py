@@ -3,24 +3,24 @@
 from __future__ import annotations
 
 
-class Silence:
+class SilenceDetector:
     """Tracks whether frames arrive, and reports each change of state once."""
 
-    def __init__(self, limit: float, now: float) -> None:
-        """``limit`` is the time allowed without a frame. ``now`` is a time on the monotonic clock."""
-        self._limit, self._last = limit, now
-        self._told = ""
+    def __init__(self, timeout_seconds: float, now: float) -> None:
+        """``timeout_seconds`` is the time allowed without a frame. ``now`` is a time on the monotonic clock."""
+        self._timeout_seconds, self._last_frame_at = timeout_seconds, now
+        self._reported_state = ""
 
-    def see(self, frame: bool, now: float) -> str:
+    def update(self, has_frame: bool, now: float) -> str:
         """Returns the new state if it has changed, and otherwise an empty string. The state is "there" while frames arrive, or else
         "silent".
 
         The first frame counts as a change, because the previous process may have reported "silent".
         """
-        if frame:
-            self._last = now
-        state = "there" if frame else "silent" if now - self._last >= self._limit else self._told
-        if state == self._told:
+        if has_frame:
+            self._last_frame_at = now
+        state = "there" if has_frame else "silent" if now - self._last_frame_at >= self._timeout_seconds else self._reported_state
+        if state == self._reported_state:
             return ""
-        self._told = state
+        self._reported_state = state
         return state

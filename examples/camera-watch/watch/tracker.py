@@ -15,29 +15,29 @@ from math import hypot
 
 from zones import Point
 
-from watch.boxes import WHOLE, Box, Part, overlap, within
-from watch.labels import THINGS
+from watch.boxes import WHOLE_FRAME, Box, Region, is_inside, overlap
+from watch.labels import NON_PERSON_LABELS
 
-PAIR, WEAK_PAIR = 0.2, 0.4  # a box must overlap the predicted box this much; the second value is for weak boxes
+MIN_OVERLAP, MIN_WEAK_OVERLAP = 0.2, 0.4  # a box must overlap the predicted box this much; the second value is for weak boxes
 # How far a new track without a velocity may move, per second and in total, in multiples of its size. This covers a runner, or a car at 60
 # km/h.
-PACE, FARTHEST = 4.0, 2.0
-SIMILAR = 2.0  # a box's size may change by this factor between frames
-# A track counts after it was detected in CONFIRMED frames. A track that has not moved also needs that many high scores among its last
-# LATEST detections, because a stone that resembles a person scores high now and then.
-CONFIRMED, LATEST = 3, 15
-UNSURE, NEW = "new, and below SURE_SCORE", "new, in too few frames"  # the reasons why a box does not count yet
-GAP = 2  # consecutive frames in which the model may miss an object
-UNSEEN = 12  # consecutive frames for which a small object still counts although no crop has covered it
-PATIENCE = 2.0  # how long an occluded object keeps its track
-STANDS = 0.25  # an object is stationary if it moves less than this fraction of its size
-# How long a stationary object still counts while it is undetected. It must have stood for at least STOOD, and then counts for as long as it
-# has stood, up to MINUTE. An object other than a person counts for half its standing time if that is longer, up to LONGEST, because dusk or
-# a lorry can hide a parked car for minutes.
+MAX_SPEED, MAX_DISTANCE = 4.0, 2.0
+MAX_SIZE_FACTOR = 2.0  # a box's size may change by this factor between frames
+# A track counts after it was detected in CONFIRM_FRAMES frames. A track that has not moved also needs that many high scores among its last
+# SCORE_HISTORY detections, because a stone that resembles a person scores high now and then.
+CONFIRM_FRAMES, SCORE_HISTORY = 3, 15
+BELOW_SURE_SCORE, TOO_FEW_FRAMES = "new, and below SURE_SCORE", "new, in too few frames"  # the reasons why a box does not count yet
+MAX_MISSED_FRAMES = 2  # consecutive frames in which the model may miss an object
+MAX_UNSEEN_FRAMES = 12  # consecutive frames for which a small object still counts although no crop has covered it
+OCCLUSION_SECONDS = 2.0  # how long an occluded object keeps its track
+STATIONARY_FRACTION = 0.25  # an object is stationary if it moves less than this fraction of its size
+# How long a stationary object still counts while it is undetected. It must have stood for at least MIN_STANDING_SECONDS, and then counts
+# for as long as it has stood, up to PERSON_MEMORY_SECONDS. An object other than a person counts for half its standing time if that is
+# longer, up to OBJECT_MEMORY_SECONDS, because dusk or a lorry can hide a parked car for minutes.
 #
 # An object that leaves is normally seen moving, which resets its standing time. At 1 frame per second, however, a person's first step may
 # leave the old box. That person gets a new track, and counts twice until the old track expires.
-STOOD, MINUTE, LONGEST = 10.0, 60.0, 600.0
+MIN_STANDING_SECONDS, PERSON_MEMORY_SECONDS, OBJECT_MEMORY_SECONDS = 10.0, 60.0, 600.0
 
 
 @dataclass(slots=True, eq=False)
@@ -46,144 +46,165 @@ class Track:
 
     number: int
     box: Box
-    seen: float
+    last_seen_at: float
     """The time of the last detection, in seconds."""
-    place: Box
-    """The position that the object has kept since ``still``, apart from small movements."""
-    still: float
-    frames: int = 1
-    sure: int = 1
-    """One bit for each of the last LATEST detections: 1 if the score was high enough to start a track."""
-    moved: bool = False
-    confirmed: bool = False
+    resting_box: Box
+    """The position that the object has kept since ``resting_since``, apart from small movements."""
+    resting_since: float
+    detection_count: int = 1
+    high_score_bits: int = 1
+    """One bit for each of the last SCORE_HISTORY detections: 1 if the score was high enough to start a track."""
+    has_moved: bool = False
+    is_confirmed: bool = False
     """Whether the object is counted."""
-    missed: int = 0
+    missed_frames: int = 0
     """Frames since the last detection in which the model examined the object's position."""
-    unseen: int = 0
+    unseen_frames: int = 0
     """All frames since the last detection."""
-    small: bool = False
-    speed: Point = (0.0, 0.0)
-    step: tuple[Point, Point] = ((0.0, 0.0), (0.0, 0.0))
+    only_in_crops: bool = False
+    velocity: Point = (0.0, 0.0)
+    last_step: tuple[Point, Point] = ((0.0, 0.0), (0.0, 0.0))
     """The previous and the current foot point. Until the track is confirmed, the step starts at its first position, so that an early line
     crossing is not lost.
     """
 
     @property
-    def memory(self) -> float:
+    def memory_seconds(self) -> float:
         """The number of seconds for which the object still counts while it is undetected."""
-        stood = self.seen - self.still
-        longest = LONGEST if self.box.label.casefold() in THINGS else MINUTE
-        return max(min(stood, MINUTE), min(stood / 2, longest)) if stood >= STOOD else 0.0
+        standing_seconds = self.last_seen_at - self.resting_since
+        limit = OBJECT_MEMORY_SECONDS if self.box.label.casefold() in NON_PERSON_LABELS else PERSON_MEMORY_SECONDS
+        return (
+            max(min(standing_seconds, PERSON_MEMORY_SECONDS), min(standing_seconds / 2, limit)) if standing_seconds >= MIN_STANDING_SECONDS else 0.0
+        )
 
-    def there(self, at: float) -> bool:
+    def is_present(self, timestamp: float) -> bool:
         """Returns whether the object is assumed to be present."""
-        return self.missed <= GAP and self.unseen <= UNSEEN or at - self.seen <= self.memory
+        return (
+            self.missed_frames <= MAX_MISSED_FRAMES
+            and self.unseen_frames <= MAX_UNSEEN_FRAMES
+            or timestamp - self.last_seen_at <= self.memory_seconds
+        )
 
-    def known(self, at: float) -> bool:
+    def should_keep(self, timestamp: float) -> bool:
         """Returns whether the track is kept, so that the object is recognised if it reappears."""
-        if self.frames < CONFIRMED:
-            return self.missed <= 1 and self.unseen <= UNSEEN
-        return self.there(at) or at - self.seen <= PATIENCE
+        if self.detection_count < CONFIRM_FRAMES:
+            return self.missed_frames <= 1 and self.unseen_frames <= MAX_UNSEEN_FRAMES
+        return self.is_present(timestamp) or timestamp - self.last_seen_at <= OCCLUSION_SECONDS
 
-    def expected(self, at: float) -> Box:
+    def predicted_box(self, timestamp: float) -> Box:
         """Returns the box moved by the track's velocity. A stationary object is not moved."""
-        past = min(at - self.seen, PATIENCE) if self.seen - self.still < STOOD else 0.0
-        return self.box.moved(self.speed[0] * past, self.speed[1] * past)
+        elapsed = min(timestamp - self.last_seen_at, OCCLUSION_SECONDS) if self.last_seen_at - self.resting_since < MIN_STANDING_SECONDS else 0.0
+        return self.box.shifted(self.velocity[0] * elapsed, self.velocity[1] * elapsed)
 
-    def follow(self, box: Box, at: float, sure: bool) -> None:
-        """Updates the track with a detection. ``sure`` means that its score is high enough to start a track."""
-        (x, y), (old_x, old_y), (place_x, place_y) = box.foot, self.box.foot, self.place.foot
-        past = max(at - self.seen, 0.001)
-        speed = (x - old_x) / past, (y - old_y) / past
+    def update(self, box: Box, timestamp: float, has_high_score: bool) -> None:
+        """Updates the track with a detection. ``has_high_score`` means that its score is high enough to start a track."""
+        (x, y), (old_x, old_y), (rest_x, rest_y) = box.foot, self.box.foot, self.resting_box.foot
+        elapsed = max(timestamp - self.last_seen_at, 0.001)
+        velocity = (x - old_x) / elapsed, (y - old_y) / elapsed
         # Average with the previous velocity, because boxes jitter by a few pixels between frames.
-        self.speed = speed if self.frames == 1 else ((self.speed[0] + speed[0]) / 2, (self.speed[1] + speed[1]) / 2)
-        self.step = (old_x, old_y) if self.confirmed else self.step[0], (x, y)
-        self.box, self.seen = box, at
-        self.frames += 1
-        self.missed = self.unseen = 0
-        if max(abs(x - place_x), abs(y - place_y)) > STANDS * max(box.right - box.left, box.bottom - box.top):
-            self.place, self.still, self.moved = box, at, True
-        # Shift in the newest bit, and keep only the last LATEST bits.
-        self.sure = (self.sure << 1 | sure) % (1 << LATEST)
-        self.confirmed |= self.frames >= CONFIRMED and (self.moved or self.sure.bit_count() >= CONFIRMED)
+        self.velocity = velocity if self.detection_count == 1 else ((self.velocity[0] + velocity[0]) / 2, (self.velocity[1] + velocity[1]) / 2)
+        self.last_step = (old_x, old_y) if self.is_confirmed else self.last_step[0], (x, y)
+        self.box, self.last_seen_at = box, timestamp
+        self.detection_count += 1
+        self.missed_frames = self.unseen_frames = 0
+        if max(abs(x - rest_x), abs(y - rest_y)) > STATIONARY_FRACTION * max(box.right - box.left, box.bottom - box.top):
+            self.resting_box, self.resting_since, self.has_moved = box, timestamp, True
+        # Shift in the newest bit, and keep only the last SCORE_HISTORY bits.
+        self.high_score_bits = (self.high_score_bits << 1 | has_high_score) % (1 << SCORE_HISTORY)
+        self.is_confirmed |= self.detection_count >= CONFIRM_FRAMES and (self.has_moved or self.high_score_bits.bit_count() >= CONFIRM_FRAMES)
 
 
 class Tracker:
     """Tracks all objects in the frames of one camera."""
 
-    def __init__(self, sure: float) -> None:
-        """A box needs ``sure`` to start a track. A lower score can continue an existing track."""
-        self._sure = sure
+    def __init__(self, min_start_score: float) -> None:
+        """A box needs ``min_start_score`` to start a track. A lower score can continue an existing track."""
+        self._min_start_score = min_start_score
         self._tracks: list[Track] = []
-        self._last = 0
+        self._last_track_number = 0
         self.dropped: list[Box] = []
         """The boxes of the latest frame that belong to no confirmed track."""
 
-    def see(self, boxes: Iterable[Box], at: float, parts: Sequence[Part] = ()) -> list[Track]:
-        """Updates the tracks with the boxes of one frame, and returns the confirmed tracks that are present. ``at`` must increase.
+    def update(self, boxes: Iterable[Box], timestamp: float, regions: Sequence[Region] = ()) -> list[Track]:
+        """Updates the tracks with the boxes of one frame, and returns the confirmed tracks that are present. ``timestamp`` must increase.
 
-        ``parts`` are the regions that the model has examined (see ``CroppingModel.watch``).
+        The model has examined only the given ``regions`` (see ``CroppingModel.detect_next``).
         """
-        looks = [tuple(part) for part in parts] or [WHOLE]
-        closer, whole = [part for part in looks if part != WHOLE], sees_all(parts)
+        examined = [tuple(region) for region in regions] or [WHOLE_FRAME]
+        crops, has_full_frame = [region for region in examined if region != WHOLE_FRAME], includes_full_frame(regions)
         strong: list[Box] = []
         weak: list[Box] = []
         for box in boxes:
-            (strong if box.score >= self._sure else weak).append(box)
-        places = {track: track.expected(at) for track in self._tracks}
+            (strong if box.score >= self._min_start_score else weak).append(box)
+        predictions = {track: track.predicted_box(timestamp) for track in self._tracks}
         for track in self._tracks:
-            track.unseen += 1
-            # Count a miss only if the model could have seen the object. `follow` resets the counters of matched tracks.
-            track.missed += whole and not track.small or any(within(places[track], part) for part in closer)
+            track.unseen_frames += 1
+            # Count a miss only if the model could have seen the object. `update` resets the counters of matched tracks.
+            track.missed_frames += has_full_frame and not track.only_in_crops or any(is_inside(predictions[track], region) for region in crops)
 
-        def fits(track: Track, box: Box) -> float:
-            return overlap(places[track], box)
+        def predicted_overlap(track: Track, box: Box) -> float:
+            return overlap(predictions[track], box)
 
         # Match in three rounds: strong boxes by overlap, the remaining strong boxes by distance, and weak boxes by overlap.
-        new = self._match(strong, self._tracks, at, fits, PAIR)
-        without_speed = [track for track in self._tracks if track.frames == 1 and track.unseen]
-        new = self._match(new, without_speed, at, lambda track, box: near(track, box, at), 0)
-        unsure = self._match(weak, [track for track in self._tracks if track.unseen], at, fits, WEAK_PAIR)
-        self._tracks = [track for track in self._tracks if track.known(at)]
+        unmatched = self._match(strong, self._tracks, timestamp, predicted_overlap, MIN_OVERLAP)
+        without_velocity = [track for track in self._tracks if track.detection_count == 1 and track.unseen_frames]
+        unmatched = self._match(unmatched, without_velocity, timestamp, lambda track, box: proximity(track, box, timestamp), 0)
+        unmatched_weak = self._match(weak, [track for track in self._tracks if track.unseen_frames], timestamp, predicted_overlap, MIN_WEAK_OVERLAP)
+        self._tracks = [track for track in self._tracks if track.should_keep(timestamp)]
         for track in self._tracks:
             # An object no longer depends on crops once the model detects it in the full frame.
-            track.small = track.small and (not whole or track.box.small or track.unseen > 0)
-        for box in new:
-            self._last += 1
-            self._tracks.append(Track(self._last, box, at, box, at, step=(box.foot, box.foot), small=box.small or not whole))
-        unconfirmed = [track.box for track in self._tracks if not track.confirmed and not track.unseen]
-        self.dropped = [*(box.drop(UNSURE) for box in unsure), *(box.drop(NEW) for box in unconfirmed)]
-        return [track for track in self._tracks if track.confirmed and track.there(at)]
+            track.only_in_crops = track.only_in_crops and (not has_full_frame or track.box.only_in_crop or track.unseen_frames > 0)
+        for box in unmatched:
+            self._last_track_number += 1
+            self._tracks.append(
+                Track(
+                    self._last_track_number,
+                    box,
+                    timestamp,
+                    box,
+                    timestamp,
+                    last_step=(box.foot, box.foot),
+                    only_in_crops=box.only_in_crop or not has_full_frame,
+                )
+            )
+        unconfirmed = [track.box for track in self._tracks if not track.is_confirmed and not track.unseen_frames]
+        self.dropped = [*(box.drop(BELOW_SURE_SCORE) for box in unmatched_weak), *(box.drop(TOO_FEW_FRAMES) for box in unconfirmed)]
+        return [track for track in self._tracks if track.is_confirmed and track.is_present(timestamp)]
 
-    def places(self, at: float) -> list[Box]:
+    def predicted_boxes(self, timestamp: float) -> list[Box]:
         """Returns the predicted boxes of all tracks, including unconfirmed and currently undetected ones."""
-        return [track.expected(at) for track in self._tracks]
+        return [track.predicted_box(timestamp) for track in self._tracks]
 
-    def _match(self, boxes: list[Box], tracks: list[Track], at: float, fits: Callable[[Track, Box], float], least: float) -> list[Box]:
+    def _match(
+        self, boxes: list[Box], tracks: list[Track], timestamp: float, similarity: Callable[[Track, Box], float], min_similarity: float
+    ) -> list[Box]:
         """Assigns boxes to tracks, best match first, and returns the unmatched boxes."""
         pairs = [
-            (fits(track, box), -track.number, index, track) for track in tracks for index, box in enumerate(boxes) if box.label == track.box.label
+            (similarity(track, box), -track.number, index, track)
+            for track in tracks
+            for index, box in enumerate(boxes)
+            if box.label == track.box.label
         ]
-        free, taken = set(range(len(boxes))), set()
+        free_indexes, matched_tracks = set(range(len(boxes))), set()
         for fit, _, index, track in sorted(pairs, key=lambda pair: pair[:3], reverse=True):
-            if fit < least:
+            if fit < min_similarity:
                 break
-            if index in free and track.number not in taken:
-                free.remove(index)
-                taken.add(track.number)
-                track.follow(boxes[index], at, boxes[index].score >= self._sure)
-        return [boxes[index] for index in sorted(free)]
+            if index in free_indexes and track.number not in matched_tracks:
+                free_indexes.remove(index)
+                matched_tracks.add(track.number)
+                track.update(boxes[index], timestamp, boxes[index].score >= self._min_start_score)
+        return [boxes[index] for index in sorted(free_indexes)]
 
 
-def sees_all(parts: Sequence[Part]) -> bool:
-    """Returns whether the examined regions (see ``CroppingModel.watch``) include the full frame."""
-    return not parts or WHOLE in map(tuple, parts)
+def includes_full_frame(regions: Sequence[Region]) -> bool:
+    """Returns whether the examined regions (see ``CroppingModel.detect_next``) include the full frame."""
+    return not regions or WHOLE_FRAME in map(tuple, regions)
 
 
-def near(track: Track, box: Box, at: float) -> float:
+def proximity(track: Track, box: Box, timestamp: float) -> float:
     """Rates a box for a track that has no velocity yet: 1 at the same position, 0 at the limit of its reach, negative if impossible."""
-    size, new_size = (max(one.right - one.left, one.bottom - one.top) for one in (track.box, box))
-    farthest = size * min(PACE * (at - track.seen), FARTHEST)
-    if farthest <= 0 or not size / SIMILAR <= new_size <= size * SIMILAR:
+    size, new_size = (max(compared.right - compared.left, compared.bottom - compared.top) for compared in (track.box, box))
+    reach = size * min(MAX_SPEED * (timestamp - track.last_seen_at), MAX_DISTANCE)
+    if reach <= 0 or not size / MAX_SIZE_FACTOR <= new_size <= size * MAX_SIZE_FACTOR:
         return -1.0
-    return 1 - hypot(box.foot[0] - track.box.foot[0], box.foot[1] - track.box.foot[1]) / farthest
+    return 1 - hypot(box.foot[0] - track.box.foot[0], box.foot[1] - track.box.foot[1]) / reach

@@ -8,7 +8,7 @@ from __future__ import annotations
 import os
 from pathlib import Path
 
-FIRST_PATIENCE, LONGEST_PATIENCE = 10.0, 60.0  # the last frame is assumed lost after the timeout, which doubles each time
+INITIAL_TIMEOUT_SECONDS, MAX_TIMEOUT_SECONDS = 10.0, 60.0  # the last frame is assumed lost after the timeout, which doubles each time
 
 
 class FrameGate:
@@ -17,42 +17,42 @@ class FrameGate:
     def __init__(self, folder: Path) -> None:
         """``folder`` is the camera's data folder."""
         self._file = folder / "taken"
-        self._last, self._sent = "", float("-inf")
-        self._patience = FIRST_PATIENCE
+        self._last_id, self._last_sent_at = "", float("-inf")
+        self._timeout_seconds = INITIAL_TIMEOUT_SECONDS
 
-    def free(self, now: float) -> bool:
+    def may_send(self, now: float) -> bool:
         """Returns whether the next frame may be sent. ``now`` is a time on the monotonic clock."""
-        if self._taken() == self._last:
-            self._patience = FIRST_PATIENCE
+        if self._read_taken_id() == self._last_id:
+            self._timeout_seconds = INITIAL_TIMEOUT_SECONDS
             return True
-        if now - self._sent < self._patience:
+        if now - self._last_sent_at < self._timeout_seconds:
             return False
-        self._patience = min(self._patience * 2, LONGEST_PATIENCE)
+        self._timeout_seconds = min(self._timeout_seconds * 2, MAX_TIMEOUT_SECONDS)
         return True
 
-    def sent(self, id: str, now: float) -> None:
+    def record_sent(self, id: str, now: float) -> None:
         """Records that a frame was sent."""
-        self._last, self._sent = id, now
+        self._last_id, self._last_sent_at = id, now
 
-    def _taken(self) -> str:
+    def _read_taken_id(self) -> str:
         try:
             return self._file.read_text()
         except OSError:
             return ""
 
 
-def take(folder: Path, id: str) -> None:
+def mark_taken(folder: Path, id: str) -> None:
     """Tells the camera with this data folder that the detector has taken the frame. Raises OSError."""
-    told, file = id.encode(), folder / "taken"
+    content, file = id.encode(), folder / "taken"
     try:
-        target = os.open(file, os.O_WRONLY)
+        descriptor = os.open(file, os.O_WRONLY)
     except FileNotFoundError:
         folder.mkdir(parents=True, exist_ok=True)
-        target = os.open(file, os.O_WRONLY | os.O_CREAT, 0o666)
+        descriptor = os.open(file, os.O_WRONLY | os.O_CREAT, 0o666)
     try:
         # Overwrite in place, because truncating the file first is much slower.
-        os.write(target, told)
-        if os.fstat(target).st_size != len(told):
-            os.truncate(target, len(told))
+        os.write(descriptor, content)
+        if os.fstat(descriptor).st_size != len(content):
+            os.truncate(descriptor, len(content))
     finally:
-        os.close(target)
+        os.close(descriptor)
