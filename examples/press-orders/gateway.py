@@ -21,11 +21,11 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 from urllib.parse import parse_qsl, quote, unquote, urlencode
 
-PAGE = 2  # small, so that every client has to follow the next links
-LITERAL = r"\w*'(?:[^']|'')*'|[^\s,']+"
+PAGE_SIZE = 2  # small, so that every client has to follow the next links
+LITERAL_PATTERN = r"\w*'(?:[^']|'')*'|[^\s,']+"
 V2_LITERALS = {"Decimal": r"(-?\d+(?:\.\d+)?)[Mm]", "DateTime": r"datetime'([\d:T.-]+)'", "Guid": r"guid'([\w-]{36})'"}
 V4_LITERALS = {"Decimal": r"(-?\d+(?:\.\d+)?)", "DateTime": r"([\d:T.-]+Z)", "Guid": r"([\w-]{36})"}
-LITERALS = {"String": r"'((?:[^']|'')*)'", "Int32": r"(-?\d+)", "Boolean": "(true|false)"}
+COMMON_LITERALS = {"String": r"'((?:[^']|'')*)'", "Int32": r"(-?\d+)", "Boolean": "(true|false)"}
 Row = dict[str, Any]
 Reply = tuple[int, dict[str, str], bytes]
 
@@ -38,7 +38,7 @@ class GatewayError(Exception):
 class EntitySet:
     key: list[str]
     types: dict[str, str]
-    """The type of each property: a key of LITERALS or V2_LITERALS, or the name of a related entity set. In V4, DateTime stands for
+    """The type of each property: a key of COMMON_LITERALS or V2_LITERALS, or the name of a related entity set. In V4, DateTime stands for
     DateTimeOffset.
     """
     rows: list[Row] = field(default_factory=list)
@@ -65,39 +65,41 @@ class Gateway(ThreadingHTTPServer):
             return 401, {"Content-Type": "text/html"}, b"<html>Logon failed</html>"
         if method != "GET" and self.tokens.get(headers["Cookie"], "none") != headers["X-CSRF-Token"]:
             return 403, {"x-csrf-token": "Required", "Content-Type": "text/plain"}, b"CSRF token validation failed"
-        root, found, rest = target.partition("_SRV/")
-        if not found:
+        root, separator, resource = target.partition("_SRV/")
+        if not separator:
             return self._error(404, "No service found")
-        if rest.startswith("$batch"):
+        if resource.startswith("$batch"):
             return self._batch(headers["Content-Type"], body)
-        status, sent, content = self._handle_request(method, rest, headers, body, root + found)
+        status, response_headers, content = self._handle_request(method, resource, headers, body, root + separator)
         if headers.get("X-CSRF-Token", "").lower() == "fetch":
             cookie, token = f"SAP_SESSIONID={secrets.token_hex()}", secrets.token_urlsafe()
             self.tokens[cookie] = token
-            sent |= {"Set-Cookie": f"{cookie}; path=/", "x-csrf-token": token}
-        return status, sent, content
+            response_headers |= {"Set-Cookie": f"{cookie}; path=/", "x-csrf-token": token}
+        return status, response_headers, content
 
     def _batch(self, content_type: str, body: bytes) -> Reply:
         """Runs one change set atomically. If a request fails, restores all rows and returns only that error."""
         change_set: Any = email.message_from_bytes(f"Content-Type: {content_type}\r\n\r\n".encode() + body).get_payload(0)
-        before, parts = {name: copy.deepcopy(one.rows) for name, one in self.sets.items()}, []
+        saved_rows, parts = {name: copy.deepcopy(entity_set.rows) for name, entity_set in self.sets.items()}, []
         for part in change_set.get_payload():
-            line, _, rest = part.get_payload(decode=True).partition(b"\r\n")
-            method, target, _ = line.decode().split(" ")
-            head, _, content = rest.partition(b"\r\n\r\n")
+            request_line, _, remainder = part.get_payload(decode=True).partition(b"\r\n")
+            method, target, _ = request_line.decode().split(" ")
+            head, _, content = remainder.partition(b"\r\n\r\n")
             status, _, content = self._handle_request(method, target, email.message_from_bytes(head), content)
-            id = f"Content-ID: {part['Content-ID']}\r\n" if self.v4 else ""
-            parts.append(f"Content-Type: application/http\r\n{id}\r\nHTTP/1.1 {status} X\r\nContent-Type: application/json\r\n\r\n{content.decode()}")
+            content_id_header = f"Content-ID: {part['Content-ID']}\r\n" if self.v4 else ""
+            parts.append(
+                f"Content-Type: application/http\r\n{content_id_header}\r\nHTTP/1.1 {status} X\r\nContent-Type: application/json\r\n\r\n{content.decode()}"
+            )
             if status >= 400:
-                for name, rows in before.items():
+                for name, rows in saved_rows.items():
                     self.sets[name].rows[:] = rows
-                answer = parts[-1]
+                response = parts[-1]
                 break
         else:
             # V4 allows any order, so reverse it to test the client.
-            listed = "".join(f"--c\r\n{one}\r\n" for one in (parts[::-1] if self.v4 else parts))
-            answer = f"Content-Type: multipart/mixed; boundary=c\r\n\r\n{listed}--c--\r\n"
-        return 200 if self.v4 else 202, {"Content-Type": "multipart/mixed; boundary=b"}, f"--b\r\n{answer}\r\n--b--\r\n".encode()
+            joined_parts = "".join(f"--c\r\n{text}\r\n" for text in (parts[::-1] if self.v4 else parts))
+            response = f"Content-Type: multipart/mixed; boundary=c\r\n\r\n{joined_parts}--c--\r\n"
+        return 200 if self.v4 else 202, {"Content-Type": "multipart/mixed; boundary=b"}, f"--b\r\n{response}\r\n--b--\r\n".encode()
 
     def _handle_request(self, method: str, target: str, headers: Any, body: bytes, root: str = "") -> Reply:
         """Handles one request, sent alone or within a batch."""
@@ -116,8 +118,8 @@ class Gateway(ThreadingHTTPServer):
                 entities.rows.append(row)
                 return self._json(201, self._to_json(entities, row, {}))
             if not key:
-                return self._page(entities, options, root + name)
-            row = self._row(entities, key[:-1])
+                return self._page_reply(entities, options, root + name)
+            row = self._find_row(entities, key[:-1])
             etag = f'W/"{zlib.crc32(repr(row).encode())}"'
             if method == "GET":
                 return self._json(200, self._to_json(entities, row, options), ETag=etag)
@@ -128,65 +130,65 @@ class Gateway(ThreadingHTTPServer):
             else:
                 row.update(self._from_json(entities, json.loads(body)))
             return 204, {}, b""
-        except GatewayError as refusal:
-            return self._error(*refusal.args)
+        except GatewayError as error:
+            return self._error(*error.args)
 
-    def _page(self, entities: EntitySet, options: dict[str, str], path: str) -> Reply:
+    def _page_reply(self, entities: EntitySet, options: dict[str, str], path: str) -> Reply:
         rows = [row for row in entities.rows if "$filter" not in options or not entities.filters or self._matches(entities, row, options["$filter"])]
         rows, start = rows[: int(options.get("$top", len(rows)))], int(options.get("$skiptoken", 0))
-        page: Row = {"value" if self.v4 else "results": [self._to_json(entities, row, options) for row in rows[start : start + PAGE]]}
-        if start + PAGE < len(rows):
-            kept = {name: value for name, value in options.items() if name.startswith("$")}
-            link = f"{path}?{urlencode(kept | {'$skiptoken': start + PAGE}, quote_via=quote)}"
+        page: Row = {"value" if self.v4 else "results": [self._to_json(entities, row, options) for row in rows[start : start + PAGE_SIZE]]}
+        if start + PAGE_SIZE < len(rows):
+            system_options = {name: value for name, value in options.items() if name.startswith("$")}
+            link = f"{path}?{urlencode(system_options | {'$skiptoken': start + PAGE_SIZE}, quote_via=quote)}"
             page |= {"@odata.nextLink": link.rpartition("_SRV/")[2]} if self.v4 else {"__next": f"http://127.0.0.1:{self.server_port}{link}"}
         return self._json(200, page)
 
     def _matches(self, entities: EntitySet, row: Row, text: str) -> bool:
         """Evaluates a $filter. Each entry of `groups` is the result of one run of comparisons joined by `and`."""
-        comparison = rf"(\w+) (eq|ne|gt|ge|lt|le) ({LITERAL})(?: (and|or) |$)"
+        comparison = rf"(\w+) (eq|ne|gt|ge|lt|le) ({LITERAL_PATTERN})(?: (and|or) |$)"
         if not re.fullmatch(f"(?:{comparison})+", text):
             raise GatewayError(400, "Invalid token detected in $filter")
         groups = [True]
-        for name, compare, literal, joint in re.findall(comparison, text):
-            wanted = self._literal(entities, name, literal)
-            groups[-1] &= row.get(name) is not None and getattr(operator, compare)(row[name], wanted)
-            groups += [True] if joint == "or" else []
+        for name, operator_name, literal, conjunction in re.findall(comparison, text):
+            operand = self._parse_literal(entities, name, literal)
+            groups[-1] &= row.get(name) is not None and getattr(operator, operator_name)(row[name], operand)
+            groups += [True] if conjunction == "or" else []
         return any(groups)
 
-    def _row(self, entities: EntitySet, key: str) -> Row:
+    def _find_row(self, entities: EntitySet, key: str) -> Row:
         """Returns the row for a key such as `'4711'` or `Order='4711',Item=1`."""
-        parts = {entities.key[0]: key} if len(entities.key) == 1 else dict(re.findall(rf"(\w+)=({LITERAL})(?:,|$)", key))
+        parts = {entities.key[0]: key} if len(entities.key) == 1 else dict(re.findall(rf"(\w+)=({LITERAL_PATTERN})(?:,|$)", key))
         for row in entities.rows:
-            if all(row[name] == self._literal(entities, name, parts.get(name, "")) for name in entities.key):
+            if all(row[name] == self._parse_literal(entities, name, parts.get(name, "")) for name in entities.key):
                 return row
         raise GatewayError(404, "Resource not found for this key")
 
-    def _literal(self, entities: EntitySet, name: str, text: str) -> Any:
+    def _parse_literal(self, entities: EntitySet, name: str, text: str) -> Any:
         """Parses a URL literal as the property's type. An unknown property gets the pattern `(?!)`, which never matches."""
-        kind = entities.types.get(name, "")
-        found = re.fullmatch((LITERALS | (V4_LITERALS if self.v4 else V2_LITERALS)).get(kind, "(?!)"), text)
-        if not found:
+        type_name = entities.types.get(name, "")
+        match = re.fullmatch((COMMON_LITERALS | (V4_LITERALS if self.v4 else V2_LITERALS)).get(type_name, "(?!)"), text)
+        if not match:
             raise GatewayError(400, f"Invalid literal for property {name}")
-        readers: Row = {
+        parsers: Row = {
             "Decimal": Decimal,
             "Int32": int,
             "Boolean": json.loads,
             "DateTime": lambda text: datetime.fromisoformat(text).replace(tzinfo=UTC),
         }
-        return readers.get(kind, str)(found[1].replace("''", "'"))
+        return parsers.get(type_name, str)(match[1].replace("''", "'"))
 
-    def _from_json(self, entities: EntitySet, sent: Row) -> Row:
+    def _from_json(self, entities: EntitySet, fields: Row) -> Row:
         """Converts request JSON to a row. A decimal must be a string with at most three places (`repr` quotes only strings)."""
         row: Row = {}
-        for name, value in sent.items():
-            kind = entities.types.get(name)
-            if kind in self.sets and isinstance(value, list):
-                row[name] = [self._from_json(self.sets[kind], one) for one in value]
-            elif kind == "Decimal" and re.fullmatch(r"'-?\d+(\.\d{1,3})?'", repr(value)):
+        for name, value in fields.items():
+            type_name = entities.types.get(name)
+            if type_name in self.sets and isinstance(value, list):
+                row[name] = [self._from_json(self.sets[type_name], item) for item in value]
+            elif type_name == "Decimal" and re.fullmatch(r"'-?\d+(\.\d{1,3})?'", repr(value)):
                 row[name] = Decimal(value)
-            elif kind == "DateTime" and (found := re.fullmatch(V4_LITERALS[kind] if self.v4 else r"/Date\((\d+)\)/", str(value))):
-                row[name] = datetime.fromisoformat(value) if self.v4 else datetime.fromtimestamp(int(found[1]) / 1000, UTC)
-            elif (kind and value is None) or (kind, type(value)) in (("String", str), ("Guid", str), ("Int32", int), ("Boolean", bool)):
+            elif type_name == "DateTime" and (match := re.fullmatch(V4_LITERALS[type_name] if self.v4 else r"/Date\((\d+)\)/", str(value))):
+                row[name] = datetime.fromisoformat(value) if self.v4 else datetime.fromtimestamp(int(match[1]) / 1000, UTC)
+            elif (type_name and value is None) or (type_name, type(value)) in (("String", str), ("Guid", str), ("Int32", int), ("Boolean", bool)):
                 row[name] = value
             else:
                 raise GatewayError(400, f"Conversion error for property '{name}'")
@@ -194,35 +196,35 @@ class Gateway(ThreadingHTTPServer):
 
     def _to_json(self, entities: EntitySet, row: Row, options: dict[str, str]) -> Row:
         """Converts a row to response JSON, applying $select and $expand."""
-        shown: Row = {"@odata.id": "x"} if self.v4 else {"__metadata": {"uri": "x"}}
+        fields: Row = {"@odata.id": "x"} if self.v4 else {"__metadata": {"uri": "x"}}
         for name in options["$select"].split(",") if "$select" in options else entities.types:
-            kind, value = entities.types[name], row.get(name)
-            if kind in self.sets:
-                related = [self._to_json(self.sets[kind], one, {}) for one in value or ()]
+            type_name, value = entities.types[name], row.get(name)
+            if type_name in self.sets:
+                related = [self._to_json(self.sets[type_name], item, {}) for item in value or ()]
                 if name in options.get("$expand", "").split(","):
-                    shown[name] = related if self.v4 else {"results": related}
+                    fields[name] = related if self.v4 else {"results": related}
                 elif not self.v4:
-                    shown[name] = {"__deferred": {"uri": "x"}}
+                    fields[name] = {"__deferred": {"uri": "x"}}
             elif isinstance(value, datetime):
-                shown[name] = value.isoformat().replace("+00:00", "Z") if self.v4 else f"/Date({round(value.timestamp() * 1000)})/"
+                fields[name] = value.isoformat().replace("+00:00", "Z") if self.v4 else f"/Date({round(value.timestamp() * 1000)})/"
             else:
-                shown[name] = f"{value:.3f}" if kind == "Decimal" and value is not None else value
-        return shown
+                fields[name] = f"{value:.3f}" if type_name == "Decimal" and value is not None else value
+        return fields
 
     def _metadata(self) -> str:
         types, sets = "", ""
         for name, entities in self.sets.items():
-            members = "<Key>" + "".join(f'<PropertyRef Name="{one}"/>' for one in entities.key) + "</Key>"
-            for one, kind in entities.types.items():
-                if kind not in self.sets:
-                    facets = {"Decimal": 'Decimal" Scale="3', "DateTime": "DateTimeOffset" if self.v4 else kind}
-                    members += f'<Property Name="{one}" Type="Edm.{facets.get(kind, kind)}"/>'
+            members = "<Key>" + "".join(f'<PropertyRef Name="{key_name}"/>' for key_name in entities.key) + "</Key>"
+            for property_name, type_name in entities.types.items():
+                if type_name not in self.sets:
+                    facets = {"Decimal": 'Decimal" Scale="3', "DateTime": "DateTimeOffset" if self.v4 else type_name}
+                    members += f'<Property Name="{property_name}" Type="Edm.{facets.get(type_name, type_name)}"/>'
                 elif self.v4:
-                    members += f'<NavigationProperty Name="{one}" Type="Collection(self.{kind}Type)"/>'
+                    members += f'<NavigationProperty Name="{property_name}" Type="Collection(self.{type_name}Type)"/>'
                 else:
-                    members += f'<NavigationProperty Name="{one}" Relationship="API.assoc_{one}" FromRole="From" ToRole="To"/>'
-                    ends = f'<End Type="API.{name}Type" Role="From" Multiplicity="1"/><End Type="API.{kind}Type" Role="To" Multiplicity="*"/>'
-                    types += f'<Association Name="assoc_{one}">{ends}</Association>'
+                    members += f'<NavigationProperty Name="{property_name}" Relationship="API.assoc_{property_name}" FromRole="From" ToRole="To"/>'
+                    ends = f'<End Type="API.{name}Type" Role="From" Multiplicity="1"/><End Type="API.{type_name}Type" Role="To" Multiplicity="*"/>'
+                    types += f'<Association Name="assoc_{property_name}">{ends}</Association>'
             types += f'<EntityType Name="{name}Type">{members}</EntityType>'
             sets += f'<EntitySet Name="{name}" EntityType="API.{name}Type"/>'
         oasis, microsoft = "http://docs.oasis-open.org/odata/ns", "http://schemas.microsoft.com/ado"
@@ -246,9 +248,9 @@ class GatewayHandler(BaseHTTPRequestHandler):
     server: Gateway
 
     def do_GET(self) -> None:
-        sent = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        request_body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         with self.server.lock:
-            status, headers, body = self.server.reply(self.command, self.path, self.headers, sent)
+            status, headers, body = self.server.reply(self.command, self.path, self.headers, request_body)
         self.send_response(status)
         for name, value in (headers | {"Content-Length": str(len(body))}).items():
             self.send_header(name, value)

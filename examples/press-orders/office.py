@@ -9,16 +9,18 @@ from typing import Any
 
 from gateway import EntitySet, Gateway, GatewayError
 
-PAUSE = 10
+ORDER_INTERVAL_SECONDS = 10
 
 
-def office(port: int) -> Gateway:
+def start_gateway(port: int) -> Gateway:
     """Starts a gateway that serves both orders and confirmations under every service path."""
-    texts = dict.fromkeys(("ManufacturingOrder", "Material", "ProductionPlant", "ProductionUnit", "OrderIsReleased", "OrderIsConfirmed"), "String")
-    orders = EntitySet(["ManufacturingOrder"], texts | {"TotalQuantity": "Decimal"})
+    text_properties = dict.fromkeys(
+        ("ManufacturingOrder", "Material", "ProductionPlant", "ProductionUnit", "OrderIsReleased", "OrderIsConfirmed"), "String"
+    )
+    orders = EntitySet(["ManufacturingOrder"], text_properties | {"TotalQuantity": "Decimal"})
 
     def confirm(confirmation: dict[str, Any]) -> None:
-        order = next((one for one in orders.rows if one["ManufacturingOrder"] == confirmation["OrderID"]), None)
+        order = next((row for row in orders.rows if row["ManufacturingOrder"] == confirmation["OrderID"]), None)
         if order is None:
             raise GatewayError(400, f"Order {confirmation['OrderID']} not found")
         order["OrderIsConfirmed"] = "X"
@@ -26,14 +28,14 @@ def office(port: int) -> Gateway:
         good, scrap = confirmation["ConfirmationYieldQuantity"], confirmation["ConfirmationScrapQuantity"]
         print(f"order {confirmation['OrderID']} is confirmed: {good} good, {scrap} scrap", flush=True)
 
-    texts = dict.fromkeys(("ConfirmationGroup", "OrderID", "OrderOperation", "ConfirmationUnit", "ConfirmationText"), "String")
-    others = {"ConfirmationYieldQuantity": "Decimal", "ConfirmationScrapQuantity": "Decimal", "PostingDate": "DateTime"}
-    confirmations = EntitySet(["ConfirmationGroup"], texts | others, on_create=confirm)
+    text_properties = dict.fromkeys(("ConfirmationGroup", "OrderID", "OrderOperation", "ConfirmationUnit", "ConfirmationText"), "String")
+    other_properties = {"ConfirmationYieldQuantity": "Decimal", "ConfirmationScrapQuantity": "Decimal", "PostingDate": "DateTime"}
+    confirmations = EntitySet(["ConfirmationGroup"], text_properties | other_properties, on_create=confirm)
     return Gateway({"A_ProductionOrder_2": orders, "ProdnOrdConf2": confirmations}, "AION:example", port=port)
 
 
 def main(port: str) -> None:
-    gateway = office(int(port))
+    gateway = start_gateway(int(port))
     while True:
         # Derive the order number from the clock, so that a restart repeats none.
         number = int(time.time())
@@ -43,7 +45,7 @@ def main(port: str) -> None:
                 order | {"TotalQuantity": 40 + number % 61, "OrderIsReleased": "X", "OrderIsConfirmed": ""}
             )
         print(f"order {number} is released", flush=True)
-        time.sleep(PAUSE)
+        time.sleep(ORDER_INTERVAL_SECONDS)
 
 
 if __name__ == "__main__":

@@ -9,8 +9,8 @@ import urllib.request
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from typing import Any
 
-STROKE = 0.02
-SCRAP_EVERY = 40
+SECONDS_PER_PART = 0.02
+PARTS_PER_SCRAP = 40
 
 jobs: queue.Queue[dict[str, Any]] = queue.Queue()
 
@@ -36,14 +36,14 @@ def report(url: str, result: dict[str, Any]) -> None:
 
 def main(port: str, result_url: str) -> None:
     threading.Thread(target=HTTPServer(("127.0.0.1", int(port)), JobHandler).serve_forever, daemon=True).start()
-    done = set()
+    handled_orders = set()
     while job := jobs.get():
         # Skip duplicates, because AION delivers at least once.
-        if job["order"] not in done:
-            done.add(job["order"])
+        if job["order"] not in handled_orders:
+            handled_orders.add(job["order"])
             print(f"presses {job['quantity']} {job['unit']} for order {job['order']}", flush=True)
-            time.sleep(job["quantity"] * STROKE)
-            report(result_url, {"order": job["order"], "unit": job["unit"], "good": job["quantity"], "scrap": job["quantity"] // SCRAP_EVERY})
+            time.sleep(job["quantity"] * SECONDS_PER_PART)
+            report(result_url, {"order": job["order"], "unit": job["unit"], "good": job["quantity"], "scrap": job["quantity"] // PARTS_PER_SCRAP})
 
 
 if __name__ == "__main__":

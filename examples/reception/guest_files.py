@@ -26,9 +26,9 @@ class GuestFiles:
         self._folder = folder
         self._static = static
 
-    def known_to(self, model: str) -> list[Guest]:
+    def guests_for_model(self, model: str) -> list[Guest]:
         """Returns the guests whose embeddings were computed by this model."""
-        return [Guest(kept["guest"], kept["embedding"]) for _, kept in self._files() if kept["model"] == model]
+        return [Guest(record["guest"], record["embedding"]) for _, record in self._read_files() if record["model"] == model]
 
     def remember(self, guest: Guest, model: str, consent: str) -> None:
         """Stores a guest, together with the consent text that the guest has agreed to."""
@@ -36,19 +36,21 @@ class GuestFiles:
         # Store the reference first, so that a crash can't leave a file that an erasure would miss.
         self._static.keep(TOPIC, aion.Kanban(metadata={"guest": guest.name}, file_list=(str(file),)))
         self._folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-        agreed = datetime.now(UTC).isoformat(timespec="seconds")
-        file.write_text(json.dumps({"guest": guest.name, "consent": consent, "agreed": agreed, "model": model, "embedding": list(guest.embedding)}))
+        agreed_at = datetime.now(UTC).isoformat(timespec="seconds")
+        file.write_text(
+            json.dumps({"guest": guest.name, "consent": consent, "agreed": agreed_at, "model": model, "embedding": list(guest.embedding)})
+        )
 
     def forget(self, name: str) -> None:
         """Deletes all guests of this name."""
-        for file, kept in self._files():
-            if kept["guest"] == name:
+        for file, record in self._read_files():
+            if record["guest"] == name:
                 file.unlink(missing_ok=True)
         for entry in self._static.list(TOPIC):
             if entry.kanban.metadata.get("guest") == name:
                 self._static.delete(TOPIC, entry.id)
 
-    def _files(self) -> Iterator[tuple[Path, dict[str, Any]]]:
+    def _read_files(self) -> Iterator[tuple[Path, dict[str, Any]]]:
         for file in self._folder.glob("*.json"):
             with contextlib.suppress(FileNotFoundError, ValueError):  # erased just now, or cut short by a power failure
                 yield file, json.loads(file.read_bytes())

@@ -15,11 +15,11 @@ import topics
 from aion.log import to_standard_output
 from aion.static import StaticError
 from guest_files import GuestFiles
-from recognition import FaceModel, Greeting, Guest, recognised
+from recognition import FaceModel, Greeting, Guest, recognise
 
-MAX_NAME = 60  # as in pages/index.html
-SAME_MOMENT = 5.0  # the face is taken from a frame this close to the time of the consent
-RETRY = 60.0
+MAX_NAME_CHARS = 60  # as in pages/index.html
+MAX_FRAME_GAP_SECONDS = 5.0  # the face is taken from a frame this close to the time of the consent
+MODEL_RETRY_SECONDS = 60.0
 
 log = logging.getLogger("guests")
 
@@ -32,14 +32,14 @@ class Guests:
         self._files = files
         self._consent = consent
         self._greeting = Greeting()
-        self._frame, self._taken = b"", 0.0
+        self._frame, self._frame_time = b"", 0.0
 
     def handle(self, work: aion.Work) -> None:
         """Handles a frame, or a request of the form `{"guest": NAME, "consent": TEXT}` or `{"guest": NAME, "forget": true}`."""
         request, name = work.kanban.metadata, work.kanban.metadata.get("guest")
         if "frame" in work.payloads:
-            self._look(work)
-        elif not (isinstance(name, str) and name.strip() and len(name) <= MAX_NAME):
+            self._handle_frame(work)
+        elif not (isinstance(name, str) and name.strip() and len(name) <= MAX_NAME_CHARS):
             work.finish({"refused": "no name"})
         elif request.get("forget"):
             self._files.forget(name)
@@ -51,16 +51,16 @@ class Guests:
             refusal = self._remember(name, work)
             work.finish({"refused": refusal} if refusal else {"remembered": True})
 
-    def _look(self, work: aion.Work) -> None:
+    def _handle_frame(self, work: aion.Work) -> None:
         """Keeps the frame for a later consent, and sends a kanban if the guest to greet has changed."""
         try:
-            self._frame, self._taken = work.payload("frame"), work.kanban.metadata["at"]
+            self._frame, self._frame_time = work.payload("frame"), work.kanban.metadata["at"]
         except aion.PayloadGone:
             return
         name = None
         # No face is analysed until at least one guest has consented.
-        if self.model and (guests := self._files.known_to(self.model.name)):
-            name = recognised(self.model.embeddings(self._frame), guests, self.model.limit)
+        if self.model and (guests := self._files.guests_for_model(self.model.name)):
+            name = recognise(self.model.embeddings(self._frame), guests, self.model.limit)
         if self._greeting.update(name, work.kanban.metadata["clock"]):
             work.finish({"guest": self._greeting.name}, key="greeting")
 
@@ -69,8 +69,8 @@ class Guests:
         if not self.model:
             return "unavailable"
         # A delayed or redelivered request must not store the face of another person who is at the desk by now.
-        asked = int(work.flow.replace("-", "")[:12], 16) / 1000  # a flow id starts with its creation time in milliseconds
-        faces = self.model.embeddings(self._frame) if abs(asked - self._taken) <= SAME_MOMENT else []
+        requested_at = int(work.flow.replace("-", "")[:12], 16) / 1000  # a flow id starts with its creation time in milliseconds
+        faces = self.model.embeddings(self._frame) if abs(requested_at - self._frame_time) <= MAX_FRAME_GAP_SECONDS else []
         if len(faces) != 1:
             return "several faces" if faces else "no face"
         try:
@@ -83,28 +83,28 @@ class Guests:
 
 def main(load_model: Callable[[], FaceModel]) -> None:
     """Handles kanban while the model loads in the background. On failure, `load_model` raises OSError with a readable message."""
-    here, consent = aion.Environment.current(), os.environ.get("CONSENT", "")
-    to_standard_output(here.service, here.number)
-    guests = Guests(GuestFiles(here.data_path / "faces", topics.static), consent)
+    environment, consent = aion.Environment.current(), os.environ.get("CONSENT", "")
+    to_standard_output(environment.service, environment.number)
+    guests = Guests(GuestFiles(environment.data_path / "faces", topics.static), consent)
 
-    def prepare() -> None:
-        told = False
+    def load_with_retries() -> None:
+        has_warned = False
         while True:
             try:
                 guests.model = guests.model or load_model()
-                topics.show("consent", {"text": consent})
+                topics.publish("consent", {"text": consent})
                 log.info("compares faces with %s", guests.model.name)
                 return
             except (OSError, StaticError) as error:
-                if not told:
+                if not has_warned:
                     log.warning("the desk greets nobody, and tries again each minute: %s", error)
-                told = True
-                time.sleep(RETRY)
+                has_warned = True
+                time.sleep(MODEL_RETRY_SECONDS)
 
     # Clear the consent text on the page until the model is ready.
-    topics.show("consent", {})
+    topics.publish("consent", {})
     if consent:
-        threading.Thread(target=prepare, daemon=True).start()
+        threading.Thread(target=load_with_retries, daemon=True).start()
     else:
         log.info("looks at no face, because 'env' has no CONSENT")
     aion.run(guests.handle)

@@ -7,7 +7,7 @@ import json
 from pathlib import Path
 
 import aion
-from topics import show
+from topics import publish
 
 people = json.loads(Path(__file__).with_name("people.json").read_bytes())
 
@@ -15,14 +15,14 @@ people = json.loads(Path(__file__).with_name("people.json").read_bytes())
 def handle(work: aion.Work) -> None:
     """Starts a visit for `{"name": ...}`, and ends it for `{}`."""
     name = work.kanban.metadata.get("name")
-    if person := next((one for one in people if one["name"] == name), None):
-        show("visit", {"id": work.flow, "name": name})
+    if person := next((entry for entry in people if entry["name"] == name), None):
+        publish("visit", {"id": work.flow, "name": name})
         work.finish(person, key="message")
     else:
-        show("visit", {})
+        publish("visit", {})
     # Each call of finish adds one output. This one is empty, and has the default key.
     work.finish()
 
 
-show("people", {"people": [{"name": one["name"], "role": one.get("role", "")} for one in people]})
+publish("people", {"people": [{"name": entry["name"], "role": entry.get("role", "")} for entry in people]})
 aion.run(handle)

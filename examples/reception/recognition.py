@@ -4,9 +4,9 @@ import math
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple, Protocol
 
-NEAR = 1 / 10  # as a fraction of the picture's longer side; smaller faces are passers-by
-GONE = 3.0  # the greeting ends after this time without seeing the guest
-REPEAT = 10.0  # the time between two greetings of a guest who stays
+MIN_FACE_WIDTH = 1 / 10  # as a fraction of the picture's longer side; smaller faces are passers-by
+ABSENCE_SECONDS = 3.0  # the greeting ends after this time without seeing the guest
+REPEAT_SECONDS = 10.0  # the time between two greetings of a guest who stays
 
 Embedding = Sequence[float]
 """The feature vector of a face."""
@@ -21,7 +21,7 @@ class FaceModel(Protocol):
     """Two embeddings that are closer than this count as the same person."""
 
     def embeddings(self, jpeg: bytes) -> list[Embedding]:
-        """Returns an embedding for each face that is at least NEAR wide."""
+        """Returns an embedding for each face that is at least MIN_FACE_WIDTH wide."""
 
 
 class Guest(NamedTuple):
@@ -31,12 +31,12 @@ class Guest(NamedTuple):
     embedding: Embedding
 
 
-def recognised(faces: Sequence[Embedding], guests: Iterable[Guest], limit: float) -> str | None:
-    """Returns the name of the best match within `limit`, or None. With several faces it returns None, to keep the name private."""
+def recognise(faces: Sequence[Embedding], guests: Iterable[Guest], max_distance: float) -> str | None:
+    """Returns the name of the best match within `max_distance`, or None. With several faces it returns None, to keep the name private."""
     if len(faces) != 1:
         return None
-    distance, name = min(((math.dist(faces[0], guest.embedding), guest.name) for guest in guests), default=(limit, ""))
-    return name if distance < limit else None
+    distance, name = min(((math.dist(faces[0], guest.embedding), guest.name) for guest in guests), default=(max_distance, ""))
+    return name if distance < max_distance else None
 
 
 class Greeting:
@@ -44,19 +44,19 @@ class Greeting:
 
     def __init__(self) -> None:
         self.name: str | None = None
-        self._before: str | None = None
-        self._seen = self._told = 0.0
+        self._previous_name: str | None = None
+        self._last_seen_at = self._last_notified_at = 0.0
 
     def update(self, name: str | None, clock: float) -> bool:
         """Records the name recognised in the frame at `clock` seconds, and returns whether the page must be notified."""
-        shown = self.name
-        if name and name in (self._before, shown):
-            self.name, self._seen = name, clock
-        elif clock - self._seen >= GONE:
+        shown_name = self.name
+        if name and name in (self._previous_name, shown_name):
+            self.name, self._last_seen_at = name, clock
+        elif clock - self._last_seen_at >= ABSENCE_SECONDS:
             self.name = None
-        self._before = name
-        # Notify when the name changes, and every REPEAT while the guest is still seen.
-        if self.name == shown and not (shown and name == shown and clock - self._told >= REPEAT):
+        self._previous_name = name
+        # Notify when the name changes, and every REPEAT_SECONDS while the guest is still seen.
+        if self.name == shown_name and not (shown_name and name == shown_name and clock - self._last_notified_at >= REPEAT_SECONDS):
             return False
-        self._told = clock
+        self._last_notified_at = clock
         return True

@@ -9,11 +9,11 @@ from aion.static import StaticKanban
 static = StaticKanban(aion.Environment.current().kanban_url)
 
 
-def show(topic: str, metadata: dict[str, Any]) -> None:
+def publish(topic: str, metadata: dict[str, Any]) -> None:
     """Replaces all static kanban of the topic with one that has this metadata."""
     if os.environ.get("AION_TRIAL"):  # `aionctl test` has neither pages nor static kanban
         return
-    older = static.list(topic)
+    previous_entries = static.list(topic)
     static.keep(topic, aion.Kanban(metadata=metadata))
-    for one in older:
-        static.delete(topic, one.id)
+    for entry in previous_entries:
+        static.delete(topic, entry.id)

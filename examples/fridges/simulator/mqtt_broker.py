@@ -25,22 +25,22 @@ class Broker:
     async def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         with contextlib.closing(writer), contextlib.suppress(asyncio.IncompleteReadError, ConnectionError):
             while True:
-                [kind] = await reader.readexactly(1)
+                [packet_type] = await reader.readexactly(1)
                 body = await reader.readexactly(await _read_length(reader))
-                if kind == CONNECT:
+                if packet_type == CONNECT:
                     writer.write(_packet(CONNACK, b"\0\0" + NO_PROPERTIES))  # a new session, accepted
-                elif kind == SUBSCRIBE:
+                elif packet_type == SUBSCRIBE:
                     writer.write(_packet(SUBACK, body[:2] + NO_PROPERTIES + b"\1"))  # one filter, granted
                     self._subscribers.add(writer)
-                elif kind == PING:
+                elif packet_type == PING:
                     writer.write(_packet(PONG, b""))
         self._subscribers.discard(writer)
 
 
-def _packet(kind: int, body: bytes) -> bytes:
+def _packet(packet_type: int, body: bytes) -> bytes:
     # The length is a variable-length integer: seven bits per byte, and the top bit says that another byte follows.
     high, low = divmod(len(body), 128)
-    return bytes([kind, low + 128, high] if high else [kind, low]) + body
+    return bytes([packet_type, low + 128, high] if high else [packet_type, low]) + body
 
 
 async def _read_length(reader: asyncio.StreamReader) -> int:

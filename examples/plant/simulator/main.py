@@ -22,8 +22,8 @@ def registers(plc: int) -> list[int]:
     values = [300 + (plc * 37 + register * 11) % 200 for register in range(100)]
     for register in range(0, 100, 10):
         values[register] += round(60 * math.sin(seconds / 8 + plc + register))
-    for (faulty, register), (first, last) in FAULTS.items():
-        if faulty == plc and first <= seconds / 60 % 10 < last:
+    for (faulty_plc, register), (start_minute, end_minute) in FAULTS.items():
+        if faulty_plc == plc and start_minute <= seconds / 60 % 10 < end_minute:
             values[register] += 600
     return values
 

@@ -10,12 +10,12 @@ import modbus_server
 from surroundings import SERVICES_DIR
 
 INBOX = SERVICES_DIR / "inbox"
-BEGAN = time.monotonic()
+START_TIME = time.monotonic()
 
 
 def registers() -> list[int]:
     """Returns the stroke count in registers 0 and 1, and the pressure in register 4, where 5,000 to 25,000 means 0 to 250 bar."""
-    strokes = int(time.monotonic() - BEGAN)
+    strokes = int(time.monotonic() - START_TIME)
     bar = (200 if 40 <= strokes % 60 < 50 else 100) + 8 * math.sin(strokes)
     return [strokes >> 16, strokes, 0, 0, round(5_000 + bar * 80), 0]
 

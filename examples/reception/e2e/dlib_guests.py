@@ -8,7 +8,7 @@ import dlib
 import guests
 import numpy as np
 from PIL import Image
-from recognition import NEAR, Embedding
+from recognition import MIN_FACE_WIDTH, Embedding
 
 MODELS = Path(sysconfig.get_path("purelib"), "face_recognition_models/models")
 
@@ -26,7 +26,7 @@ class Dlib:
 
     def embeddings(self, jpeg: bytes) -> list[Embedding]:
         picture = np.array(Image.open(io.BytesIO(jpeg)).convert("RGB"))
-        near = [face for face in self._detector(picture) if face.width() >= NEAR * max(picture.shape)]
+        near = [face for face in self._detector(picture) if face.width() >= MIN_FACE_WIDTH * max(picture.shape)]
         return [list(self._network.compute_face_descriptor(picture, self._landmarks(picture, face))) for face in near]
 
 

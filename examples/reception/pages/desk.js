@@ -1,11 +1,11 @@
 /* global aion, AionCamera */
 const CAMERA_PORT = 8102;
 const IDLE_MS = 30000; // without movement or touch for this long, the desk returns to its welcome screen
-const ANSWER_MS = 120000; // after this long, the visitor is told that nobody answers
+const ANSWER_TIMEOUT_MS = 120000; // after this long, the visitor is told that nobody answers
 const DOUBLE_TAP_MS = 1000; // for this long after a screen change, a tap on the same spot is ignored
 const SAME_SPOT_PX = 40;
-const CAMERA_ON = "The camera notices visitors, and recognises those who have asked for that. No picture is kept.";
-const TEXTS = {
+const CAMERA_NOTICE = "The camera notices visitors, and recognises those who have asked for that. No picture is kept.";
+const VISIT_TEXTS = {
   calling: (name) => [`Calling ${name}`, "One moment, please."],
   coming: (name) => [`${name} is coming`, "Please wait here."],
   wait: (name) => ["Please take a seat", `${name} will be with you in a few minutes.`],
@@ -15,59 +15,59 @@ const TEXTS = {
 
 const page = aion.connect();
 const $ = (selector) => document.querySelector(selector);
-const newest = (entries) => entries[entries.length - 1]?.metadata ?? {};
+const newestMetadata = (entries) => entries[entries.length - 1]?.metadata ?? {};
 let visit = {};
 let answer = {};
-let unanswered, shown, timer, sending, changed, lastTap;
+let unansweredVisitId, shownSection, timer, isSending, sectionChangedAt, lastTap;
 
-/** Shows one section. Calls `then` after `ms`, unless `show` is called again first. */
-function show(id, then, ms) {
+/** Shows one section. Calls `onTimeout` after `timeoutMs`, unless `showSection` is called again first. */
+function showSection(id, onTimeout, timeoutMs) {
   for (const section of document.querySelectorAll("section")) section.hidden = section.id !== id;
-  if (id !== shown || id === "visit") $(`#${id} h1`).focus();
-  if (id !== shown) {
-    changed = Date.now();
+  if (id !== shownSection || id === "visit") $(`#${id} h1`).focus();
+  if (id !== shownSection) {
+    sectionChangedAt = Date.now();
     // The next visitor must not see the previous visitor's input or messages.
     $("form").reset();
     $("#note").textContent = "";
   }
-  shown = id;
+  shownSection = id;
   clearTimeout(timer);
-  if (then) timer = setTimeout(then, ms);
+  if (onTimeout) timer = setTimeout(onTimeout, timeoutMs);
 }
 
 function offerPeople() {
-  if (!visit.id) show("choose", () => show("welcome"), IDLE_MS);
+  if (!visit.id) showSection("choose", () => showSection("welcome"), IDLE_MS);
 }
 
 /** Restarts the idle timeout, because a visitor is present. */
-function stay() {
-  if (shown === "remember") show(shown, () => show("welcome"), IDLE_MS);
+function restartIdleTimer() {
+  if (shownSection === "remember") showSection(shownSection, () => showSection("welcome"), IDLE_MS);
   else offerPeople();
 }
 
 function showVisit() {
-  if (!visit.id) return shown === "visit" && show("welcome");
-  const answered = answer.visit === visit.id && answer.answer in TEXTS;
-  const state = answered ? answer.answer : unanswered === visit.id ? "unanswered" : "calling";
-  [$("#visit h1").textContent, $("#visit p").textContent] = TEXTS[state](visit.name);
+  if (!visit.id) return shownSection === "visit" && showSection("welcome");
+  const isAnswered = answer.visit === visit.id && answer.answer in VISIT_TEXTS;
+  const state = isAnswered ? answer.answer : unansweredVisitId === visit.id ? "unanswered" : "calling";
+  [$("#visit h1").textContent, $("#visit p").textContent] = VISIT_TEXTS[state](visit.name);
   $("#visit").dataset.state = state;
   $("#end").textContent = state === "calling" ? "Cancel" : "Done";
-  if (state === "calling") show("visit", giveUp, ANSWER_MS);
-  else show("visit", () => tell({}).then(showVisit), IDLE_MS);
+  if (state === "calling") showSection("visit", markUnanswered, ANSWER_TIMEOUT_MS);
+  else showSection("visit", () => updateVisit({}).then(showVisit), IDLE_MS);
 }
 
-function giveUp() {
-  unanswered = visit.id;
+function markUnanswered() {
+  unansweredVisitId = visit.id;
   showVisit();
 }
 
 /** Starts or ends a visit. The screen follows the resulting static kanban, so it survives a reload and matches other tabs. */
-const tell = (metadata) => ask("reception", metadata);
+const updateVisit = (metadata) => ask("reception", metadata);
 
 /** Sends a request, and resolves with the reply's metadata. On failure, shows the error and resolves with undefined. */
 async function ask(service, metadata) {
-  if (sending) return;
-  sending = true;
+  if (isSending) return;
+  isSending = true;
   try {
     const reply = await page.ask(service, metadata, { from: service, timeout: 10000 });
     $("#problem").textContent = "";
@@ -75,7 +75,7 @@ async function ask(service, metadata) {
   } catch (error) {
     $("#problem").textContent = error.message;
   } finally {
-    sending = false;
+    isSending = false;
   }
 }
 
@@ -83,7 +83,7 @@ async function ask(service, metadata) {
 function ignoreDoubleTap(event) {
   if (event.detail === 0) return; // triggered by the keyboard
   const sameSpot = lastTap && Math.hypot(event.clientX - lastTap.clientX, event.clientY - lastTap.clientY) < SAME_SPOT_PX;
-  if (Date.now() - changed < DOUBLE_TAP_MS && (sameSpot || event.target.id === "end")) event.stopPropagation();
+  if (Date.now() - sectionChangedAt < DOUBLE_TAP_MS && (sameSpot || event.target.id === "end")) event.stopPropagation();
   lastTap = event;
 }
 
@@ -92,7 +92,7 @@ function personButton({ name, role }) {
   button.querySelector(".initials").textContent = name.split(" ", 2).map(([first]) => first).join("");
   button.querySelector("strong").textContent = name;
   button.querySelector("small").textContent = role;
-  button.onclick = () => tell({ name });
+  button.onclick = () => updateVisit({ name });
   return button;
 }
 
@@ -107,26 +107,26 @@ function startCamera() {
   script.onload = () =>
     AionCamera.send({
       token: new URLSearchParams(location.search).get("token"),
-      onStatus: (sentence, state) => ($("#camera").textContent = state === "sending" ? CAMERA_ON : sentence),
+      onStatus: (sentence, state) => ($("#camera").textContent = state === "sending" ? CAMERA_NOTICE : sentence),
     });
   document.head.append(script);
 }
 
 document.addEventListener("click", ignoreDoubleTap, true);
 $("#begin").onclick = offerPeople;
-for (const section of [$("#choose"), $("#remember")]) section.onkeydown = section.onpointerdown = stay;
-$("#end").onclick = () => tell({});
-page.follow("notice", ({ metadata }) => metadata.noticed && stay());
+for (const section of [$("#choose"), $("#remember")]) section.onkeydown = section.onpointerdown = restartIdleTimer;
+$("#end").onclick = () => updateVisit({});
+page.follow("notice", ({ metadata }) => metadata.noticed && restartIdleTimer());
 page.static.follow("people", (entries) => {
   $("#people").textContent = "";
-  $("#people").append(...(newest(entries).people ?? []).map(personButton));
+  $("#people").append(...(newestMetadata(entries).people ?? []).map(personButton));
 });
 page.static.follow("visit", (entries) => {
-  visit = newest(entries);
+  visit = newestMetadata(entries);
   showVisit();
 });
 page.static.follow("answer", (entries) => {
-  answer = newest(entries);
+  answer = newestMetadata(entries);
   showVisit();
 });
 page.onStatus(({ message }) => ($("#problem").textContent = message));

@@ -1,5 +1,5 @@
 // Greets known guests, and asks other visitors whether the desk may remember them. Requires desk.js.
-/* global $, ask, newest, offerPeople, page, show, stay */
+/* global $, ask, newestMetadata, offerPeople, page, restartIdleTimer, showSection */
 const GREETING_MS = 15000; // longer than the interval at which the microservice `guests` repeats a greeting
 const REFUSALS = {
   "no face": "Please come closer, look at the camera, and agree again.",
@@ -34,8 +34,8 @@ async function forget() {
 }
 
 $("#offer").onclick = () => {
-  show("remember");
-  stay();
+  showSection("remember");
+  restartIdleTimer();
 };
 $("#decline").onclick = () => {
   $("#problem").textContent = "";
@@ -48,9 +48,9 @@ page.follow("guests", ({ connectionKey, metadata }) => {
   greet(metadata.guest);
   clearTimeout(greetingTimer);
   greetingTimer = setTimeout(greet, GREETING_MS);
-  if (guest) stay();
+  if (guest) restartIdleTimer();
 });
 page.static.follow("consent", (entries) => {
-  consent = $("#consent").textContent = newest(entries).text;
+  consent = $("#consent").textContent = newestMetadata(entries).text;
   greet(guest);
 });

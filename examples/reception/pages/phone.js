@@ -1,17 +1,17 @@
 /* global aion */
 const page = aion.connect();
 const $ = (selector) => document.querySelector(selector);
-const newest = (entries) => entries[entries.length - 1]?.metadata ?? {};
+const newestMetadata = (entries) => entries[entries.length - 1]?.metadata ?? {};
 const buttons = [...$("#answers").children];
 let visit = {};
 let answer = {};
 
 function render() {
-  const given = visit.id && answer.visit === visit.id ? answer.answer : "";
+  const currentAnswer = visit.id && answer.visit === visit.id ? answer.answer : "";
   $("h1").textContent = visit.id ? `A visitor for ${visit.name}` : "Nobody is waiting";
-  $("#hint").textContent = !visit.id ? "This page changes when a visitor comes." : given ? "The desk shows your answer." : "What should the desk say?";
+  $("#hint").textContent = !visit.id ? "This page changes when a visitor comes." : currentAnswer ? "The desk shows your answer." : "What should the desk say?";
   $("#answers").hidden = !visit.id;
-  for (const button of buttons) button.setAttribute("aria-pressed", button.value === given);
+  for (const button of buttons) button.setAttribute("aria-pressed", button.value === currentAnswer);
 }
 
 for (const button of buttons) {
@@ -22,11 +22,11 @@ for (const button of buttons) {
     );
 }
 page.static.follow("visit", (entries) => {
-  visit = newest(entries);
+  visit = newestMetadata(entries);
   render();
 });
 page.static.follow("answer", (entries) => {
-  answer = newest(entries);
+  answer = newestMetadata(entries);
   render();
 });
 page.onStatus(({ message }) => ($("#problem").textContent = message));

@@ -1,6 +1,6 @@
 import unittest
 
-from recognition import Greeting, Guest, recognised
+from recognition import Greeting, Guest, recognise
 
 GUESTS = [Guest("first", [0, 0]), Guest("second", [1, 0])]
 
@@ -13,11 +13,11 @@ def told(names):
 
 class RecognitionTest(unittest.TestCase):
     def test_the_closest_guest_within_the_limit_is_recognised(self):
-        self.assertEqual([recognised([[x, 0]], GUESTS, 0.7) for x in (0.4, 0.6, 1.8)], ["first", "second", None])
+        self.assertEqual([recognise([[x, 0]], GUESTS, 0.7) for x in (0.4, 0.6, 1.8)], ["first", "second", None])
 
     def test_nobody_is_recognised_in_company_or_without_guests(self):
-        self.assertIsNone(recognised([[0, 0], [5, 5]], GUESTS, 0.7))
-        self.assertIsNone(recognised([[0, 0]], [], 0.7))
+        self.assertIsNone(recognise([[0, 0], [5, 5]], GUESTS, 0.7))
+        self.assertIsNone(recognise([[0, 0]], [], 0.7))
 
     def test_one_frame_greets_nobody(self):
         self.assertEqual(told(["a", None, "a", "b", None]), {})

@@ -16,7 +16,7 @@ import numpy as np
 import onnx
 from onnx.helper import make_graph, make_model, make_node, make_opsetid, make_tensor_value_info
 from PIL import Image
-from sface import SFACE, YUNET, ModelFile, SFace, downloaded
+from sface import SFACE, YUNET, ModelFile, SFace, download_if_missing
 
 LANDMARKS = [-0.3, 0.2, 1.3, 0.2, 0.5, 1, -0.2, 1.6, 1.2, 1.6]  # in cells, from the corner of the face's cell
 
@@ -85,15 +85,15 @@ class SFaceTest(unittest.TestCase):
         model = ModelFile("owner/name", "a.onnx", hashlib.sha256(b"weights").hexdigest())
         source, models = self.folder / "hub/owner/name/resolve/main/a.onnx", self.folder / "models"
         with self.assertRaisesRegex(OSError, "a.onnx can't be downloaded: .*404.*; without internet, copy that file into"):
-            downloaded(model, models)
+            download_if_missing(model, models)
         source.parent.mkdir(parents=True)
         source.write_bytes(b"a page of a proxy")
         with self.assertRaisesRegex(OSError, "another content"):
-            downloaded(model, models)
+            download_if_missing(model, models)
         source.write_bytes(b"weights")
-        downloaded(model, models)
+        download_if_missing(model, models)
         source.unlink()
-        self.assertEqual(downloaded(model, models).read_bytes(), b"weights")
+        self.assertEqual(download_if_missing(model, models).read_bytes(), b"weights")
 
     def test_a_broken_file_is_one_sentence(self):
         write_models(self.folder)
