@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Assembles the package's directory layout, on which scripts/lib/programs.sh and scripts/aionctl rely. Sourced by scripts/package.
 
-fill() { # FOLDER: copies the package's files into FOLDER, which already contains the Java runtime
+fill_package() { # FOLDER: copies the package's files into FOLDER, which already contains the Java runtime
   local root=$1 example=examples/host-watch language
   mkdir -p "$root"/{bin,scripts/lib,lib,clients,"$example/Runtime/host-watch",share/{man/man1,completions}}
   cp "$project/LICENSE" "$root/"
@@ -33,7 +33,7 @@ fill() { # FOLDER: copies the package's files into FOLDER, which already contain
 
   "$jdk/bin/java" -jar "$root/lib/aionctl.jar" completion >"$root/share/completions/aionctl"
   sed "s/@VERSION@/$version/" "$project/package/aion.1" >"$root/share/man/man1/aion.1"
-  aionctl_page >"$root/share/man/man1/aionctl.1"
+  aionctl_man_page >"$root/share/man/man1/aionctl.1"
   "$here/notices" "$root" all-in-one aionctl embedded-store "$example"
   # Normalize permissions and timestamps, so that the package is reproducible.
   chmod -R u=rwX,go=rX "$root"
@@ -47,8 +47,8 @@ example_files() (
     grep -zvE '^examples/host-watch/|/(tests|e2e|__pycache__)/|/\.'
 )
 
-# aionctl_page: prints aionctl's man page, built from the generated command reference in docs/reference/aionctl.md.
-aionctl_page() {
+# aionctl_man_page: prints aionctl's man page, built from the generated command reference in docs/reference/aionctl.md.
+aionctl_man_page() {
   sed "s/@VERSION@/$version/" "$project/package/aionctl.1"
   # Escape what is special in roff: backslashes, and a dot or quote at the start of a line.
   awk '

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Builds the Java runtime that is bundled with a package. Sourced by scripts/package.
-# That script sets `processor` to the package's architecture, and `own` to this machine's (amd64 or arm64).
+# That script sets `processor` to the package's architecture, and `host_processor` to this machine's (amd64 or arm64).
 
 # all_modules: lists all JDK modules. Microservices use this Java too, and a missing module can silently change results: without
 # jdk.localedata, the German "12,5" is parsed as 125. Only jlink and jpackage are excluded, because a JDK without *.jmod files can't link
@@ -13,7 +13,7 @@ all_modules() {
 # find_jmods: when building for another architecture, sets `jmods` to a folder of its JDK modules, which are downloaded if necessary.
 find_jmods() {
   [ -z "$jmods" ] || [ -f "$jmods/java.base.jmod" ] || fail "There is no java.base.jmod in '$jmods' (--jmods, JMODS=)."
-  [ -z "$jmods" ] && [ "$processor" != "$own" ] || return 0
+  [ -z "$jmods" ] && [ "$processor" != "$host_processor" ] || return 0
   # shellcheck source=SCRIPTDIR/../scripts/building/tools.sh
   . "$here/building/tools.sh"
   local architecture=x64 url
@@ -49,5 +49,5 @@ make_java() { # FOLDER
   "$jdk/bin/jlink" ${jmods:+--module-path "$jmods"} --add-modules "$(all_modules)" --strip-java-debug-attributes --no-man-pages \
     --no-header-files --exclude-files '**.debuginfo' --compress zip-0 --output "$1"
   # Only the runtime itself can create its class data archives. For another architecture, that happens at installation.
-  [ "$processor" != "$own" ] || "$project/package/share-classes" "$1"
+  [ "$processor" != "$host_processor" ] || "$project/package/share-classes" "$1"
 }

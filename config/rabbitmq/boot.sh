@@ -26,22 +26,22 @@ rabbitmq_boot_settings() {
 
 # reports_damage SERVER OUTPUT: succeeds if the output shows corrupt data and no problem with the machine. A killed server reports neither.
 reports_damage() {
-  local damage machine
+  local corruption_pattern machine_fault_pattern
   if [ "$1" = RabbitMQ ]; then
-    damage='BOOT FAILED|Kernel pid terminated|terminating (in do_|during )boot|is missing or damaged'
-    machine='\b(eacces|eaddrinuse|eagain|emfile|enfile|enomem|enospc|erofs|system_limit)\b|Cannot allocate|epmd.error|nodistribution|dist_port_already_used|timeout_waiting'
+    corruption_pattern='BOOT FAILED|Kernel pid terminated|terminating (in do_|during )boot|is missing or damaged'
+    machine_fault_pattern='\b(eacces|eaddrinuse|eagain|emfile|enfile|enomem|enospc|erofs|system_limit)\b|Cannot allocate|epmd.error|nodistribution|dist_port_already_used|timeout_waiting'
   else
-    damage="Bad file format|Unknown command|Unexpected end of file|AOF MANIFEST FILE ERROR|rror (in|reading the) RDB|Short read|RDB CRC error|No such file|is not the last file"
-    machine="Out Of Memory|Permission denied|Can't handle RDB format"
+    corruption_pattern="Bad file format|Unknown command|Unexpected end of file|AOF MANIFEST FILE ERROR|rror (in|reading the) RDB|Short read|RDB CRC error|No such file|is not the last file"
+    machine_fault_pattern="Out Of Memory|Permission denied|Can't handle RDB format"
   fi
-  grep -qE "$damage" <<<"$2" && ! grep -qE "$machine" <<<"$2"
+  grep -qE "$corruption_pattern" <<<"$2" && ! grep -qE "$machine_fault_pattern" <<<"$2"
 }
 
-# try_without FOLDER START_FUNCTION STOP_COMMAND...: moves the data folder aside, sets `aside` to its new path, and starts the server. If
-# the server still fails, stops it and moves the folder back. The file FOLDER.trying records the new path meanwhile.
-try_without() {
-  aside=$1.damaged-$(date -u +%Y%m%dT%H%M%SZ)
-  echo "$aside" >"$1.trying" && sync "$1.trying" && mv -T "$1" "$aside" || return 1
+# start_with_empty_data FOLDER START_FUNCTION STOP_COMMAND...: moves the data folder aside, sets `moved_folder` to its new path, and starts
+# the server. If the server still fails, stops it and moves the folder back. The file FOLDER.trying records the new path meanwhile.
+start_with_empty_data() {
+  moved_folder=$1.damaged-$(date -u +%Y%m%dT%H%M%SZ)
+  echo "$moved_folder" >"$1.trying" && sync "$1.trying" && mv -T "$1" "$moved_folder" || return 1
   if ! "$2"; then
     "${@:3}"
     undo_start_without "$1"
@@ -50,7 +50,7 @@ try_without() {
   rm "$1.trying" && sync "${1%/*}"
 }
 
-# undo_start_without FOLDER: moves the data back. Also called before each start, in case try_without was interrupted.
+# undo_start_without FOLDER: moves the data back. Also called before each start, in case start_with_empty_data was interrupted.
 undo_start_without() {
   [ -e "$1.trying" ] || return 0
   [ ! -d "$(<"$1.trying")" ] || { rm -rf "$1" && mv -T "$(<"$1.trying")" "$1"; } || return 1

@@ -6,22 +6,22 @@ set -eu
 here=$(dirname "$0") folder=$1 port=$2
 shift 2
 password=$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')
-ask() { REDISCLI_AUTH=$password redis-cli -e -p "$port" --user start "$@"; }
+redis_admin() { REDISCLI_AUTH=$password redis-cli -e -p "$port" --user start "$@"; }
 
-open_when_loaded() {
-  until ask PING >/dev/null 2>&1; do
+admit_clients_when_loaded() {
+  until redis_admin PING >/dev/null 2>&1; do
     kill -0 $$ 2>/dev/null || return 0
     sleep 0.1
   done
   # strays.lua moves AION's keys back from database 0, where a Redis that was started without this script may have put them. Run it only
   # once, because a microservice could otherwise use it to inject keys into AION's database.
-  if [ ! -e "$folder/strays-returned" ] && ask --eval "$here/strays.lua"; then
+  if [ ! -e "$folder/strays-returned" ] && redis_admin --eval "$here/strays.lua"; then
     sync "$folder"/appendonlydir/* && touch "$folder/strays-returned" || true
   fi
-  ask ACL SETUSER default on -@admin -select '+select|0' -move -copy -swapdb -flushall >/dev/null
-  ask ACL DELUSER start >/dev/null
+  redis_admin ACL SETUSER default on -@admin -select '+select|0' -move -copy -swapdb -flushall >/dev/null
+  redis_admin ACL DELUSER start >/dev/null
 }
 
-(open_when_loaded &)
+(admit_clients_when_loaded &)
 exec redis-server "$here/redis.conf" --dir "$folder" --port "$port" "$@" \
   --user start on "#$(printf %s "$password" | sha256sum | cut -d' ' -f1)" '~*' +@all

@@ -8,7 +8,7 @@ image_python=3.13
 # ready_made_names: lists the connectors to include. A connector with large packages has a file named `heavy`, and is included only if
 # $ready_made names it. That choice is remembered, so that a later build without names does not remove `model` from a node.
 ready_made_names() {
-  local file name named
+  local file name requested
   mkdir -p "$folder"
   if [ -n "$ready_made" ]; then
     echo "${ready_made//,/ }" >"$folder/ready-made"
@@ -16,17 +16,17 @@ ready_made_names() {
     # Earlier versions did not record the image's connectors, so assume all.
     if compgen -G "$folder/*/aion-ready-made.tar" >/dev/null; then echo all; fi >"$folder/ready-made"
   fi
-  named=" $(cat "$folder/ready-made") "
+  requested=" $(cat "$folder/ready-made") "
   for file in "$project"/microservices/*/settings.json; do
     name=$(basename "${file%/*}")
-    if [[ ! -e ${file%/*}/heavy || $named == " all " || $named == *" $name "* ]]; then printf '%s ' "$name"; fi
+    if [[ ! -e ${file%/*}/heavy || $requested == " all " || $requested == *" $name "* ]]; then printf '%s ' "$name"; fi
   done
 }
 
 # ready_made_image PLATFORMS: builds the image, and tags it with `latest` and a hash of its sources. Each step is checked explicitly,
 # because `set -e` has no effect in a function called from a condition.
 ready_made_image() {
-  local image log=$project/.run/log/ready-made-image.log into=$folder/${1#linux/} names
+  local image log=$project/.run/log/ready-made-image.log output_folder=$folder/${1#linux/} names
   local work=$project/target/ready-made-image from=python:$image_python-slim options stamp plain_http
   names=$(ready_made_names)
   image=$prefix/aion-ready-made:$version-$({ echo "$names" && ready_made_sources | tar -xO && cat "$here"/building/ready-made-image.*; } | sha256sum | cut -c 1-12)
@@ -39,19 +39,19 @@ ready_made_image() {
     return
   fi
   [ "$(docker image inspect -f '{{.Os}}/{{.Architecture}}' "$from" 2>/dev/null)" != "$1" ] || from=docker://$from
-  options=("jib:$goal" "-Djib.from.image=$from" "-Djib.from.platforms=$1" "-Djib.to.image=$image" "-Djib.outputPaths.tar=$into/aion-ready-made.tar"
-    -Djib.to.tags=latest "-Djib.outputPaths.imageJson=$into/aion-ready-made.json"
+  options=("jib:$goal" "-Djib.from.image=$from" "-Djib.from.platforms=$1" "-Djib.to.image=$image" "-Djib.outputPaths.tar=$output_folder/aion-ready-made.tar"
+    -Djib.to.tags=latest "-Djib.outputPaths.imageJson=$output_folder/aion-ready-made.json"
     "-Dimage.work=$work" "-Dimage.python=$image_python" "-Djib-plugin.version=$jib_version")
   stamp=${options[*]}
-  [ "$if_needed" = no ] || [ "$(cat "$into/ready-made-built" 2>/dev/null)" != "$stamp" ] || return 0
+  [ "$if_needed" = no ] || [ "$(cat "$output_folder/ready-made-built" 2>/dev/null)" != "$stamp" ] || return 0
   allow_local_registry "$1" || return
   offer_venv
-  rm -rf "$work" "$into/ready-made-built"
-  mkdir -p "$work/classes" "$work/root/aion" "$into"
+  rm -rf "$work" "$output_folder/ready-made-built"
+  mkdir -p "$work/classes" "$work/root/aion" "$output_folder"
   # shellcheck disable=SC2086 # words
   step "Packages of the ready-made microservices for $1" "$log" ready_made_files "$work" "$1" $names || return
   maven_pom=$here/building/ready-made-image.xml maven "Image of the ready-made microservices on $from" "$log" "${options[@]}" "${plain_http[@]}" || return
-  echo "$stamp" >"$into/ready-made-built"
+  echo "$stamp" >"$output_folder/ready-made-built"
   rm -rf "$work"
 }
 

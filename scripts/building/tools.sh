@@ -50,7 +50,7 @@ need_tools() {
   fi
   # If install_packages fails, it stores the reason in `why`.
   [ ${#packages[@]} -eq 0 ] || install_packages "${packages[*]}" || say "  $why"
-  has_jdk || { may_fetch_jdk && fetch_jdk; } || "$project/scripts/jdk" >/dev/null || exit 1
+  has_jdk || { confirm_jdk_download && fetch_jdk; } || "$project/scripts/jdk" >/dev/null || exit 1
   # Download Maven without asking, as the Maven Wrapper does.
   maven_program >/dev/null || { [ "${AION_INSTALL:-}" != no ] && fetch_maven; } ||
     fail "Maven 3.8 or newer is needed to build AION, and there is none on the path. This gets it:" \
@@ -72,8 +72,8 @@ offer_venv() {
 
 has_jdk() { "$project/scripts/jdk" >/dev/null 2>&1; }
 
-# may_fetch_jdk: succeeds if a JDK may be downloaded. Asks in a terminal, unless AION_INSTALL is yes or no.
-may_fetch_jdk() {
+# confirm_jdk_download: succeeds if a JDK may be downloaded. Asks in a terminal, unless AION_INSTALL is yes or no.
+confirm_jdk_download() {
   local answer=''
   [ -n "$jdk_url" ] && [ "${AION_INSTALL:-}" != no ] || return 1
   [ "${AION_INSTALL:-}" != yes ] && [ -t 0 ] && [ "$tty" = yes ] || return 0

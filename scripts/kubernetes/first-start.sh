@@ -3,10 +3,10 @@
 # that name also set everything up. Sourced by scripts/k8s.
 
 start_all() {
-  local found
+  local existing_workloads
   # `aion` is the label selector of AION's objects.
-  found=$(workloads "$aion")
-  if [ -z "$found" ]; then first_start; else start all; fi
+  existing_workloads=$(workloads "$aion")
+  if [ -z "$existing_workloads" ]; then first_start; else start all; fi
 }
 
 # first_start: applies the master manifest if that was built last. Otherwise applies single mode, and builds it first if necessary.

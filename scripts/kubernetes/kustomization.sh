@@ -3,14 +3,14 @@
 # `manifest` is the generated file with AION's Kubernetes objects, `into` is the folder, and `with` lists the chosen k8s/components.
 # `pipeline` is the path of the user's services.yml, or empty.
 
-written_by_build='# Written by make build-*. Put your own changes into a kustomization that has this folder as its resource.'
-server_side=(--server-side --force-conflicts)
+generated_header='# Written by make build-*. Put your own changes into a kustomization that has this folder as its resource.'
+server_side_options=(--server-side --force-conflicts)
 
 # choose_folder: sets `into`, and sets `pipeline` if that folder has a services.yml. It validates the folder early, because building the
 # images takes minutes.
 choose_folder() {
   into=$(realpath -m "${into:-$generated/git/$name}") pipeline=''
-  [ ! -e "$into/kustomization.yaml" ] || grep -qF "$written_by_build" "$into/kustomization.yaml" ||
+  [ ! -e "$into/kustomization.yaml" ] || grep -qF "$generated_header" "$into/kustomization.yaml" ||
     fail "$into has a kustomization.yaml of your own. Nothing was written." "  Name another folder in INTO, and list it among your resources."
   [ ! -f "$into/project.yml" ] || pipeline=$into/project.yml
   [ ! -f "$into/services.yml" ] || pipeline=$into/services.yml
@@ -23,7 +23,7 @@ write_folder() {
   local files='' bytes=0 apply=apply
   if [ -n "$pipeline" ]; then echo "$into" >"$manifest.pipeline"; else rm -f "$manifest.pipeline"; fi
   if [ -n "$pipeline" ]; then
-    files=$("$("$here/jdk")/bin/java" -cp "$project/aionctl/target/aionctl.jar" io.aion.ctl.ConfigMapFiles "$pipeline" | without_ignored) ||
+    files=$("$("$here/jdk")/bin/java" -cp "$project/aionctl/target/aionctl.jar" io.aion.ctl.ConfigMapFiles "$pipeline" | drop_ignored_files) ||
       fail "Nothing was written to $into."
     bytes=$(cd "$into" && cut -d= -f2 <<<"$files" | xargs cat -- | wc -c)
     [ "$bytes" -le 1048576 ] || fail "$pipeline and its files have $((bytes / 1024)) KiB, but a ConfigMap holds 1024 KiB. Nothing was written." \
@@ -32,11 +32,11 @@ write_folder() {
   fi
   # Large files need server-side apply. Client-side apply copies the object into an annotation of at most 256 KiB, and JSON escaping can
   # double its size.
-  [ "$bytes" -le 128000 ] || apply+=" ${server_side[*]}"
+  [ "$bytes" -le 128000 ] || apply+=" ${server_side_options[*]}"
   mkdir -p "$into"
   cp "$manifest" "$into/aion.yml"
   {
-    printf '%s\n' "$written_by_build" "apiVersion: kustomize.config.k8s.io/v1beta1" "kind: Kustomization" "resources: [aion.yml]"
+    printf '%s\n' "$generated_header" "apiVersion: kustomize.config.k8s.io/v1beta1" "kind: Kustomization" "resources: [aion.yml]"
     [ -z "$pipeline" ] || cat <<T
 configMapGenerator:
   - name: aion-services
@@ -52,8 +52,8 @@ T
   good "Wrote the kustomization for Git:  kubectl $apply -k $(shorter "$into")"
 }
 
-# without_ignored: removes the KEY=PATH lines of files that Git ignores. They may be secrets, and would be missing from a checkout.
-without_ignored() (
+# drop_ignored_files: removes the KEY=PATH lines of files that Git ignores. They may be secrets, and would be missing from a checkout.
+drop_ignored_files() (
   local key path
   cd "$into" || exit
   # Use a temporary repository if the folder is not tracked by one, so that its own .gitignore files still apply.
@@ -81,16 +81,16 @@ flux_exclusions=('*.'{jpg,jpeg,gif,png,wmv,flv,tar.gz,zip} .github/ .circleci/ {
 
 # keep_for_flux: reads KEY=PATH lines, and updates .sourceignore so that Flux does not exclude those files.
 keep_for_flux() {
-  local lines files top
+  local lines files repository_root
   files=$(cat)
-  top=$(git -C "$into" rev-parse --show-toplevel 2>/dev/null) || top=$into
-  if ! grep -qs '^[^!#]' {"$top","$into"}/.sourceignore; then
+  repository_root=$(git -C "$into" rev-parse --show-toplevel 2>/dev/null) || repository_root=$into
+  if ! grep -qs '^[^!#]' {"$repository_root","$into"}/.sourceignore; then
     # Remove the file, which earlier versions wrote even when it was not needed.
     rm -f "$into/.sourceignore"
     grep -qFf <(printf '%s\n' "${flux_exclusions[@]#\*}") <<<"$files" || return 0
-    lines=$(cat "$top/.sourceignore" 2>/dev/null) || true
-    printf '%s\n' "# The default exclusions of Flux." "${flux_exclusions[@]}" "$lines" >"$top/.sourceignore"
-    say "  Wrote Flux's default exclusions to $top/.sourceignore. Commit that file too."
+    lines=$(cat "$repository_root/.sourceignore" 2>/dev/null) || true
+    printf '%s\n' "# The default exclusions of Flux." "${flux_exclusions[@]}" "$lines" >"$repository_root/.sourceignore"
+    say "  Wrote Flux's default exclusions to $repository_root/.sourceignore. Commit that file too."
   fi
   # Append a "!/PATH" exception for each file, without duplicates. `awk 1` adds a missing final line break.
   lines=$({ awk 1 "$into/.sourceignore" 2>/dev/null || true; awk -F= '{ print "!/" $NF }' <<<"$files"; } | awk '!/^!/ || !seen[$0]++')
@@ -101,5 +101,5 @@ keep_for_flux() {
 # objects.
 apply_pipeline() {
   [ -f "$manifest.pipeline" ] || return 0
-  "$kubectl" apply "${server_side[@]}" -k "$(cat "$manifest.pipeline")" -l '!app.kubernetes.io/part-of' >&2
+  "$kubectl" apply "${server_side_options[@]}" -k "$(cat "$manifest.pipeline")" -l '!app.kubernetes.io/part-of' >&2
 }

@@ -10,7 +10,7 @@ pin_images() {
   local ctr names name
   [[ $load == *" images import" ]] || return 1
   read -r -a ctr <<<"${load% import}"
-  names=$(for name; do names_in "$name"; done)
+  names=$(for name; do image_names_in "$name"; done)
   [ -n "$names" ] || return 1
   for name in $names; do "${ctr[@]}" label "$name" "$pin_label=pinned" >/dev/null || return; done
   for name in $("${ctr[@]}" list -q); do
@@ -25,9 +25,9 @@ pin_images() {
   done
 }
 
-# names_in TAR: prints the fully qualified image names, as containerd lists them. The first component is a registry if it has a dot or a
-# port.
-names_in() {
+# image_names_in TAR: prints the fully qualified image names, as containerd lists them. The first component is a registry if it has a dot or
+# a port.
+image_names_in() {
   tar -xOf "$1" manifest.json | tr -d ' \n' | grep -o '"RepoTags":\[[^]]*' | cut -d'[' -f2 | grep -o '[^",]*' |
     sed -E '\#/#!s#^#library/#; \#^([^/]*[.:][^/]*|localhost)/#!s#^#docker.io/#'
 }

@@ -3,18 +3,18 @@
 
 # shellcheck disable=SC2154 # of cluster.sh
 status() {
-  local lines namespaces one result=0
+  local pods namespaces aion_namespace result=0
   "$kubectl" get nodes
   echo
-  lines=$("$kubectl" get pods -A -l "$aion" -o wide)
-  [ -n "$lines" ] || { echo "There is no AION in this cluster."; exit 3; }
-  echo "$lines"
+  pods=$("$kubectl" get pods -A -l "$aion" -o wide)
+  [ -n "$pods" ] || { echo "There is no AION in this cluster."; exit 3; }
+  echo "$pods"
   # Every pod must be running with all containers ready, except for completed Jobs such as backups.
-  awk 'NR > 1 && $4 != "Completed" { split($3, r, "/"); if (r[1] != r[2] || $4 != "Running") bad = 1 } END { exit bad }' <<<"$lines" || result=3
-  namespaces=$(awk 'NR > 1 { print $1 }' <<<"$lines" | sort -u)
-  for one in $namespaces; do
-    printf '\nAION in %s\n' "$one"
-    pipeline_status "$one" || result=3
+  awk 'NR > 1 && $4 != "Completed" { split($3, r, "/"); if (r[1] != r[2] || $4 != "Running") bad = 1 } END { exit bad }' <<<"$pods" || result=3
+  namespaces=$(awk 'NR > 1 { print $1 }' <<<"$pods" | sort -u)
+  for aion_namespace in $namespaces; do
+    printf '\nAION in %s\n' "$aion_namespace"
+    pipeline_status "$aion_namespace" || result=3
   done
   exit "$result"
 }
@@ -27,13 +27,13 @@ pipeline_status() (
   trap 'kill $! 2>/dev/null || true' EXIT
   until_true 15 http_get "$port" /api/session >/dev/null 2>&1 || { echo "  avis-backend does not answer"; exit 1; }
   token=$("$kubectl" -n "$1" exec deployment/aion-avis -c aion-avis -- cat /var/lib/aion/token </dev/null 2>/dev/null) || true
-  ask() { http_ask GET "$port" "$1" "${token:+Authorization: Bearer $token}"; }
-  ask /api/facts/service-broker | instances_in || true
-  health=$(ask '/api/health?readDead=false') || { echo "  send-anything does not answer, so the troubles are not known"; exit 1; }
+  api_get() { http_ask GET "$port" "$1" "${token:+Authorization: Bearer $token}"; }
+  api_get /api/facts/service-broker | format_instances || true
+  health=$(api_get '/api/health?readDead=false') || { echo "  send-anything does not answer, so the troubles are not known"; exit 1; }
   troubles_in "$health"
 )
 
-instances_in() {
+format_instances() {
   grep -oE '"service":"[^"]*","number":[0-9]+,"state":"[^"]*"' | awk -F '[":,]+' '{ printf "  %-40s %s\n", sprintf("%s-%03d", $3, $5), $7 }'
 }
 

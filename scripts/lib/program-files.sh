@@ -4,20 +4,20 @@
 
 # lay_out FOLDER HOME LIST: copies the programs, and records the copied paths in the file LIST for the next start.
 lay_out() {
-  local from=$1 home=$2 laid=$3 position entry
-  take_away "$home" "$laid"
-  : >"$laid"
+  local from=$1 home=$2 list_file=$3 position entry
+  remove_copies "$home" "$list_file"
+  : >"$list_file"
   # Copy the examples' programs first, so that a copy of an example's services.yml works, and the user's programs override those of the
   # same name. Maven puts them in target/runtime, and a package has them in Runtime.
   for entry in "$project"/examples/*/target/runtime "$from/target/runtime"; do
-    [ ! -d "$entry" ] || lay "$entry" "$home" "Runtime/$(basename "${entry%/target/runtime}")" "$laid"
+    [ ! -d "$entry" ] || copy_program "$entry" "$home" "Runtime/$(basename "${entry%/target/runtime}")" "$list_file"
   done
   for entry in "$project"/examples/*/Runtime/* "$from"/{Runtime,BackendService,UI}/*; do
-    [ ! -e "$entry" ] || lay "$entry" "$home" "$(basename "$(dirname "$entry")")/$(basename "$entry")" "$laid"
+    [ ! -e "$entry" ] || copy_program "$entry" "$home" "$(basename "$(dirname "$entry")")/$(basename "$entry")" "$list_file"
   done
 }
 
-take_away() { # HOME LIST: removes the paths in the file LIST, except folders that still hold other files
+remove_copies() { # HOME LIST: removes the paths in the file LIST, except folders that still hold other files
   local path
   [ -s "$2" ] || return 0
   while IFS= read -r -d '' path; do
@@ -29,7 +29,7 @@ take_away() { # HOME LIST: removes the paths in the file LIST, except folders th
   done <"$2"
 }
 
-lay() { # SOURCE HOME PATH LIST: copies a file or folder to HOME/PATH, and appends the copied paths to the file LIST
+copy_program() { # SOURCE HOME PATH LIST: copies a file or folder to HOME/PATH, and appends the copied paths to the file LIST
   local from to=$2/$3 link
   from=$(readlink -f "$1")
   mkdir -p "$(dirname "$to")"

@@ -23,12 +23,12 @@ servers_by_file=(env -u AION_RABBITMQ_URL -u AION_RABBITMQ_MANAGEMENT_URL -u AIO
 # servers are unreachable, it is enough that AION has started, because it keeps retrying and does what it can without them. With
 # `patient=yes` (an unattended start), the same applies if those servers reject AION.
 up_within() {
-  local health=readiness
+  local health_group=readiness
   if [ -e "$state/run/unreachable" ]; then
-    health=startup
+    health_group=startup
   elif [ "${patient:-no}" = yes ] && grep -qs '=environment$' "$state/provider"; then
     ready_within 60 && return 0
-    health=startup
+    health_group=startup
   fi
   ready_within "$1"
 }
@@ -36,11 +36,11 @@ up_within() {
 # instead of asking again, because a service is briefly not ready whenever it reconnects.
 ready_within() {
   local was_ready=no
-  until_true "$1" ready_or_ended && [ "$was_ready" = yes ]
+  until_true "$1" is_ready_or_exited && [ "$was_ready" = yes ]
 }
-ready_or_ended() { { ready && was_ready=yes; } || ! running "$state/run/all-in-one.pid"; }
+is_ready_or_exited() { { ready && was_ready=yes; } || ! running "$state/run/all-in-one.pid"; }
 # shellcheck disable=SC2154 # of the caller
-ready() { http_get "$actuator" "/actuator/health/$health" >/dev/null 2>&1; }
+ready() { http_get "$actuator" "/actuator/health/$health_group" >/dev/null 2>&1; }
 
 # unpack_all_in_one JAVA: extracts Maven's nested jar, which starts a quarter more slowly than the extracted jars.
 unpack_all_in_one() {

@@ -35,7 +35,7 @@ redis_mend_manifest() (
 # SERVER is RabbitMQ or Redis. FOLDER holds the data, and CONTENT describes that data for the operator. START is the function that starts
 # the server.
 start_without() {
-  local aside log=$state/log/redis.log
+  local moved_folder log=$state/log/redis.log
   [ "$1" = Redis ] || log=$state/log/rabbitmq.out
   # `gone` succeeds if the process of that pid file has exited.
   gone "$state/run/${1,,}.pid" && [ -d "$2" ] && [ "$(free_megabytes)" -ge 1000 ] || return 1
@@ -47,7 +47,8 @@ start_without() {
     return
   fi
   reports_damage "$1" "$(<"$log")" || return 1
-  # try_without moves FOLDER to a new path, stores that path in `aside`, and runs START. If START fails, it moves FOLDER back.
-  gone "$state/run/${1,,}.pid" && try_without "$2" "$4" stop "$state/run/${1,,}.pid" 5 || return 1
-  notice "repaired.${1,,}" "$1 could not start with its data, and has begun without them. They are in $aside, with $3."
+  # start_with_empty_data moves FOLDER to a new path, stores that path in `moved_folder`, and runs START. If START fails, it moves FOLDER
+  # back.
+  gone "$state/run/${1,,}.pid" && start_with_empty_data "$2" "$4" stop "$state/run/${1,,}.pid" 5 || return 1
+  notice "repaired.${1,,}" "$1 could not start with its data, and has begun without them. They are in $moved_folder, with $3."
 }

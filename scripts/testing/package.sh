@@ -49,20 +49,20 @@ test_package_hides_secrets_in_what_microservices_print() {
 prints_now() { echo begins >>"$1" && [ -s "$own/out" ]; }
 
 test_package_starts_rabbitmq_again_after_a_full_disk() {
-  local state=$own room=2000000 which
+  local state=$own room=2000000 failed_process
   mkdir "$own/run" && echo 1 never >"$own/run/rabbitmq.pid"
   # Of a script that does nothing else but run AION.
-  eval "$(sed -n '/^was_full=/,/^}/p; /^read_free()/p; /^patiently()/,/^}/p' "$project/package/service")"
-  # shellcheck disable=SC2317,SC2329 # full_disk_is_over calls it
+  eval "$(sed -n '/^disk_was_full=/,/^}/p; /^read_free_space()/p; /^run_interruptibly()/,/^}/p' "$project/package/service")"
+  # shellcheck disable=SC2317,SC2329 # recover_from_full_disk calls it
   df() { printf 'Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/root 9000000 1 %s 1%% /\n' "$room"; }
-  ! full_disk_is_over || bad "the disk was never full"
+  ! recover_from_full_disk || bad "the disk was never full"
   room=20
-  ! full_disk_is_over || bad "the disk is still full"
+  ! recover_from_full_disk || bad "the disk is still full"
   room=900000
-  ! full_disk_is_over || bad "RabbitMQ wants 1 GB"
+  ! recover_from_full_disk || bad "RabbitMQ wants 1 GB"
   room=1000000
-  full_disk_is_over 2>"$own/err" || bad "RabbitMQ stays as it is"
-  same "$which" rabbitmq
+  recover_from_full_disk 2>"$own/err" || bad "RabbitMQ stays as it is"
+  same "$failed_process" rabbitmq
   [ ! -e "$own/run/rabbitmq.pid" ] || bad "RabbitMQ was not ended"
 }
 
@@ -78,7 +78,7 @@ test_package_does_without_archives_that_can_not_be_made() {
 test_package_has_pages_that_man_can_show() {
   command -v man >/dev/null || { left_out "there is no man"; return 0; }
   package_parts
-  aionctl_page >"$own/aionctl.1"
+  aionctl_man_page >"$own/aionctl.1"
   for page in "$own/aionctl.1" "$project/package/aion.1"; do
     same "$(man --warnings -E UTF-8 -l "$page" 2>&1 >/dev/null)" ""
   done

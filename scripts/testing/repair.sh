@@ -250,12 +250,12 @@ test_watch_ends_a_stopped_server_after_two_minutes() {
   starts redis
   # shellcheck disable=SC2317,SC2329 # the watch's clock
   read_uptime() { uptime=$now; }
-  for now in 0 60 120 180; do ! end_if_hung redis || bad "it answers"; done
+  for now in 0 60 120 180; do ! kill_if_hung redis || bad "it answers"; done
   kill -STOP "$(pid_in "$state/run/redis.pid")"
   # The machine itself stands still after 200.
-  for now in 200 1000 1060; do ! end_if_hung redis || bad "too early at $now"; done
+  for now in 200 1000 1060; do ! kill_if_hung redis || bad "too early at $now"; done
   now=1120
-  end_if_hung redis || bad "it stays"
+  kill_if_hung redis || bad "it stays"
   gone "$state/run/redis.pid" || bad "it still runs"
 }
 
@@ -263,13 +263,13 @@ test_watch_goes_on_while_aion_waits_for_a_stopped_store() {
   repair_parts waiting || return 0
   # shellcheck source=/dev/null
   . "$here/lib/watch.sh" && . "$here/lib/store.sh"
-  eval "$(sed -n '/^await_ready()/,/^}/p; /^end_hung()/,/^}/p' "$project/package/service")"
-  AION_READY_LIMIT=120 hang_limit=1 watched=(store)
+  eval "$(sed -n '/^await_ready()/,/^}/p; /^kill_hung()/,/^}/p' "$project/package/service")"
+  AION_READY_LIMIT=120 hang_timeout_seconds=1 watched_processes=(store)
   # shellcheck disable=SC2317,SC2329 # AION is ready only with its store
-  up_within() { until_true "$1" answers store; }
+  up_within() { until_true "$1" is_responsive store; }
   embedded_store_up 2>"$own/err"
   [ -e "$state/run/store.pid" ] || { left_out "the store is not built"; return 0; }
-  until_true 60 answers store || bad "the store does not answer"
+  until_true 60 is_responsive store || bad "the store does not answer"
   await_ready || bad "it has ended a store that answers"
   kill -STOP "$(pid_in "$state/run/store.pid")"
   ! await_ready 2>"$own/err" || bad "it is taken for ready"
