@@ -109,13 +109,13 @@ public final class GetAlarmsCommand extends ShowCommand {
     }
 
     /** Returns who acknowledged the alarm, "yes" if the user is unknown, or "no" if nobody did. */
-    private static String acknowledgedBy(Json seen) {
-        String user = seen.text("user");
-        return seen.isNull() ? "no" : user.isEmpty() ? "yes" : user;
+    private static String acknowledgedBy(Json acknowledgement) {
+        String user = acknowledgement.text("user");
+        return acknowledgement.isNull() ? "no" : user.isEmpty() ? "yes" : user;
     }
 
-    private static String shelvingNote(Json shelved) {
-        return shelved.isNull() ? "" : " (until " + shelved.text("until") + ": " + shelved.text("reason") + ")";
+    private static String shelvingNote(Json shelving) {
+        return shelving.isNull() ? "" : " (until " + shelving.text("until") + ": " + shelving.text("reason") + ")";
     }
 
     private static Comparator<Json> comparingField(String field, String... valuesInOrder) {

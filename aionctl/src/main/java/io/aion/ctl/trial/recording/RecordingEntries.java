@@ -97,9 +97,9 @@ public final class RecordingEntries {
 
     /** Returns the handler's processing time, or zero if it was not recorded. */
     private static Duration processingTime(Json entry) {
-        return entry.at("entered") instanceof Json.Text(String entered)
-                        && entry.at("left") instanceof Json.Text(String left)
-                ? Duration.between(Instant.parse(entered), Instant.parse(left))
+        return entry.at("entered") instanceof Json.Text(String startTime)
+                        && entry.at("left") instanceof Json.Text(String endTime)
+                ? Duration.between(Instant.parse(startTime), Instant.parse(endTime))
                 : Duration.ZERO;
     }
 }
