@@ -31,7 +31,7 @@ public class PicksConfiguration {
     /** This bean also starts the {@link Picker}. */
     @Bean(initMethod = "start")
     PickScheduler pickRounds(
-            Picker picker, PickRules rules, CrashPoller endings, TroublePoller troubles, PickNotifier handOn) {
-        return new PickScheduler(picker, rules, endings, troubles, handOn);
+            Picker picker, PickRules rules, CrashPoller crashPoller, TroublePoller troublePoller, PickNotifier handOn) {
+        return new PickScheduler(picker, rules, crashPoller, troublePoller, handOn);
     }
 }

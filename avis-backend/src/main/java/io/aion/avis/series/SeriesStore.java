@@ -66,13 +66,13 @@ public final class SeriesStore {
     /**
      * Adds a value, if the field is being recorded.
      *
-     * @param at the value's timestamp in epoch milliseconds; a future time is replaced with the current time
+     * @param timestamp the value's timestamp in epoch milliseconds; a future time is replaced with the current time
      */
-    public synchronized void add(FieldPath field, long at, double value) {
+    public synchronized void add(FieldPath field, long timestamp, double value) {
         TimeSeries timeSeries = seriesByField.get(field);
         if (timeSeries != null && Double.isFinite(value)) {
             long now = clock.millis();
-            timeSeries.add(Math.min(at, now), value, now);
+            timeSeries.add(Math.min(timestamp, now), value, now);
             changedFields.add(field);
         }
     }

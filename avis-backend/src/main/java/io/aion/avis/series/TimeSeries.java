@@ -51,11 +51,11 @@ public final class TimeSeries {
     }
 
     /**
-     * Adds a value. Values may arrive in any order. Times are in epoch milliseconds, and {@code at} must not be after
+     * Adds a value. Values may arrive in any order. Times are in epoch milliseconds, and {@code timestamp} must not be after
      * {@code now}.
      */
-    void add(long at, double value, long now) {
-        resolutions.forEach(resolution -> resolution.add(at, value, now));
+    void add(long timestamp, double value, long now) {
+        resolutions.forEach(resolution -> resolution.add(timestamp, value, now));
     }
 
     /** Returns the curve for the last {@code span}, which must not exceed {@link #RETENTION}. */

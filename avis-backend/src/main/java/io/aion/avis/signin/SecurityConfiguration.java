@@ -33,10 +33,10 @@ class SecurityConfiguration {
     SecurityFilterChain signedIn(
             HttpSecurity http,
             Sessions sessions,
-            ObjectProvider<OpenIdLogin> providers,
+            ObjectProvider<OpenIdLogin> openIdLogin,
             SignInAudit audit,
             CallerResolver callers) {
-        providers.ifAvailable(login -> login.addTo(http));
+        openIdLogin.ifAvailable(login -> login.addTo(http));
         return http.securityContext(
                         context -> context.securityContextRepository(new SessionContextRepository(sessions)))
                 .csrf(csrf -> csrf.csrfTokenRepository(new SessionCsrfRepository())

@@ -127,20 +127,20 @@ public final class LevelDetector {
         boolean onlyDateBefore = true;
         int wordCount = 0;
         int indentation = head.length() - head.stripLeading().length();
-        for (int begin = 0; begin < head.length() && wordCount < MAX_WORDS; wordCount++) {
-            int end = begin;
+        for (int start = 0; start < head.length() && wordCount < MAX_WORDS; wordCount++) {
+            int end = start;
             while (end < head.length() && head.charAt(end) > ' ') {
                 end++;
             }
-            LineLevel level = fromWord(head, begin, end, onlyDateBefore);
+            LineLevel level = fromWord(head, start, end, onlyDateBefore);
             if (level != LineLevel.NONE) {
                 return level;
             }
-            onlyDateBefore &= begin == end || !Character.isLetter(head.charAt(begin));
+            onlyDateBefore &= start == end || !Character.isLetter(head.charAt(start));
             // Each extra space yields an empty word. Do not count it if it only aligns columns. Do count it in the
             // indentation, because a deeply indented line is probably source code.
-            wordCount -= begin == end && indentation < begin ? 1 : 0;
-            begin = end + 1;
+            wordCount -= start == end && indentation < start ? 1 : 0;
+            start = end + 1;
         }
         return LineLevel.NONE;
     }
@@ -150,20 +150,20 @@ public final class LevelDetector {
      * {@code error:}, with at most a date before it.
      */
     private static LineLevel fromWord(String head, int from, int to, boolean onlyDateBefore) {
-        int begin = from;
-        while (begin < to && !Character.isLetterOrDigit(head.charAt(begin))) {
-            begin++;
+        int start = from;
+        while (start < to && !Character.isLetterOrDigit(head.charAt(start))) {
+            start++;
         }
-        int end = begin;
+        int end = start;
         while (end < to && Character.isLetter(head.charAt(end))) {
             end++;
         }
         // Reject short words, and parts of longer names such as ERROR_CODE or INFO.txt.
-        if (end - begin < 3 || (end < to && "._-/='".indexOf(head.charAt(end)) >= 0)) {
+        if (end - start < 3 || (end < to && "._-/='".indexOf(head.charAt(end)) >= 0)) {
             return LineLevel.NONE;
         }
-        String word = head.substring(begin, end);
-        boolean hasPunctuation = begin > from || (end < to && head.charAt(end) == ':');
+        String word = head.substring(start, end);
+        boolean hasPunctuation = start > from || (end < to && head.charAt(end) == ':');
         return word.equals(word.toUpperCase(Locale.ROOT)) || (onlyDateBefore && hasPunctuation)
                 ? parse(word)
                 : LineLevel.NONE;

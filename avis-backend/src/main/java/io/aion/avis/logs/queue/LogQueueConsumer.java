@@ -168,8 +168,8 @@ public final class LogQueueConsumer implements AutoCloseable {
      * Returns a message's timestamp in epoch milliseconds, or the current time. AMQP specifies seconds, but some
      * senders write milliseconds.
      */
-    private long timestamp(@Nullable Date sent) {
-        long rawMillis = sent == null ? 0 : sent.getTime();
+    private long timestamp(@Nullable Date sentAt) {
+        long rawMillis = sentAt == null ? 0 : sentAt.getTime();
         // The client library has multiplied the value by 1,000. Undo that if the sender wrote milliseconds.
         long millis = rawMillis > MAX_TIMESTAMP_MILLIS ? rawMillis / 1_000 : rawMillis;
         return millis > 0 && millis <= MAX_TIMESTAMP_MILLIS ? millis : clock.millis();

@@ -41,20 +41,20 @@ public final class LineErasureController {
 
     /** Erases the matching log lines, and responds when it has finished. Searching all lines can take a while. */
     @PostMapping(ErasureCriteria.LOG_LINES_PATH)
-    ErasureResponse erase(@RequestBody ErasureCriteria wanted) throws InterruptedException {
+    ErasureResponse erase(@RequestBody ErasureCriteria criteria) throws InterruptedException {
         if (!writer.indexLoaded().isDone() || !writer.problem().isEmpty()) {
             throw ProblemException.unavailable("MongoDB does not answer");
         }
-        ErasureCriteria.ItemMatcher matcher = wanted.new ItemMatcher();
+        ErasureCriteria.ItemMatcher matcher = criteria.new ItemMatcher();
         Predicate<LogLine> isErased = line -> VisibleText.matchesRawOrVisible(
                 line.text(), text -> matcher.matchesLine(text, line.service(), Instant.ofEpochMilli(line.timestamp())));
         try {
-            long count = erasure.erase(block -> mayContain(block, wanted), isErased, wanted.dryRun());
-            if (!wanted.dryRun()) {
+            long count = erasure.erase(block -> mayContain(block, criteria), isErased, criteria.dryRun());
+            if (!criteria.dryRun()) {
                 // Do this even if no line matched, because copies can outlive their lines.
                 copyHolders.forEach(holder -> holder.erase(isErased));
-                if (wanted.person() != null) {
-                    copyHolders.forEach(holder -> holder.erasePerson(wanted::isBeforeCutoff));
+                if (criteria.person() != null) {
+                    copyHolders.forEach(holder -> holder.erasePerson(criteria::isBeforeCutoff));
                 }
             }
             return new ErasureResponse(count, "");
@@ -72,12 +72,12 @@ public final class LineErasureController {
      * <p>For a person, the block's earliest or latest timestamp must pass {@code isBeforeCutoff}. The latest one
      * matters because that method also accepts timestamps in the future, from a clock that was ahead.
      */
-    private static boolean mayContain(Block block, ErasureCriteria request) {
-        ServiceTimeRange span = request.span();
+    private static boolean mayContain(Block block, ErasureCriteria criteria) {
+        ServiceTimeRange span = criteria.span();
         return span == null
-                ? request.person() != null
-                        && (request.isBeforeCutoff(Instant.ofEpochMilli(block.minTimestamp()))
-                                || request.isBeforeCutoff(Instant.ofEpochMilli(block.maxTimestamp())))
+                ? criteria.person() != null
+                        && (criteria.isBeforeCutoff(Instant.ofEpochMilli(block.minTimestamp()))
+                                || criteria.isBeforeCutoff(Instant.ofEpochMilli(block.maxTimestamp())))
                 : block.service().equals(span.service())
                         && block.maxTimestamp() >= span.from().toEpochMilli()
                         && block.minTimestamp() < span.to().toEpochMilli();

@@ -169,7 +169,7 @@ public final class LogWriter implements AutoCloseable {
         try {
             runWithRetry(() -> store.load().forEach(index::put));
             RetentionClock retentionClock = new RetentionClock(index, clock);
-            OpenBlocks open = initOpenBlocks();
+            OpenBlocks blocks = initOpenBlocks();
             indexLoaded.complete(null);
             // Backdate both times, so that the first retention check and the first awaited write are due at once.
             lastRetentionNanos = System.nanoTime() - RETENTION_INTERVAL_NANOS;
@@ -178,7 +178,7 @@ public final class LogWriter implements AutoCloseable {
                 applyRetention(retentionClock);
                 awaitWork();
                 lastWriteNanos = System.nanoTime();
-                writePendingBatch(open);
+                writePendingBatch(blocks);
             } while (!closed || hasPending());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -191,10 +191,10 @@ public final class LogWriter implements AutoCloseable {
     }
 
     private synchronized OpenBlocks initOpenBlocks() {
-        OpenBlocks open = new OpenBlocks(index);
-        openBlocks = open;
+        OpenBlocks blocks = new OpenBlocks(index);
+        openBlocks = blocks;
         notifyAll();
-        return open;
+        return blocks;
     }
 
     private synchronized boolean hasPending() {
@@ -215,24 +215,24 @@ public final class LogWriter implements AutoCloseable {
     }
 
     /** Writes the pending batch, and then runs the pending tasks. */
-    private void writePendingBatch(OpenBlocks open) throws InterruptedException {
+    private void writePendingBatch(OpenBlocks blocks) throws InterruptedException {
         List<LogStore.CompressedBlock> changedBlocks;
         List<Runnable> dueTasks;
         synchronized (this) {
             inFlightBatch = pendingBatch;
             pendingBatch = new WriteBatch();
-            changedBlocks = open.takeChanged(clock.millis());
+            changedBlocks = blocks.takeChanged(clock.millis());
             dueTasks = List.copyOf(tasks);
             if (!dueTasks.isEmpty()) {
                 tasks.clear();
-                open.closeAll();
+                blocks.closeAll();
             }
         }
         if (!changedBlocks.isEmpty()) {
             runWithRetry(() -> store.write(changedBlocks));
             synchronized (this) {
                 changedBlocks.forEach(compressed -> index.put(compressed.block()));
-                open.releaseWritten();
+                blocks.releaseWritten();
             }
         }
         inFlightBatch.stored.complete(null);

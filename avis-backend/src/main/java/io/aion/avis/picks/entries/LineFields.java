@@ -34,21 +34,21 @@ public final class LineFields {
         return pos;
     }
 
-    private static String readValue(String text, int begin) {
-        if (begin < text.length() && text.charAt(begin) == '"') {
-            return readQuoted(text, begin + 1);
+    private static String readValue(String text, int start) {
+        if (start < text.length() && text.charAt(start) == '"') {
+            return readQuoted(text, start + 1);
         }
-        int end = begin;
+        int end = start;
         while (end < text.length() && text.charAt(end) > ' ' && ",}]".indexOf(text.charAt(end)) < 0) {
             end++;
         }
-        return text.substring(begin, end);
+        return text.substring(start, end);
     }
 
     /** Reads a quoted string up to its closing quote, and resolves JSON escapes. */
-    private static String readQuoted(String text, int begin) {
+    private static String readQuoted(String text, int start) {
         StringBuilder value = new StringBuilder();
-        for (int pos = begin; pos < text.length() && text.charAt(pos) != '"'; pos++) {
+        for (int pos = start; pos < text.length() && text.charAt(pos) != '"'; pos++) {
             char c = text.charAt(pos);
             if (c != '\\' || pos + 1 == text.length()) {
                 value.append(c);
@@ -72,9 +72,9 @@ public final class LineFields {
     }
 
     /** Parses four hexadecimal digits, or returns -1. */
-    private static int parseHex(String text, int begin) {
+    private static int parseHex(String text, int start) {
         int code = 0;
-        for (int pos = begin; pos < begin + 4; pos++) {
+        for (int pos = start; pos < start + 4; pos++) {
             int digit = pos < text.length() ? Character.digit(text.charAt(pos), HEX_RADIX) : -1;
             if (digit < 0) {
                 return -1;

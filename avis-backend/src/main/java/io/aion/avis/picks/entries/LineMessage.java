@@ -37,9 +37,9 @@ public final class LineMessage {
             }
         }
         // Every EXCEPTION_PREFIX starts with one of these characters, so most lines avoid the pattern.
-        int begin = "CE[|".indexOf(text.isEmpty() ? ' ' : text.charAt(0)) < 0 ? 0 : skipExceptionPrefix(text);
-        begin = begin == 0 ? findMessageStart(text) : begin;
-        return firstLine(begin == 0 ? text : text.substring(begin));
+        int start = "CE[|".indexOf(text.isEmpty() ? ' ' : text.charAt(0)) < 0 ? 0 : skipExceptionPrefix(text);
+        start = start == 0 ? findMessageStart(text) : start;
+        return firstLine(start == 0 ? text : text.substring(start));
     }
 
     private static int skipExceptionPrefix(String text) {
@@ -61,35 +61,35 @@ public final class LineMessage {
     }
 
     private static int findMessageStart(String text) {
-        int begin = 0;
-        for (int words = 0; words < MAX_PREFIX_WORDS && begin < text.length(); words++) {
-            int end = begin;
+        int start = 0;
+        for (int words = 0; words < MAX_PREFIX_WORDS && start < text.length(); words++) {
+            int end = start;
             while (end < text.length() && text.charAt(end) > ' ') {
                 end++;
             }
-            int next = skipPrefixWord(text, begin, end, begin > 0);
-            if (next == begin) {
+            int next = skipPrefixWord(text, start, end, start > 0);
+            if (next == start) {
                 break;
             }
-            begin = next;
-            while (begin < text.length() && text.charAt(begin) <= ' ') {
-                begin++;
+            start = next;
+            while (start < text.length() && text.charAt(start) <= ' ') {
+                start++;
             }
         }
         // If the line has only a prefix, use that as its message.
-        return begin == text.length() ? 0 : begin;
+        return start == text.length() ? 0 : start;
     }
 
     /**
-     * Returns the index after a word's timestamp, level or separator, or {@code begin} if the word belongs to the
+     * Returns the index after a word's timestamp, level or separator, or {@code start} if the word belongs to the
      * message.
      */
-    private static int skipPrefixWord(String text, int begin, int end, boolean isAfterPrefix) {
+    private static int skipPrefixWord(String text, int start, int end, boolean isAfterPrefix) {
         int letters = 0;
         int digits = 0;
         int dateSeparators = 0;
         int dots = 0;
-        for (int i = begin; i < end; i++) {
+        for (int i = start; i < end; i++) {
             char c = text.charAt(i);
             if (CharClasses.isDigit(c)) {
                 digits++;
@@ -106,18 +106,18 @@ public final class LineMessage {
         boolean isDate = letters == 0 && digits >= 4 && dateSeparators >= 1 && dots < 2;
         // The glog format of Kubernetes writes E0131 for an error on January 31st.
         boolean isGlogPrefix =
-                letters == 1 && digits == 4 && end - begin == 5 && "IWEF".indexOf(text.charAt(begin)) >= 0;
+                letters == 1 && digits == 4 && end - start == 5 && "IWEF".indexOf(text.charAt(start)) >= 0;
         // Spring Boot prints the process id and "---" after the level.
         boolean isSeparator = isAfterPrefix && letters == 0 && (digits == 0 || text.startsWith(" ---", end));
-        return isDate || isGlogPrefix || isSeparator ? end : skipLevel(text, begin, end);
+        return isDate || isGlogPrefix || isSeparator ? end : skipLevel(text, start, end);
     }
 
     /**
-     * Returns the index after a level such as {@code ERROR}, {@code [warn]} or {@code info:}, or {@code begin} if there
+     * Returns the index after a level such as {@code ERROR}, {@code [warn]} or {@code info:}, or {@code start} if there
      * is none. Lower case counts only with such punctuation.
      */
-    private static int skipLevel(String text, int begin, int end) {
-        int from = begin;
+    private static int skipLevel(String text, int start, int end) {
+        int from = start;
         while (from < end && !CharClasses.isLetterOrDigit(text.charAt(from))) {
             from++;
         }
@@ -126,13 +126,13 @@ public final class LineMessage {
             to++;
         }
         if (to - from < MIN_LEVEL_CHARS || (to < end && ":])>,;|".indexOf(text.charAt(to)) < 0)) {
-            return begin;
+            return start;
         }
         String word = text.substring(from, to);
-        boolean hasPunctuation = from > begin || to < end;
+        boolean hasPunctuation = from > start || to < end;
         if (LevelDetector.parse(word) == LineLevel.NONE
                 || !(hasPunctuation || word.equals(word.toUpperCase(Locale.ROOT)))) {
-            return begin;
+            return start;
         }
         while (to < end && !CharClasses.isLetterOrDigit(text.charAt(to))) {
             to++;

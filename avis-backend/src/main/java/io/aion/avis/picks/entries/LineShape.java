@@ -49,15 +49,15 @@ enum LineShape {
     private static final List<String> EXCEPTION_SUFFIXES = List.of("Error", "Exception", "Throwable");
 
     static LineShape of(String text) {
-        int begin = 0;
-        while (begin < text.length() && isBlank(text.charAt(begin))) {
-            begin++;
+        int start = 0;
+        while (start < text.length() && isBlank(text.charAt(start))) {
+            start++;
         }
-        if (begin == text.length()) {
+        if (start == text.length()) {
             return BLANK;
         }
-        if (begin > 0) {
-            return ofIndented(text, begin);
+        if (start > 0) {
+            return ofIndented(text, start);
         }
         char firstChar = text.charAt(0);
         if (CharClasses.isLetter(firstChar)) {
@@ -71,20 +71,20 @@ enum LineShape {
         };
     }
 
-    private static LineShape ofIndented(String text, int begin) {
-        if (isFrame(text, begin)) {
+    private static LineShape ofIndented(String text, int start) {
+        if (isFrame(text, start)) {
             return FRAME;
         }
-        if (text.startsWith("[cause]: ", begin)) {
+        if (text.startsWith("[cause]: ", start)) {
             return CAUSE;
         }
-        if (text.startsWith("+ Exception Group Traceback", begin)) {
+        if (text.startsWith("+ Exception Group Traceback", start)) {
             return GROUP;
         }
-        if (text.charAt(begin) == '|' || text.startsWith("+-", begin)) {
+        if (text.charAt(start) == '|' || text.startsWith("+-", start)) {
             return GROUP_LINE;
         }
-        return text.charAt(begin) == '/' && text.indexOf(".go:") > 0 ? GO_PLACE : INDENTED;
+        return text.charAt(start) == '/' && text.indexOf(".go:") > 0 ? GO_PLACE : INDENTED;
     }
 
     /** Returns whether a {@link #GROUP_LINE} names an exception. */
@@ -142,11 +142,11 @@ enum LineShape {
         return c == ' ' || c == '\t' || c == '\r';
     }
 
-    private static boolean isFrame(String text, int begin) {
-        if (text.startsWith("at ", begin)) {
+    private static boolean isFrame(String text, int start) {
+        if (text.startsWith("at ", start)) {
             return text.endsWith(")") || text.endsWith(") {") || (text.indexOf('/') > 0 && endsWithLineNumber(text));
         }
-        return text.startsWith("File \"", begin) || (text.startsWith("... ", begin) && text.indexOf("more") > 0);
+        return text.startsWith("File \"", start) || (text.startsWith("... ", start) && text.indexOf("more") > 0);
     }
 
     /** Classifies a line that starts with a letter. */
@@ -197,13 +197,13 @@ enum LineShape {
     }
 
     private static boolean startsWithException(String text) {
-        int begin = text.startsWith("Uncaught ") ? "Uncaught ".length() : 0;
-        int end = endOfName(text, begin);
+        int start = text.startsWith("Uncaught ") ? "Uncaught ".length() : 0;
+        int end = endOfName(text, start);
         if (!isEndOfName(text, end)) {
             return false;
         }
         for (String suffix : EXCEPTION_SUFFIXES) {
-            if (end - begin >= suffix.length() && text.startsWith(suffix, end - suffix.length())) {
+            if (end - start >= suffix.length() && text.startsWith(suffix, end - suffix.length())) {
                 return true;
             }
         }
@@ -227,10 +227,10 @@ enum LineShape {
         if (end < text.length() && !text.startsWith(": ", end)) {
             return false;
         }
-        int begin = text.lastIndexOf('.', end - 1) + 1;
-        return begin < end
-                && Character.isUpperCase(text.charAt(begin))
-                && IntStream.range(begin + 1, end)
+        int start = text.lastIndexOf('.', end - 1) + 1;
+        return start < end
+                && Character.isUpperCase(text.charAt(start))
+                && IntStream.range(start + 1, end)
                         .anyMatch(i ->
                                 Character.isLowerCase(text.charAt(i - 1)) && Character.isUpperCase(text.charAt(i)));
     }
@@ -241,8 +241,8 @@ enum LineShape {
         return dot > 0 && dot < end - 1 && (end == text.length() || text.startsWith(": ", end));
     }
 
-    private static int endOfName(String text, int begin) {
-        int end = begin;
+    private static int endOfName(String text, int start) {
+        int end = start;
         while (end < text.length() && isNameChar(text.charAt(end))) {
             end++;
         }

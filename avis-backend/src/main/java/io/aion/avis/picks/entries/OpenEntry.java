@@ -179,9 +179,9 @@ final class OpenEntry {
     }
 
     private List<StoredLine> shownLines() {
-        List<StoredLine> shown = new ArrayList<>(MAX_SHOWN_LINES);
-        shown.add(firstLine);
-        shown.addAll(keyLines);
-        return shown;
+        List<StoredLine> lines = new ArrayList<>(MAX_SHOWN_LINES);
+        lines.add(firstLine);
+        lines.addAll(keyLines);
+        return lines;
     }
 }

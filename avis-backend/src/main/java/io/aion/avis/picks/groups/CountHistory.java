@@ -115,11 +115,11 @@ public final class CountHistory {
                 continue;
             }
             // Round the start down to a multiple of the bucket's new width.
-            int begin = bucketStarts[i] / bucketWidth(age) * bucketWidth(age);
-            if (keptCount > 0 && begin <= bucketStarts[keptCount - 1]) {
+            int bucketStart = bucketStarts[i] / bucketWidth(age) * bucketWidth(age);
+            if (keptCount > 0 && bucketStart <= bucketStarts[keptCount - 1]) {
                 counts[keptCount - 1] += counts[i];
             } else {
-                bucketStarts[keptCount] = begin;
+                bucketStarts[keptCount] = bucketStart;
                 counts[keptCount++] = counts[i];
             }
         }
@@ -136,30 +136,30 @@ public final class CountHistory {
     public int[] histogram(long from, long to, int intervalCount) {
         int[] histogram = new int[intervalCount];
         for (int i = 0; i < bucketCount; i++) {
-            long begin = bucketStarts[i] * UNIT_MILLIS;
-            long end = begin + bucketWidth(bucketStarts[bucketCount - 1] - bucketStarts[i]) * UNIT_MILLIS;
+            long bucketStart = bucketStarts[i] * UNIT_MILLIS;
+            long bucketEnd = bucketStart + bucketWidth(bucketStarts[bucketCount - 1] - bucketStarts[i]) * UNIT_MILLIS;
             // A bucket ends no later than the next one starts. The last bucket ends just after the last event.
             if (i < bucketCount - 1) {
-                end = Math.min(end, bucketStarts[i + 1] * UNIT_MILLIS);
+                bucketEnd = Math.min(bucketEnd, bucketStarts[i + 1] * UNIT_MILLIS);
             } else {
-                end = Math.clamp(lastEventTime + 1, begin + 1, end);
+                bucketEnd = Math.clamp(lastEventTime + 1, bucketStart + 1, bucketEnd);
             }
-            distribute(counts[i], begin, end, from, to, histogram);
+            distribute(counts[i], bucketStart, bucketEnd, from, to, histogram);
         }
         return histogram;
     }
 
     /** Distributes a bucket's count evenly over the intervals that it overlaps, without rounding losses. */
-    private static void distribute(long count, long begin, long end, long from, long to, int[] histogram) {
-        long position = Math.max(begin, from);
+    private static void distribute(long count, long bucketStart, long bucketEnd, long from, long to, int[] histogram) {
+        long position = Math.max(bucketStart, from);
         // The part of the count that falls before `position`.
-        long assigned = position > begin ? count * (position - begin) / (end - begin) : 0;
-        while (position < Math.min(end, to)) {
+        long assigned = position > bucketStart ? count * (position - bucketStart) / (bucketEnd - bucketStart) : 0;
+        while (position < Math.min(bucketEnd, to)) {
             int interval = (int) ((position - from) * histogram.length / (to - from));
             // The end of this interval, rounded up.
             long intervalEnd = from + ((interval + 1) * (to - from) + histogram.length - 1) / histogram.length;
-            intervalEnd = Math.min(intervalEnd, Math.min(end, to));
-            long cumulative = count * (intervalEnd - begin) / (end - begin);
+            intervalEnd = Math.min(intervalEnd, Math.min(bucketEnd, to));
+            long cumulative = count * (intervalEnd - bucketStart) / (bucketEnd - bucketStart);
             histogram[interval] += (int) (cumulative - assigned);
             assigned = cumulative;
             position = intervalEnd;

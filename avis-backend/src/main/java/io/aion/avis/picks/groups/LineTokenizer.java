@@ -58,8 +58,8 @@ public final class LineTokenizer {
      * Masks one word, and returns its end. A quote opens a string only at the word's start or after one of
      * {@code =:([}, so the apostrophe in "can't" does not.
      */
-    private int readWord(int begin, int end) {
-        int pos = begin;
+    private int readWord(int start, int end) {
+        int pos = start;
         boolean canOpenQuote = true;
         while (pos < end && source[pos] > ' ') {
             char c = source[pos];
@@ -83,19 +83,19 @@ public final class LineTokenizer {
     }
 
     /** Reads a name or number, including inner separators such as dots, and returns its end. */
-    private int readToken(int begin, int end) {
-        int pos = begin;
+    private int readToken(int start, int end) {
+        int pos = start;
         int digits = 0;
         while (pos < end && (CharClasses.isLetterOrDigit(source[pos]) || isInnerSeparator(pos, end))) {
             digits += CharClasses.isDigit(source[pos]) ? 1 : 0;
             pos++;
         }
         // A word that starts with a letter and has one digit, such as utf8 or http2, is a name and is not masked.
-        if (CharClasses.isDigit(source[begin]) || digits > 1) {
+        if (CharClasses.isDigit(source[start]) || digits > 1) {
             appendWildcard();
         } else {
-            System.arraycopy(source, begin, masked, maskedLength, pos - begin);
-            maskedLength += pos - begin;
+            System.arraycopy(source, start, masked, maskedLength, pos - start);
+            maskedLength += pos - start;
         }
         return pos;
     }

@@ -34,14 +34,14 @@ public record FieldValue(String json, long at, long pause) {
     }
 
     /** Creates the field's next value. Replaces an overlong value with a truncated string. */
-    static FieldValue of(FoundValue found, long at, @Nullable FieldValue previous) {
+    static FieldValue of(FoundValue found, long eventTime, @Nullable FieldValue previous) {
         String json = JsonMapper.shared().writeValueAsString(found.value());
         if (json.length() > MAX_JSON_LENGTH) {
             String text = found.value() instanceof String string ? string : json;
             json = JsonMapper.shared()
                     .writeValueAsString(text.substring(0, Math.min(text.length(), MAX_JSON_LENGTH / 2)) + "…");
         }
-        return new FieldValue(json, at, previous == null ? 0 : Math.max(0, at - previous.at));
+        return new FieldValue(json, eventTime, previous == null ? 0 : Math.max(0, eventTime - previous.at));
     }
 
     /**
@@ -49,11 +49,11 @@ public record FieldValue(String json, long at, long pause) {
      * that reason, returns the previous value, unless that value is newer than the kanban.
      */
     static Optional<FoundValue> find(
-            Map<String, @Nullable Object> metadata, String path, Optional<FieldValue> previous, long at) {
+            Map<String, @Nullable Object> metadata, String path, Optional<FieldValue> previous, long eventTime) {
         if (!PartialReadings.isUnchanged(metadata, path)) {
             return find(metadata, path);
         }
-        return previous.filter(value -> value.at <= at)
+        return previous.filter(value -> value.at <= eventTime)
                 .map(value -> new FoundValue(JsonMapper.shared().readValue(value.json, Object.class)));
     }
 
@@ -91,11 +91,11 @@ public record FieldValue(String json, long at, long pause) {
     }
 
     /**
-     * Returns whether a value with the time {@code otherAt} replaces this value. A newer value always does. An older
+     * Returns whether a value with the time {@code otherTime} replaces this value. A newer value always does. An older
      * value does only if this value's time lies in the future, which means that the clock was set back.
      */
-    boolean isReplacedBy(long otherAt, long now) {
-        return otherAt >= at || at > now;
+    boolean isReplacedBy(long otherTime, long now) {
+        return otherTime >= at || at > now;
     }
 
     /**

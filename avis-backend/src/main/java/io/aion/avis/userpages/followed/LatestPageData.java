@@ -74,8 +74,8 @@ public final class LatestPageData {
     }
 
     /** Stores a microservice's latest kanban. Drops the largest kanban while the total size exceeds the limit. */
-    void add(long position, ShownKanban shown) {
-        latestByService.put(shown.service(), new LatestKanban(position, shown));
+    void add(long position, ShownKanban kanban) {
+        latestByService.put(kanban.service(), new LatestKanban(position, kanban));
         while (latestByService.values().stream()
                         .mapToLong(LatestPageData::jsonLength)
                         .sum()
@@ -87,10 +87,10 @@ public final class LatestPageData {
         }
     }
 
-    void add(FieldPath field, FieldValue.FoundValue found, long at, long now) {
+    void add(FieldPath field, FieldValue.FoundValue found, long eventTime, long now) {
         FieldValue previous = valuesByField.get(field.toString());
-        if (previous == null || previous.isReplacedBy(at, now)) {
-            valuesByField.put(field.toString(), FieldValue.of(found, at, previous));
+        if (previous == null || previous.isReplacedBy(eventTime, now)) {
+            valuesByField.put(field.toString(), FieldValue.of(found, eventTime, previous));
         }
     }
 

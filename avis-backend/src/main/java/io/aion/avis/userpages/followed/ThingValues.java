@@ -59,17 +59,17 @@ public final class ThingValues {
      * Stores a value, unless it is outdated or the limit leaves no space for its thing. Returns whether a new thing was
      * added. Times are in epoch milliseconds.
      */
-    boolean add(ThingField field, Thing thing, FieldValue.FoundValue found, long at, long now) {
+    boolean add(ThingField field, Thing thing, FieldValue.FoundValue found, long eventTime, long now) {
         Map<String, Entry> entries = entries(field);
         Entry existing = entries.get(thing.name());
         // A new thing needs a free slot. A known thing takes the value only if the value is not outdated.
-        if (existing == null ? !ensureFreeSlot(entries, now) : !existing.value().isReplacedBy(at, now)) {
+        if (existing == null ? !ensureFreeSlot(entries, now) : !existing.value().isReplacedBy(eventTime, now)) {
             return false;
         }
         FieldValue previousValue = existing == null ? null : existing.value();
         entries.put(
                 thing.name(),
-                new Entry(thing, FieldValue.of(found, at, previousValue).withSmoothedPause(previousValue)));
+                new Entry(thing, FieldValue.of(found, eventTime, previousValue).withSmoothedPause(previousValue)));
         return existing == null;
     }
 

@@ -17,20 +17,20 @@ public final class FlowReplies {
     private static final int MAX_FLOWS = 1_000;
     private static final int MAX_REPLY_BYTES = 2 << 20;
 
-    private final Function<LoggedKanban, Optional<ShownKanban>> toShown;
+    private final Function<LoggedKanban, Optional<ShownKanban>> toPageKanban;
     private final LinkedHashMap<String, ReplyTracker> pendingFlows = new LinkedHashMap<>();
     private final LinkedHashMap<String, FlowResult> results = new LinkedHashMap<>();
     private long replyBytes;
 
-    FlowReplies(Function<LoggedKanban, Optional<ShownKanban>> toShown) {
-        this.toShown = toShown;
+    FlowReplies(Function<LoggedKanban, Optional<ShownKanban>> toPageKanban) {
+        this.toPageKanban = toPageKanban;
     }
 
     /** The result of a flow. {@code kanban} is empty if the flow ended without a reply. */
     public record FlowResult(Optional<ShownKanban> kanban) {
 
         int sizeInBytes() {
-            return kanban.map(shown -> shown.json().length()).orElse(0);
+            return kanban.map(reply -> reply.json().length()).orElse(0);
         }
     }
 
@@ -52,7 +52,7 @@ public final class FlowReplies {
             return false;
         }
         FlowResult result =
-                new FlowResult(outcome == ReplyTracker.FlowOutcome.ANSWER ? toShown.apply(kanban) : Optional.empty());
+                new FlowResult(outcome == ReplyTracker.FlowOutcome.ANSWER ? toPageKanban.apply(kanban) : Optional.empty());
         pendingFlows.remove(tracker.flowId());
         results.put(tracker.flowId(), result);
         replyBytes += result.sizeInBytes();

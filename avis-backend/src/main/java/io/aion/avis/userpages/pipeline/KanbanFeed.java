@@ -70,7 +70,7 @@ public final class KanbanFeed implements AutoCloseable {
 
     private final PageDependencies dependencies;
     private final Supplier<ServicesFile> servicesFile;
-    private final FollowedKanban followed;
+    private final FollowedKanban pageData;
     private final ChangeSignal changes;
     private final DataLinks links;
     private final Clock clock;
@@ -100,11 +100,11 @@ public final class KanbanFeed implements AutoCloseable {
     KanbanFeed(
             PageDependencies dependencies,
             Supplier<ServicesFile> servicesFile,
-            FollowedKanban followed,
+            FollowedKanban pageData,
             ChangeSignal changes) {
         this.dependencies = dependencies;
         this.servicesFile = servicesFile;
-        this.followed = followed;
+        this.pageData = pageData;
         this.changes = changes;
         clock = dependencies.clock();
         links = new DataLinks(dependencies.token(), clock);
@@ -119,7 +119,7 @@ public final class KanbanFeed implements AutoCloseable {
      * second.
      */
     public void tick() {
-        readsContinuously = followed.configure(servicesFile());
+        readsContinuously = pageData.configure(servicesFile());
         if (readsContinuously) {
             startReader();
         } else {
@@ -128,7 +128,7 @@ public final class KanbanFeed implements AutoCloseable {
         }
         if (System.nanoTime() - lastSaveNanos >= SAVE_INTERVAL.toNanos()) {
             lastSaveNanos = System.nanoTime();
-            followed.save();
+            pageData.save();
         }
     }
 
@@ -198,7 +198,7 @@ public final class KanbanFeed implements AutoCloseable {
     @Override
     public void close() {
         stopReader(true);
-        followed.save();
+        pageData.save();
     }
 
     /**
@@ -221,7 +221,7 @@ public final class KanbanFeed implements AutoCloseable {
         }
         followerToClose.close();
         if (!readsContinuously) {
-            followed.markGap();
+            pageData.markGap();
         }
     }
 
@@ -271,13 +271,13 @@ public final class KanbanFeed implements AutoCloseable {
             initialStart = shouldLookBack ? new LogStart.Since(clock.instant().minus(LOOK_BACK)) : new LogStart.Now();
             caughtUp = !shouldLookBack;
             if (!shouldLookBack) {
-                followed.markGap();
+                pageData.markGap();
             }
         }
 
         @Override
         public LogStart startPoint() {
-            LogPosition savedPosition = followed.logPosition();
+            LogPosition savedPosition = pageData.logPosition();
             return savedPosition == null
                     ? initialStart
                     : new LogStart.After(
@@ -286,7 +286,7 @@ public final class KanbanFeed implements AutoCloseable {
 
         @Override
         public void onRecreated() {
-            followed.markGap();
+            pageData.markGap();
         }
 
         @Override
@@ -295,7 +295,7 @@ public final class KanbanFeed implements AutoCloseable {
                 initialStart = new LogStart.Since(clock.instant());
             }
             if (missedEntries > 0) {
-                followed.markGap();
+                pageData.markGap();
             }
             setUpToDate(caughtUp);
         }
@@ -316,7 +316,7 @@ public final class KanbanFeed implements AutoCloseable {
             List<LoggedKanban> kanban = entries.stream()
                     .flatMap(entry -> LoggedKanban.of(entry).stream())
                     .toList();
-            boolean changed = followed.add(kanban, LogPosition.of(entries.getLast()), caughtUp);
+            boolean changed = pageData.add(kanban, LogPosition.of(entries.getLast()), caughtUp);
             if (collectReplies(kanban) || changed) {
                 changes.raise();
             }

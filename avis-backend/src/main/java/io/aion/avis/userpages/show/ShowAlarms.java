@@ -114,9 +114,9 @@ public final class ShowAlarms {
      *
      * @param thingNames for each alarm that belongs to a tile or row, that tile's or row's name
      */
-    void addToJson(ObjectNode show, List<PlantAlarm> alarms, Map<PlantAlarm, String> thingNames) {
-        ArrayNode raised = show.putArray("alarms");
-        ArrayNode inactive = show.putArray("inactive");
+    void addToJson(ObjectNode dashboard, List<PlantAlarm> alarms, Map<PlantAlarm, String> thingNames) {
+        ArrayNode raised = dashboard.putArray("alarms");
+        ArrayNode inactive = dashboard.putArray("inactive");
         int countWithThing = 0;
         int countWithoutThing = 0;
         for (PlantAlarm alarm : alarms) {
@@ -128,22 +128,22 @@ public final class ShowAlarms {
                 list.add(toJson(alarm));
             }
         }
-        show.put("raised", alarms.stream().filter(PlantAlarm::isRaised).count())
+        dashboard.put("raised", alarms.stream().filter(PlantAlarm::isRaised).count())
                 .put("unlisted", Math.max(0, countWithoutThing - MAX_LISTED_ALARMS));
         // Send only each alert's short text. Its detailed reason may quote the output of microservices.
-        ArrayNode troubles = show.putArray("troubles");
+        ArrayNode troubles = dashboard.putArray("troubles");
         pipeline.plant().troubles().forEach(trouble -> troubles.add(trouble.text()));
         pipeline.plant().coverage().stream()
                 .filter(rule -> rules.contains(rule.path("service").asString()))
                 .map(JsonNode::deepCopy)
-                .forEach(show.putArray("coverage")::add);
+                .forEach(dashboard.putArray("coverage")::add);
         // For a machine that has stopped sending, replace the reason with a fixed text. The original comes from the
         // machine's connector, and may reveal the machine's address.
-        show.path("coverage").findParents("cause").stream()
+        dashboard.path("coverage").findParents("cause").stream()
                 .filter(node -> node.path("cause").asString().equals("silent"))
                 .forEach(node -> ((ObjectNode) node).put("reason", "its readings have stopped"));
         // A rule is "blind" while it can't evaluate its readings.
-        ArrayNode blind = show.putArray("blind");
+        ArrayNode blind = dashboard.putArray("blind");
         for (String rule : rules) {
             pipeline.plant()
                     .blindReason(rule)
@@ -161,16 +161,16 @@ public final class ShowAlarms {
                 .put("priority", alarm.priority())
                 .put("cleared", alarm.state().equals("cleared"))
                 .put("since", Instant.parse(alarm.since()).toEpochMilli());
-        PlantAlarm.Acknowledgement seen = alarm.seen();
-        if (seen != null) {
-            json.putObject("seen").put("at", seen.at().toEpochMilli()).put("user", seen.user());
+        PlantAlarm.Acknowledgement ack = alarm.seen();
+        if (ack != null) {
+            json.putObject("seen").put("at", ack.at().toEpochMilli()).put("user", ack.user());
         }
-        PlantAlarm.Shelving shelved = alarm.shelved();
-        if (shelved != null) {
+        PlantAlarm.Shelving shelving = alarm.shelved();
+        if (shelving != null) {
             json.putObject("shelved")
-                    .put("to", shelved.until().toEpochMilli())
-                    .put("user", shelved.user())
-                    .put("reason", shelved.reason());
+                    .put("to", shelving.until().toEpochMilli())
+                    .put("user", shelving.user())
+                    .put("reason", shelving.reason());
         }
         trends.addCause(alarm, json);
         return json;

@@ -118,7 +118,7 @@ final class ShowControls {
     SentPageKanban send(ShowItem.Picture picture, String kanbanId, String user) throws InterruptedException {
         ShowItem.Button button =
                 picture.button().orElseThrow(() -> ProblemException.badRequest("this picture has no button"));
-        PictureKanban shown = pipeline.followed().recent(picture.service()).stream()
+        PictureKanban displayedKanban = pipeline.followed().recent(picture.service()).stream()
                 .map(PictureKanban::new)
                 .filter(candidate -> candidate.id().equals(kanbanId))
                 .findFirst()
@@ -128,8 +128,8 @@ final class ShowControls {
         button.metadata().forEach(metadata::putPOJO);
         String subject =
                 button.service() + " " + SentPageKanban.formatForAudit(metadata) + ", picture of kanban " + kanbanId;
-        PageMetadata.addSender(metadata.set("shown", shown.metadata()), page, user);
-        Kanban kanban = PageMetadata.toKanban(metadata).withFiles("", shown.files(dataDir));
+        PageMetadata.addSender(metadata.set("shown", displayedKanban.metadata()), page, user);
+        Kanban kanban = PageMetadata.toKanban(metadata).withFiles("", displayedKanban.files(dataDir));
         return new SentPageKanban(sendAndTrack(Control.standalone(picture), button.service(), kanban), subject);
     }
 

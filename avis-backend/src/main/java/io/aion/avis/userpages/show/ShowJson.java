@@ -46,10 +46,10 @@ final class ShowJson {
     }
 
     ObjectNode render(UserPage page) {
-        ObjectNode show = JsonMapper.shared().createObjectNode().put("title", page.title());
-        pipeline.feed().servicesFile().timeZone().ifPresent(zone -> show.put("timeZone", zone.getId()));
-        ArrayNode items = show.putArray("items");
-        ArrayNode panels = show.putArray("panels");
+        ObjectNode dashboard = JsonMapper.shared().createObjectNode().put("title", page.title());
+        pipeline.feed().servicesFile().timeZone().ifPresent(zone -> dashboard.put("timeZone", zone.getId()));
+        ArrayNode items = dashboard.putArray("items");
+        ArrayNode panels = dashboard.putArray("panels");
         for (ShowItem item : inIndexOrder(page)) {
             int index = items.size() + panels.size();
             ObjectNode json = isPanel(item) ? panels.addObject().put("index", index) : items.addObject();
@@ -63,9 +63,9 @@ final class ShowJson {
             }
         }
         ShowItem.ofType(ShowItem.Tags.class, page.show())
-                .forEach(tags -> describe(show.withArray("tags").addObject(), tags));
-        currentAlarms.ifPresent(pageAlarms -> alarms.addToJson(show, pageAlarms, thingNamesByAlarm));
-        return show;
+                .forEach(tags -> describe(dashboard.withArray("tags").addObject(), tags));
+        currentAlarms.ifPresent(pageAlarms -> alarms.addToJson(dashboard, pageAlarms, thingNamesByAlarm));
+        return dashboard;
     }
 
     /**
