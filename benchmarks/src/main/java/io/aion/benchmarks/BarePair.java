@@ -95,11 +95,11 @@ final class BarePair implements ClientPair {
         receiverChannel.basicConsume(
                 queue,
                 false,
-                (tag, message) -> {
+                (consumerTag, message) -> {
                     handler.accept(ByteBuffer.wrap(message.getBody()).getLong());
                     receiverChannel.basicAck(message.getEnvelope().getDeliveryTag(), false);
                 },
-                tag -> {});
+                consumerTag -> {});
     }
 
     @Override
