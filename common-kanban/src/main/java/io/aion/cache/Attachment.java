@@ -84,9 +84,9 @@ public final class Attachment {
 
     /** Returns the references of the new payloads. */
     Iterable<PayloadReference> newReferences() {
-        Map<String, PayloadReference> added = new LinkedHashMap<>(references);
-        added.keySet().retainAll(newPayloads.keySet());
-        return added.values();
+        Map<String, PayloadReference> newReferences = new LinkedHashMap<>(references);
+        newReferences.keySet().retainAll(newPayloads.keySet());
+        return newReferences.values();
     }
 
     /** Chooses the storage for a payload of this size, unless the caller has chosen it. */

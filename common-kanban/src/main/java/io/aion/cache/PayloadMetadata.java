@@ -60,12 +60,12 @@ final class PayloadMetadata {
     /**
      * Returns the received payloads that no output forwards. Skips malformed references.
      *
-     * @param received the raw references of the input
-     * @param forwarded the {@link #identities} of the outputs' references
+     * @param inputRawReferences the raw references of the input
+     * @param forwardedIdentities the {@link #identities} of the outputs' references
      */
-    static List<PayloadReference> notForwarded(@Nullable Object received, Set<String> forwarded) {
-        return validReferences(received).values().stream()
-                .filter(ref -> !forwarded.contains(ref.identity()))
+    static List<PayloadReference> notForwarded(@Nullable Object inputRawReferences, Set<String> forwardedIdentities) {
+        return validReferences(inputRawReferences).values().stream()
+                .filter(ref -> !forwardedIdentities.contains(ref.identity()))
                 .distinct()
                 .toList();
     }

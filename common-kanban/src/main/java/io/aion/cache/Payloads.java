@@ -134,19 +134,19 @@ public final class Payloads implements AutoCloseable {
     }
 
     /** Deletes the written payloads of a kanban that will not be sent. */
-    public void discard(Attachment written) {
-        written.newReferences().forEach(this::delete);
+    public void discard(Attachment attachment) {
+        attachment.newReferences().forEach(this::delete);
     }
 
     /**
      * Returns the payloads to free after a kanban is handled: the received payloads that no output forwards.
      *
      * @param received the input kanban
-     * @param handedOn the unparsed payload references of each output, as {@link #handedOn} returns them
+     * @param outputReferences the unparsed payload references of each output, as {@link #handedOn} returns them
      */
-    public static List<PayloadReference> unused(Kanban received, List<@Nullable Object> handedOn) {
+    public static List<PayloadReference> unused(Kanban received, List<@Nullable Object> outputReferences) {
         Set<String> forwardedIdentities = new HashSet<>();
-        handedOn.forEach(rawReferences -> forwardedIdentities.addAll(PayloadMetadata.identities(rawReferences)));
+        outputReferences.forEach(rawReferences -> forwardedIdentities.addAll(PayloadMetadata.identities(rawReferences)));
         return PayloadMetadata.notForwarded(PayloadMetadata.rawReferences(received), forwardedIdentities);
     }
 
@@ -172,8 +172,8 @@ public final class Payloads implements AutoCloseable {
      * Releases, in the background, payloads that this instance has handled. Each payload is deleted once its last
      * reader has released it.
      */
-    public void free(List<PayloadReference> handled) {
-        for (PayloadReference ref : handled) {
+    public void free(List<PayloadReference> references) {
+        for (PayloadReference ref : references) {
             if (ref.readers() == 1) {
                 delete(ref);
             } else {

@@ -41,8 +41,8 @@ public record Trail(
     }
 
     /** Returns the trail of a kanban that starts a new flow. */
-    public static Trail first(String id, String service, int number, long sent) {
-        return new Trail(id, id, List.of(), service, number, sent, 0, 0, "");
+    public static Trail first(String id, String service, int number, long sentMicros) {
+        return new Trail(id, id, List.of(), service, number, sentMicros, 0, 0, "");
     }
 
     /** Returns the kanban's event time: the start of its flow, or else its send time, or else the current time. */

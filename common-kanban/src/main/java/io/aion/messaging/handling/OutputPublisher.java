@@ -57,7 +57,7 @@ record OutputPublisher(OutputSender sender, KanbanOutputs outputRouter, ReceiptS
         CompletableFuture<Void> allConfirmed = confirms.size() == 1
                 ? confirms.get(0)
                 : CompletableFuture.allOf(confirms.toArray(CompletableFuture[]::new));
-        allConfirmed.whenComplete((done, failure) -> onPublishCompleted(kanban, failure));
+        allConfirmed.whenComplete((ignored, failure) -> onPublishCompleted(kanban, failure));
     }
 
     /**

@@ -122,7 +122,7 @@ final class ReceiptSender {
                     e.toString());
             return;
         }
-        confirm.whenComplete((done, failure) -> onReceiptCompleted(batch, failure));
+        confirm.whenComplete((ignored, failure) -> onReceiptCompleted(batch, failure));
     }
 
     /**
