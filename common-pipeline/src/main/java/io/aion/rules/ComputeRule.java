@@ -71,13 +71,13 @@ final class ComputeRule implements Rule {
         ExpressionScope scope = new ExpressionScope(input.time(), input.sender(), zone, input.budget());
         FieldKeeper.Changes changes = keeper.new Changes(state);
         List<RuleOutput> outputs = new ArrayList<>(1);
-        long freeBytes = Metadata.estimateSize(input.metadata());
+        long allowanceBytes = Metadata.estimateSize(input.metadata());
         for (Map<String, @Nullable Object> part : splitIntoParts(input.metadata(), input.budget())) {
             Map<String, Object> group = keeper.series.groupIn(part);
             Map<String, @Nullable Object> metadata = changes.mergeReading(group, part, input.sender());
             if (where.isEmpty() || where.get().isTrue(metadata, scope)) {
                 metadata = edits.setFields(metadata, scope);
-                freeBytes = charge(input.budget(), Metadata.estimateSize(metadata), freeBytes);
+                allowanceBytes = charge(input.budget(), Metadata.estimateSize(metadata), allowanceBytes);
                 outputs.add(RuleOutput.of(input.kanban(), evaluateKey(metadata, scope), metadata, input.time()));
                 // Also remember the values that the expressions have given to kept fields.
                 changes.merge(group, outputs.getLast().metadata());
@@ -113,14 +113,14 @@ final class ComputeRule implements Rule {
      * Charges the part of an output's size that exceeds the allowance to the budget, and returns the remaining
      * allowance. The allowance starts at the size of the input, so only growth is charged.
      *
-     * @param freeBytes the allowance that remains before this output
+     * @param allowanceBytes the allowance that remains before this output
      */
-    private long charge(WorkBudget budget, long size, long freeBytes) {
+    private long charge(WorkBudget budget, long size, long allowanceBytes) {
         if (!splitPath.isEmpty()) {
             budget.addSplitPart();
         }
-        budget.addGrowth(Math.max(0, size - freeBytes));
-        return Math.max(0, freeBytes - size);
+        budget.addGrowth(Math.max(0, size - allowanceBytes));
+        return Math.max(0, allowanceBytes - size);
     }
 
     /**

@@ -67,30 +67,30 @@ final class WindowStateMigration {
     private void retire(String name) {
         WindowStep step = load(name);
         WindowEntry oldEntry = step.windows;
-        long reachedTime = reachedEventTime(name, oldEntry);
+        long reachedEventTime = reachedEventTime(name, oldEntry);
         // If the rule also emits empty windows, the successor must continue the sequence of windows, even if there are
         // no values to move.
         if (oldEntry.hasLastValues() || (settings.emitsEmptyWindows && !oldEntry.openWindows.isEmpty())) {
-            oldEntry.addHeldTimeUntil(reachedTime, settings);
+            oldEntry.addHeldTimeUntil(reachedEventTime, settings);
             // The first line of a name is the window length, and the rest identifies the series.
             String successorName = settings.entryPrefix + name.substring(name.indexOf('\n') + 1);
             boolean successorExists =
                     writtenEntries.containsKey(successorName) || state.entries().containsKey(successorName);
             if (settings.isCurrent(successorName) && (oldEntry.hasLastValues() || !successorExists)) {
-                copyToSuccessor(oldEntry, successorName, reachedTime, reachedClockTime(name));
+                copyToSuccessor(oldEntry, successorName, reachedEventTime, reachedClockTime(name));
             }
             oldEntry.retainLastValues(_ -> false, _ -> false);
         }
-        writeIfChanged(name, step.toStateEntry(reachedTime, reachedClockTime(name)));
+        writeIfChanged(name, step.toStateEntry(reachedEventTime, reachedClockTime(name)));
     }
 
     /**
      * Copies the old entry's last values to its successor, unless the successor has newer values.
      *
-     * @param reachedTime the event time that the old entry has reached
-     * @param reachedAt when it reached that time, on the same clock as {@code now}
+     * @param reachedEventTime the event time that the old entry has reached
+     * @param reachedClockTime when it reached that time, on the same clock as {@code now}
      */
-    private void copyToSuccessor(WindowEntry oldEntry, String successorName, long reachedTime, long reachedAt) {
+    private void copyToSuccessor(WindowEntry oldEntry, String successorName, long reachedEventTime, long reachedClockTime) {
         WindowStep step = load(successorName);
         WindowEntry successorEntry = step.windows;
         if (oldEntry.latestEventTime < successorEntry.latestEventTime) {
@@ -108,10 +108,10 @@ final class WindowStateMigration {
                     new WindowEntry.Window(
                             lastWindow.end(), 2 * lastWindow.end() - lastWindow.start(), new HashMap<>()));
         }
-        oldEntry.addHeldTimeUntil(Math.max(reachedTime, successorEntry.closedUntil), settings);
+        oldEntry.addHeldTimeUntil(Math.max(reachedEventTime, successorEntry.closedUntil), settings);
         successorEntry.continueFrom(oldEntry);
         if (!oldEntry.openWindows.isEmpty() && (successorEntry.holdsValues() || settings.emitsEmptyWindows)) {
-            successorEntry.getOrOpenWindow(Math.max(reachedTime, successorEntry.closedUntil), settings.boundaries);
+            successorEntry.getOrOpenWindow(Math.max(reachedEventTime, successorEntry.closedUntil), settings.boundaries);
         }
         // Only an entry with an open window has a timer that tracks the event time. If the old entry has none, keep the
         // successor's time.
@@ -120,7 +120,7 @@ final class WindowStateMigration {
                 oldEntry.openWindows.isEmpty()
                         ? step.toStateEntry(
                                 reachedEventTime(successorName, successorEntry), reachedClockTime(successorName))
-                        : step.toStateEntry(reachedTime, reachedAt));
+                        : step.toStateEntry(reachedEventTime, reachedClockTime));
     }
 
     private WindowStep load(String name) {

@@ -46,11 +46,11 @@ public final class LoopCheck implements ServicesCheck {
         Microservice first = draft.file().microservices().get(loop.getFirst());
         if (first != null) {
             // The message lists at most 10 microservices, and ends with the first one again.
-            List<String> shownNames = new ArrayList<>(loop.size() <= 10 ? loop : loop.subList(0, 10));
-            shownNames.add(loop.size() <= 10 ? first.name() : "... -> " + first.name());
+            List<String> listedNames = new ArrayList<>(loop.size() <= 10 ? loop : loop.subList(0, 10));
+            listedNames.add(loop.size() <= 10 ? first.name() : "... -> " + first.name());
             faults.error(
                     draft.keyPositionOf(first, "nextService"),
-                    "a loop without a way out: " + String.join(" -> ", shownNames)
+                    "a loop without a way out: " + String.join(" -> ", listedNames)
                             + "; every connection key leads back, so no kanban ever ends",
                     "add a key to one of them that leads elsewhere or ends the flow: 'done: []'");
         }
