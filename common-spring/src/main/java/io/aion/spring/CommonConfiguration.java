@@ -47,8 +47,8 @@ public class CommonConfiguration {
     }
 
     @Bean
-    ApiGuard apiGuard(ApiToken token, AionProperties properties, ObjectProvider<OpenPath> open) {
-        return new ApiGuard(token, properties.api(), open.stream().toList());
+    ApiGuard apiGuard(ApiToken token, AionProperties properties, ObjectProvider<OpenPath> openPaths) {
+        return new ApiGuard(token, properties.api(), openPaths.stream().toList());
     }
 
     @Bean

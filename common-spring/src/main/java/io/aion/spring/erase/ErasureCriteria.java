@@ -76,8 +76,8 @@ public record ErasureCriteria(
     }
 
     /** Returns whether data with this timestamp counts as written before {@link #until}. */
-    public boolean isBeforeCutoff(Instant at) {
-        return at.isBefore(until) || (ahead != null && at.isAfter(ahead));
+    public boolean isBeforeCutoff(Instant timestamp) {
+        return timestamp.isBefore(until) || (ahead != null && timestamp.isAfter(ahead));
     }
 
     /** Splits a list into parts that each fit one request. */
@@ -104,19 +104,19 @@ public record ErasureCriteria(
          * Returns whether a kanban matches.
          *
          * @param service the microservice that produced it
-         * @param at its timestamp
+         * @param timestamp its timestamp
          */
-        public boolean matchesKanban(Map<String, ?> metadata, String service, Instant at) {
-            return (search != null && isBeforeCutoff(at) && search.isFoundIn(metadata)) || isInSpan(service, at);
+        public boolean matchesKanban(Map<String, ?> metadata, String service, Instant timestamp) {
+            return (search != null && isBeforeCutoff(timestamp) && search.isFoundIn(metadata)) || isInSpan(service, timestamp);
         }
 
         /** Returns whether a log line matches. */
-        public boolean matchesLine(String text, String service, Instant at) {
-            return (search != null && isBeforeCutoff(at) && search.isFoundIn(text)) || isInSpan(service, at);
+        public boolean matchesLine(String text, String service, Instant timestamp) {
+            return (search != null && isBeforeCutoff(timestamp) && search.isFoundIn(text)) || isInSpan(service, timestamp);
         }
 
-        private boolean isInSpan(String service, Instant at) {
-            return span != null && span.service().equals(service) && span.contains(at);
+        private boolean isInSpan(String service, Instant timestamp) {
+            return span != null && span.service().equals(service) && span.contains(timestamp);
         }
     }
 }

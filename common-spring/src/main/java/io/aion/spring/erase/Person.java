@@ -98,10 +98,10 @@ public record Person(String key, String hash, int length, List<String> fields) {
          * such as Japanese, a word may end after any character.
          */
         public boolean isFoundIn(String text) {
-            for (int begin = 0; begin + length <= text.length(); begin++) {
-                if (isWordBoundary(text, begin)
-                        && isWordBoundary(text, begin + length)
-                        && isId(text.substring(begin, begin + length))) {
+            for (int start = 0; start + length <= text.length(); start++) {
+                if (isWordBoundary(text, start)
+                        && isWordBoundary(text, start + length)
+                        && isId(text.substring(start, start + length))) {
                     return true;
                 }
             }
