@@ -91,9 +91,9 @@ public class DataSweeperConfiguration {
             AionHome home,
             DataSweeperProperties properties,
             RulesSource source,
-            KeptFiles kept,
-            KanbanWatch waiting,
-            PersonalDataService.Addresses keepers,
+            KeptFiles keptFiles,
+            KanbanWatch kanbanWatch,
+            PersonalDataService.Addresses addresses,
             ApiToken token,
             BrokerAddress address,
             Clock clock) {
@@ -101,8 +101,8 @@ public class DataSweeperConfiguration {
                 new IgnoreTableReader(home.root().resolve(Sweeper.SECRETS_DIR), new DataPaths(home.root()));
         FileEraser fileEraser = new FileEraser(
                 home.root(),
-                kept,
-                waiting,
+                keptFiles,
+                kanbanWatch,
                 () -> source.database().map(tableReader::read).orElse(DatabasePaths.EMPTY),
                 properties.grace(),
                 clock);
@@ -111,7 +111,7 @@ public class DataSweeperConfiguration {
                 stateDir(home),
                 new ServicesView(home.servicesFile()),
                 fileEraser,
-                new ErasureClient(keepers, token),
+                new ErasureClient(addresses, token),
                 new LogStreamCleaner(address, clock),
                 new ErasureNotices(address, clock),
                 properties.erase().every(),
@@ -133,11 +133,11 @@ public class DataSweeperConfiguration {
             AionHome home,
             DataSweeperProperties properties,
             RulesSource source,
-            KeptFiles kept,
-            KanbanWatch waiting,
+            KeptFiles keptFiles,
+            KanbanWatch kanbanWatch,
             Clock clock,
             MeterRegistry registry) {
-        Sweeper sweeper = new Sweeper(home.root(), stateDir(home), settings(properties), source, kept, waiting, clock);
+        Sweeper sweeper = new Sweeper(home.root(), stateDir(home), settings(properties), source, keptFiles, kanbanWatch, clock);
         AionMeter.SWEPT_FILES.counter(registry, sweeper, Sweeper::deletedFiles);
         AionMeter.SWEPT_BYTES.counter(registry, sweeper, Sweeper::deletedBytes);
         AionMeter.SWEEP_LEFT.gauge(registry, () -> sweeper.keptCount(FileVerdict.USED), "used");

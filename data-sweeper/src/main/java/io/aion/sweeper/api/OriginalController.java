@@ -39,15 +39,15 @@ public final class OriginalController {
     /** Deletes the files in a folder, and responds when the deletion is complete. */
     @PostMapping(PATH)
     @ResponseType(SweepResult.class)
-    void sweep(@RequestBody JsonNode asked, HttpServletResponse response) throws IOException {
-        JsonNode recursive = asked.path("is_recursive");
+    void sweep(@RequestBody JsonNode body, HttpServletResponse response) throws IOException {
+        JsonNode recursive = body.path("is_recursive");
         if (!recursive.isMissingNode() && !recursive.isNull() && !recursive.isBoolean()) {
             throw ProblemException.badRequest("'is_recursive' must be true or false");
         }
         NamePattern excluded =
-                NamePattern.ofNames(parseStrings(asked, "exclude_files"), parseStrings(asked, EXTENSIONS_KEY));
+                NamePattern.ofNames(parseStrings(body, "exclude_files"), parseStrings(body, EXTENSIONS_KEY));
         KeepAliveResponse.write(
-                sweeper.emptyFolder(parseFolder(asked), recursive.asBoolean(false), excluded), response);
+                sweeper.emptyFolder(parseFolder(body), recursive.asBoolean(false), excluded), response);
     }
 
     private String parseFolder(JsonNode body) throws IOException {

@@ -76,8 +76,8 @@ public record Erasure(
         return hashedId.usesKey(deviceKey) ? deviceKey : hashKey(erasureId, deviceKey);
     }
 
-    static Erasure of(String id, Instant asked, @Nullable HashedId person, @Nullable ServiceTimeRange span) {
-        return new Erasure(id, asked, person, span, Set.of(), ErasedCounts.ZERO, List.of(), null, null, List.of());
+    static Erasure of(String id, Instant requestedAt, @Nullable HashedId person, @Nullable ServiceTimeRange span) {
+        return new Erasure(id, requestedAt, person, span, Set.of(), ErasedCounts.ZERO, List.of(), null, null, List.of());
     }
 
     /**

@@ -79,9 +79,9 @@ final class RemoteErasure {
 
     private ErasureResponse post(PersonalDataService service, String path, ErasureCriteria criteria)
             throws IOException {
-        ErasureResponse erased = client.post(service, path, criteria, ErasureResponse.class);
-        retryReasons.add(erased.left());
-        return erased;
+        ErasureResponse response = client.post(service, path, criteria, ErasureResponse.class);
+        retryReasons.add(response.left());
+        return response;
     }
 
     /** Returns the totals, including the given number of kanban that the caller erased from the log. */

@@ -26,18 +26,18 @@ public final class DiskTrend {
 
     private final List<Sample> samples = new ArrayList<>();
 
-    private record Sample(Instant at, DiskUsage usage) {}
+    private record Sample(Instant time, DiskUsage usage) {}
 
     /**
      * Adds a sample.
      *
-     * @param at the time on a monotonic clock
+     * @param time the time on a monotonic clock
      */
-    public void add(Instant at, DiskUsage usage) {
+    public void add(Instant time, DiskUsage usage) {
         if (samples.size() == MAX_SAMPLES) {
             samples.removeFirst();
         }
-        samples.add(new Sample(at, usage));
+        samples.add(new Sample(time, usage));
     }
 
     /** Returns the hours until bytes or inodes run out at the current rate, or empty if the disk is not filling. */
@@ -76,7 +76,7 @@ public final class DiskTrend {
             }
         }
         Duration elapsed =
-                Duration.between(samples.getFirst().at(), samples.get(lastIndex).at());
+                Duration.between(samples.getFirst().time(), samples.get(lastIndex).time());
         // Divide the current free amount by the consumption per hour.
         return free[3] * (elapsed.toMillis() / 3_600_000.0) / (free[0] - free[3]);
     }

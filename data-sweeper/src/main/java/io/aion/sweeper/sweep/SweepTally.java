@@ -71,12 +71,12 @@ final class SweepTally {
             String name) {
         matchedRules.add(matchingRule);
         // Beyond the limit, a new reason is dropped, and the line shows the verdict's general reason.
-        String shownReason =
+        String displayReason =
                 useReasons.contains(useReason) || (useReasons.size() < MAX_USE_REASONS && useReasons.add(useReason))
                         ? useReason
                         : "";
         LineTotals totals =
-                totalsByLine.computeIfAbsent(new LineKey(decidingRule, verdict, shownReason), key -> new LineTotals());
+                totalsByLine.computeIfAbsent(new LineKey(decidingRule, verdict, displayReason), key -> new LineTotals());
         totals.files++;
         totals.bytes += size;
         if (totals.examplePath.isEmpty()) {

@@ -334,7 +334,7 @@ public final class Sweeper implements AutoCloseable {
         SweepTally tally = newRun(ruleSet, rule -> true, now, databasePaths, settings.fullPercent())
                 .run(SweepPass.Purpose.PLAN, volumes);
         return new SweepPlan(
-                volumes.stream().map(Volume::toFullness).toList(),
+                volumes.stream().map(Volume::toPlanUsage).toList(),
                 tally.planLines(ruleSet.rules().stream().map(SweepRule::name).toList(), ruleSet.userRuleCount()),
                 rulesSource.faults().stream().map(Fault::toString).toList(),
                 tally.failureMessages(),

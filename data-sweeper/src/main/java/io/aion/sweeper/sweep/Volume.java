@@ -86,7 +86,7 @@ record Volume(List<String> folders, DiskUsage usage, SpaceToFree spaceToFree, Li
         return new Volume(folders, usage, SpaceToFree.NONE, links);
     }
 
-    SweepPlan.DiskUsage toFullness() {
+    SweepPlan.DiskUsage toPlanUsage() {
         return new SweepPlan.DiskUsage(
                 folders,
                 roundToTenth(usage.usedBytesPercent()),

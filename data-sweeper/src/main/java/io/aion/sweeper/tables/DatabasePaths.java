@@ -109,8 +109,8 @@ public final class DatabasePaths {
      * values of one column tend to have the same length and the same first and last characters, so they set only a few
      * bits.
      */
-    private static int quickHash(String text, int begin, int end) {
-        int mixed = ((end - begin) * 8191 + text.charAt(begin)) * 8191 + text.charAt(end - 1);
+    private static int quickHash(String text, int start, int end) {
+        int mixed = ((end - start) * 8191 + text.charAt(start)) * 8191 + text.charAt(end - 1);
         // Multiplicative hashing: the top bits of the product are the index.
         return mixed * 0x9E3779B1 >>> Integer.SIZE - PREFILTER_INDEX_BITS;
     }
