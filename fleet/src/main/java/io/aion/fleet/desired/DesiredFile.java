@@ -130,13 +130,13 @@ public final class DesiredFile implements DesiredState, PendingFile, AutoCloseab
     }
 
     @Override
-    public void updateQueueState(Set<String> refused, Map<String, MovedEdges.BacklogReason> backlogs) {
-        runningFile.updateQueueState(refused, backlogs);
+    public void updateQueueState(Set<String> rejectedSenders, Map<String, MovedEdges.BacklogReason> backlogs) {
+        runningFile.updateQueueState(rejectedSenders, backlogs);
     }
 
     @Override
-    public synchronized void activateAfterDrain(MovedEdges drained) {
-        if (runningFile.pendingEdges().equals(Optional.of(drained))) {
+    public synchronized void activateAfterDrain(MovedEdges drainedEdges) {
+        if (runningFile.pendingEdges().equals(Optional.of(drainedEdges))) {
             // The queues have drained, so the file must not wait again (mayWait = false).
             activate(false, this::storeRevision);
         }
@@ -264,11 +264,11 @@ public final class DesiredFile implements DesiredState, PendingFile, AutoCloseab
         if (!isExpectedText.test(sourceText())) {
             throw new ConcurrentChangeException(source.name());
         }
-        ApplyResult applied = preview(content);
-        if (applied.wasRejected()) {
-            return applied;
+        ApplyResult result = preview(content);
+        if (result.wasRejected()) {
+            return result;
         }
-        if (applied.changed() || ApplyResult.containsError(faults)) {
+        if (result.changed() || ApplyResult.containsError(faults)) {
             source.replace(content);
             // Applying a rolled-back file again requests a new roll-out.
             fleet.clearRollback(content);
@@ -281,11 +281,11 @@ public final class DesiredFile implements DesiredState, PendingFile, AutoCloseab
         if (!isStored()) {
             throw new ApplyException(revisions.failureMessage());
         }
-        if (applied.changed()) {
+        if (result.changed()) {
             // The result tells the caller if the file removes all microservices, so drop the stored warning about that.
             faults = FileFaults.withoutRemovesAllWarning(faults);
         }
-        return applied;
+        return result;
     }
 
     /** Returns whether the last valid file is stored as a revision, which is how the other services get it. */

@@ -30,9 +30,9 @@ public final class RevisionChanges {
     }
 
     /** Returns the changes on worker devices, followed by those on this device. Identical changes appear only once. */
-    private static List<Change> withWorkerChanges(ApplyResult applied) {
-        Stream<Change> workerChanges = applied.workers().stream().flatMap(worker -> worker.changes().stream());
-        return Stream.concat(workerChanges, applied.changes().stream())
+    private static List<Change> withWorkerChanges(ApplyResult result) {
+        Stream<Change> workerChanges = result.workers().stream().flatMap(worker -> worker.changes().stream());
+        return Stream.concat(workerChanges, result.changes().stream())
                 .distinct()
                 .toList();
     }

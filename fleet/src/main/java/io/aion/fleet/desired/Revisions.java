@@ -223,8 +223,8 @@ final class Revisions {
             return Optional.empty();
         }
         try {
-            Instant at = TIMESTAMP_FORMAT.parse(matcher.group(1), Instant::from);
-            return Optional.of(new Revision(name, at, Files.size(file), authorOf(file)));
+            Instant appliedAt = TIMESTAMP_FORMAT.parse(matcher.group(1), Instant::from);
+            return Optional.of(new Revision(name, appliedAt, Files.size(file), authorOf(file)));
         } catch (DateTimeException | IOException e) {
             return Optional.empty(); // The file is not a revision, or was just deleted.
         }

@@ -59,9 +59,9 @@ final class RunningFile {
         offer(stored, true, () -> {});
     }
 
-    void updateQueueState(Set<String> senders, Map<String, MovedEdges.BacklogReason> newBacklogs) {
+    void updateQueueState(Set<String> newRejectedSenders, Map<String, MovedEdges.BacklogReason> newBacklogs) {
         backlogs = newBacklogs;
-        rejectedSenders = senders;
+        rejectedSenders = newRejectedSenders;
     }
 
     void onChange(Consumer<ServicesFile> listener) {

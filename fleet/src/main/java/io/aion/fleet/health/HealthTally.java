@@ -65,29 +65,29 @@ final class HealthTally {
     }
 
     /** Updates the counters, and builds the health report from the facts and their alerts. */
-    WorkerHealth buildReport(HealthFacts facts, List<DeviceTrouble> troubles, long now) {
+    WorkerHealth buildReport(HealthFacts facts, List<DeviceTrouble> alerts, long nowMs) {
         // The counts are complete if RabbitMQ reports its queue lengths (uncountedMs is null), and none of these three
         // services is unreachable ("silent").
         boolean isComplete = facts.board().uncountedMs() == null
                 && Stream.of("service-broker", "status-kanban", "avis-backend").noneMatch(facts.silent()::containsKey);
         updateCounters(facts);
         if (isComplete) {
-            countDeadLetters(facts, now);
+            countDeadLetters(facts, nowMs);
         }
         List<DeviceTrouble> pipelineAlerts =
-                Troubles.pipelineAlerts(troubles, deadLetterAlert, deadLetterCount, now - lastDeadLetterAtMs);
+                Troubles.pipelineAlerts(alerts, deadLetterAlert, deadLetterCount, nowMs - lastDeadLetterAtMs);
         DeviceTrouble worst = pipelineAlerts.isEmpty() ? HEALTHY : pipelineAlerts.getFirst();
-        worstAlertSinceMs = worst.identity().equals(worstAlert.identity()) ? worstAlertSinceMs : now;
+        worstAlertSinceMs = worst.identity().equals(worstAlert.identity()) ? worstAlertSinceMs : nowMs;
         worstAlert = worst;
         return new WorkerHealth(
-                now,
+                nowMs,
                 isComplete,
                 worst.kind().severity(),
                 worst.code(),
                 worst.subject(),
                 worst.text(),
                 worst.reason(),
-                now - worstAlertSinceMs,
+                nowMs - worstAlertSinceMs,
                 facts.board().waiting(),
                 Math.max(0, deadLetterCount),
                 facts.board().lost(),
@@ -97,7 +97,7 @@ final class HealthTally {
                         .sorted(Comparator.comparing(service -> PipelineTrouble.ofCode(service.trouble())))
                         .limit(MAX_SERVICES)
                         .toList(),
-                troubles);
+                alerts);
     }
 
     private void updateCounters(HealthFacts facts) {
@@ -123,10 +123,10 @@ final class HealthTally {
     }
 
     /** Counts the new dead letters, and points the dead-letter alert at the microservice that has the most new ones. */
-    private void countDeadLetters(HealthFacts facts, long now) {
+    private void countDeadLetters(HealthFacts facts, long nowMs) {
         if (deadLetterCount >= 0 && facts.board().parked() > deadLetterCount) {
             totalDeadLettered += facts.board().parked() - deadLetterCount;
-            lastDeadLetterAtMs = now;
+            lastDeadLetterAtMs = nowMs;
         }
         deadLetterCount = facts.board().parked();
         // The per-service counts may omit some dead letters. If none of them has grown, keep the previous alert: the

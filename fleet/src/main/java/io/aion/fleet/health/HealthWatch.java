@@ -138,12 +138,12 @@ public final class HealthWatch {
             unreachable.keySet().retainAll(Set.of("avis-backend"));
         }
         List<DeviceTrouble> previousAlerts = latestHealth instanceof WorkerHealth last ? last.troubles() : List.of();
-        List<DeviceTrouble> troubles = Troubles.evaluate(
+        List<DeviceTrouble> alerts = Troubles.evaluate(
                 facts,
                 localAlertFinder.apply(facts.board()),
                 previousAlerts,
                 clock.instant().truncatedTo(ChronoUnit.MILLIS));
-        WorkerHealth health = tally.buildReport(facts, troubles, uptimeMs());
+        WorkerHealth health = tally.buildReport(facts, alerts, uptimeMs());
         latestHealth = health;
         return health;
     }

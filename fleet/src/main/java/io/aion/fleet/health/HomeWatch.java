@@ -55,24 +55,24 @@ public final class HomeWatch {
      * Reads the disk's write counter, and deletes the notices of one-time events that have been shown for an hour. Runs
      * at most once a minute.
      *
-     * @param now milliseconds since startup
+     * @param nowMs milliseconds since startup
      */
-    public synchronized void sample(long now) {
-        if (now - sampledAtMs < SAMPLE_INTERVAL_MS) {
+    public synchronized void sample(long nowMs) {
+        if (nowMs - sampledAtMs < SAMPLE_INTERVAL_MS) {
             return;
         }
-        sampledAtMs = now;
+        sampledAtMs = nowMs;
         List<Notices.Notice> currentNotices = notices.readAll();
         firstSeenAtMs.keySet().retainAll(currentNotices);
         for (Notices.Notice notice : currentNotices) {
             if (toTrouble(notice).kind().isEvent()
-                    && now - firstSeenAtMs.computeIfAbsent(notice, _ -> now) >= EVENT_RETENTION_MS) {
+                    && nowMs - firstSeenAtMs.computeIfAbsent(notice, _ -> nowMs) >= EVENT_RETENTION_MS) {
                 notices.remove(notice.name());
             }
         }
         try {
             if (disk.isPresent()) {
-                writeHistory.add(now, disk.get().bytesWritten());
+                writeHistory.add(nowMs, disk.get().bytesWritten());
             }
         } catch (IOException e) {
             LOG.debug("Linux does not say what is written to the disk", e);

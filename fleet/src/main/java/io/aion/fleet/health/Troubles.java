@@ -174,8 +174,8 @@ final class Troubles {
     private void checkBroker(HealthFacts.Broker broker) {
         addIf(!broker.blocked().isEmpty(), PipelineTrouble.BLOCKED.createAlert("", broker.blocked()));
         addIf(!broker.fileError().isEmpty(), PipelineTrouble.REFUSED_FILE.createAlert("", broker.fileError()));
-        if (broker.rollout() instanceof HealthFacts.StoppedRollout(String summary, Instant at)) {
-            alerts.add(PipelineTrouble.ROLLOUT.createAlert("", summary).withStart(at.toString()));
+        if (broker.rollout() instanceof HealthFacts.StoppedRollout(String summary, Instant stoppedAt)) {
+            alerts.add(PipelineTrouble.ROLLOUT.createAlert("", summary).withStart(stoppedAt.toString()));
         }
         for (HealthFacts.Worker worker : broker.workers()) {
             String name = worker.name();

@@ -55,16 +55,16 @@ public final class AlertNotifications {
     /**
      * Sends the due notifications.
      *
-     * @param now milliseconds since startup
+     * @param nowMs milliseconds since startup
      * @return the reason why a notification could not be sent, or an empty string
      */
-    public String sendDue(String service, List<DeviceTrouble> troubles, long now) {
+    public String sendDue(String service, List<DeviceTrouble> alerts, long nowMs) {
         // Send nothing while the local RabbitMQ blocks publishers. RabbitMQ would buffer every attempt, and later
         // deliver them all as duplicates.
-        boolean isRabbitMqBlocked = troubles.stream()
+        boolean isRabbitMqBlocked = alerts.stream()
                 .anyMatch(alert -> alert.worker().isEmpty() && alert.kind() == PipelineTrouble.BLOCKED);
         for (TroubleNotification notification :
-                openAlerts.update(troubles, now, clock.instant().truncatedTo(ChronoUnit.MILLIS))) {
+                openAlerts.update(alerts, nowMs, clock.instant().truncatedTo(ChronoUnit.MILLIS))) {
             if (isRabbitMqBlocked) {
                 return "a call for help waits until RabbitMQ takes kanban";
             }

@@ -65,12 +65,12 @@ record NotificationRoute(Set<String> services) {
                 && (isAffectedBy(trouble) || !TOLERATED_KINDS.contains(kind));
     }
 
-    private static void collectReachable(ServicesFile file, String name, Set<String> reached) {
+    private static void collectReachable(ServicesFile file, String name, Set<String> reachableServices) {
         Optional<Microservice> service = file.microservice(name);
-        if (service.isPresent() && reached.add(name)) {
+        if (service.isPresent() && reachableServices.add(name)) {
             service.get().nextService().values().stream()
                     .flatMap(List::stream)
-                    .forEach(next -> collectReachable(file, next.name(), reached));
+                    .forEach(next -> collectReachable(file, next.name(), reachableServices));
         }
     }
 }

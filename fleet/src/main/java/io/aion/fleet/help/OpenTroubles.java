@@ -98,10 +98,10 @@ final class OpenTroubles {
      * Restores the alerts that were raised before a restart. They count as present for the first
      * {@link #STARTUP_GRACE_MS} after startup, so that they are not cleared before they can be detected again.
      *
-     * @param raised the result of {@link #raisedNotifications} before the restart
+     * @param raisedBeforeRestart the result of {@link #raisedNotifications} before the restart
      */
-    OpenTroubles(List<TroubleNotification> raised) {
-        raised.forEach(notification -> openAlerts.put(
+    OpenTroubles(List<TroubleNotification> raisedBeforeRestart) {
+        raisedBeforeRestart.forEach(notification -> openAlerts.put(
                 keyOf(notification.trouble()),
                 new TrackedTrouble(notification.trouble(), notification.since(), STARTUP_GRACE_MS, AlertPhase.RAISED)));
     }

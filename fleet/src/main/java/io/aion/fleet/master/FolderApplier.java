@@ -143,9 +143,9 @@ public final class FolderApplier {
         return store.readManifest(manifestId).map(ProgramManifest::files).orElse(List.of());
     }
 
-    private static ApplyResult withFileSteps(ApplyResult applied, List<FileStep> steps) {
-        List<Change> changes = new ArrayList<>(applied.changes());
-        List<Fault> faults = new ArrayList<>(applied.faults());
+    private static ApplyResult withFileSteps(ApplyResult result, List<FileStep> steps) {
+        List<Change> changes = new ArrayList<>(result.changes());
+        List<Fault> faults = new ArrayList<>(result.faults());
         for (FileStep step : steps) {
             String path = step.file().path();
             switch (step.action()) {
@@ -163,7 +163,7 @@ public final class FolderApplier {
                 case SAME -> {}
             }
         }
-        return applied.wasRejected() ? applied : applied.withChanges(changes).withFaults(faults);
+        return result.wasRejected() ? result : result.withChanges(changes).withFaults(faults);
     }
 
     private static Fault keptFileWarning(FileStep step) {

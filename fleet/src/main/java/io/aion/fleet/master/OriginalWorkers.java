@@ -85,7 +85,7 @@ public final class OriginalWorkers {
      */
     private Optional<String> register(String name, String address) {
         Optional<Worker> worker = Worker.ofOriginal(name, masterName());
-        List<Worker> registered = new ArrayList<>(workers.whereRunsOriginal(true));
+        List<Worker> registeredWorkers = new ArrayList<>(workers.whereRunsOriginal(true));
         if (worker.isEmpty()) {
             return Optional.of("NODE_NAME is not the name of a node");
         }
@@ -100,18 +100,18 @@ public final class OriginalWorkers {
                 && !other.address().equals(address)) {
             return Optional.of("a worker '" + name + "' is connected from another address");
         }
-        registered.removeIf(other -> other.name().equals(name));
-        if (registered.size() >= MAX_WORKERS) {
+        registeredWorkers.removeIf(other -> other.name().equals(name));
+        if (registeredWorkers.size() >= MAX_WORKERS) {
             return Optional.of("this master has " + MAX_WORKERS + " workers of the original, and takes no more");
         }
-        registered.add(worker.get());
-        return storeWorkers(registered);
+        registeredWorkers.add(worker.get());
+        return storeWorkers(registeredWorkers);
     }
 
     /** Stores the list, and returns an error message if that fails. */
-    private Optional<String> storeWorkers(List<Worker> registered) {
+    private Optional<String> storeWorkers(List<Worker> registeredWorkers) {
         try {
-            workers.replaceOriginal(registered);
+            workers.replaceOriginal(registeredWorkers);
             desiredFile.syncWithFleet();
             return Optional.empty();
         } catch (IOException e) {
@@ -140,11 +140,11 @@ public final class OriginalWorkers {
 
     /** Sends changed parts to the connected workers, and removes disconnected workers that have nothing to run. */
     public synchronized void deliverParts() {
-        List<Worker> registered = workers.whereRunsOriginal(true);
+        List<Worker> registeredWorkers = workers.whereRunsOriginal(true);
         for (String name : List.copyOf(sessions.keySet())) {
-            if (registered.stream().noneMatch(worker -> worker.name().equals(name))
-                    && sessions.remove(name) instanceof WorkerSession replaced) {
-                replaced.connection().end("a worker '" + name + "' has joined with its key, and takes that name");
+            if (registeredWorkers.stream().noneMatch(worker -> worker.name().equals(name))
+                    && sessions.remove(name) instanceof WorkerSession replacedSession) {
+                replacedSession.connection().end("a worker '" + name + "' has joined with its key, and takes that name");
             } else if (sessions.get(name) instanceof WorkerSession session
                     && desiredFile.workerParts().get(name) instanceof DevicePart part
                     && part.errors().isEmpty()
@@ -156,11 +156,11 @@ public final class OriginalWorkers {
                                 session.address(), session.connection(), part.text(), session.startedServices()));
             }
         }
-        List<Worker> remaining = registered.stream()
+        List<Worker> remaining = registeredWorkers.stream()
                 .filter(worker -> sessions.containsKey(worker.name())
                         || !hasNothingToRun(desiredFile.workerParts().get(worker.name())))
                 .toList();
-        if (remaining.size() < registered.size()) {
+        if (remaining.size() < registeredWorkers.size()) {
             storeWorkers(remaining).ifPresent(this::warnOnce);
         }
     }

@@ -92,11 +92,11 @@ public final class ProgramApplier {
                         ProgramPins.read(desiredFile.validText()).keySet());
     }
 
-    private ApplyResult withPinFaults(ApplyResult applied, PinnedText pinned) {
-        List<Fault> allFaults = Stream.of(applied.faults(), pinned.faults().values(), unknownPartWarnings())
+    private ApplyResult withPinFaults(ApplyResult result, PinnedText pinned) {
+        List<Fault> allFaults = Stream.of(result.faults(), pinned.faults().values(), unknownPartWarnings())
                 .flatMap(Collection::stream)
                 .toList();
-        return ApplyResult.containsError(allFaults) ? new ApplyResult(false, allFaults) : applied.withFaults(allFaults);
+        return ApplyResult.containsError(allFaults) ? new ApplyResult(false, allFaults) : result.withFaults(allFaults);
     }
 
     /**

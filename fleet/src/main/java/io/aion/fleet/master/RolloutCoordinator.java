@@ -73,7 +73,7 @@ final class RolloutCoordinator {
             DesiredFile desiredFile,
             FleetStore store,
             WorkerHolds holds,
-            TrialStarter trials,
+            TrialStarter trialStarter,
             Duration minStepDuration,
             Clock clock,
             LongSupplier nanoClock) {
@@ -84,7 +84,7 @@ final class RolloutCoordinator {
         this.clock = clock;
         long slotNanos = Math.max(1, minStepDuration.toNanos() / ActivityHistory.MIN_STEP_SLOTS);
         activity = new WorkerActivity(slotNanos, nanoClock);
-        stepWatch = new StepWatch(activity, trials, slotNanos, nanoClock);
+        stepWatch = new StepWatch(activity, trialStarter, slotNanos, nanoClock);
     }
 
     /** Processes the reports of the connected workers, and advances the roll-out. */

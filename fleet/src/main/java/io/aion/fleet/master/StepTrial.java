@@ -31,7 +31,7 @@ record StepTrial(String worker, Set<String> changedServices, boolean isRewired, 
      * @param changes the changes to each worker's share of services.yml, by worker name
      */
     static Optional<StepTrial> start(
-            TrialStarter trials,
+            TrialStarter trialStarter,
             RolloutState state,
             Rollout rollout,
             List<AffectedWorker> workers,
@@ -54,7 +54,7 @@ record StepTrial(String worker, Set<String> changedServices, boolean isRewired, 
                                 .collect(Collectors.toSet()),
                         stepChanges.stream()
                                 .anyMatch(workerChange -> workerChange.change().changesWiring()),
-                        trials.start(name, state.target(), state.earlier().revision(), rollout.startedAt())));
+                        trialStarter.start(name, state.target(), state.earlier().revision(), rollout.startedAt())));
     }
 
     private static boolean changesReadyMade(PartChanges.WorkerChange workerChange) {

@@ -35,7 +35,7 @@ final class StepWatch {
     private static final int EVALUATIONS_PER_SLOT = 5;
 
     private final WorkerActivity activity;
-    private final TrialStarter trials;
+    private final TrialStarter trialStarter;
     private final long slotNanos;
     private final LongSupplier nanoClock;
     private StepVerdict verdict = StepVerdict.NONE;
@@ -49,9 +49,9 @@ final class StepWatch {
     /** The current step and phase, with their start time. */
     private record StepTimer(List<String> devices, Phase phase, long startNanos) {}
 
-    StepWatch(WorkerActivity activity, TrialStarter trials, long slotNanos, LongSupplier nanoClock) {
+    StepWatch(WorkerActivity activity, TrialStarter trialStarter, long slotNanos, LongSupplier nanoClock) {
         this.activity = activity;
-        this.trials = trials;
+        this.trialStarter = trialStarter;
         this.slotNanos = slotNanos;
         this.nanoClock = nanoClock;
     }
@@ -80,7 +80,7 @@ final class StepWatch {
                 && rollout.active()
                 && phase == Phase.UNTRIED
                 && elapsedSlots >= ActivityHistory.MIN_STEP_SLOTS) {
-            trial = StepTrial.start(trials, state, rollout, workers, changes).orElse(null);
+            trial = StepTrial.start(trialStarter, state, rollout, workers, changes).orElse(null);
         }
         regressionSinceNanos = verdict.hasRegression() ? regressionSinceNanos : evaluatedAtNanos;
         verdict = activity.compare(state, rollout, changes);

@@ -83,10 +83,10 @@ final class WorkerList {
         mergeAndStore(originalWorkers, whereRunsOriginal(false));
     }
 
-    /** Merges the two lists and stores the result if it is new. If both lists have a name, {@code changed} wins. */
-    private void mergeAndStore(Collection<Worker> changed, List<Worker> others) throws IOException {
+    /** Merges the two lists and stores the result if it is new. If both lists have a name, {@code updatedWorkers} wins. */
+    private void mergeAndStore(Collection<Worker> updatedWorkers, List<Worker> others) throws IOException {
         Map<String, Worker> byName = new TreeMap<>();
-        Stream.concat(others.stream(), changed.stream()).forEach(worker -> byName.put(worker.name(), worker));
+        Stream.concat(others.stream(), updatedWorkers.stream()).forEach(worker -> byName.put(worker.name(), worker));
         Collection<Worker> merged = byName.values();
         if (!Set.copyOf(merged).equals(Set.copyOf(workers))) {
             AtomicFile.shared(file)

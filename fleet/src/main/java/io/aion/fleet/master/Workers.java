@@ -82,7 +82,7 @@ public final class Workers {
     /**
      * Creates an instance without reports.
      *
-     * @param trials starts the dry run that tests a roll-out step if the step gets no kanban
+     * @param trialStarter starts the dry run that tests a roll-out step if the step gets no kanban
      * @param minStepDuration the minimum duration of a roll-out step; zero sends each change to all workers at once
      * @param clock provides the timestamps of roll-outs and manual changes
      * @param nanoClock a monotonic clock, like {@link System#nanoTime()}
@@ -90,13 +90,13 @@ public final class Workers {
     public Workers(
             DesiredFile desiredFile,
             FleetStore store,
-            TrialStarter trials,
+            TrialStarter trialStarter,
             Duration minStepDuration,
             Clock clock,
             LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
         holds = new WorkerHolds(desiredFile, store.ledger());
-        rollouts = new RolloutCoordinator(desiredFile, store, holds, trials, minStepDuration, clock, nanoClock);
+        rollouts = new RolloutCoordinator(desiredFile, store, holds, trialStarter, minStepDuration, clock, nanoClock);
         this.desiredFile = desiredFile;
         workers = store.workerList();
         this.clock = clock;
@@ -160,9 +160,9 @@ public final class Workers {
      *
      * @throws ProblemException if there is no such worker
      */
-    public synchronized WorkerStatus setHeld(String name, boolean held) {
+    public synchronized WorkerStatus setHeld(String name, boolean isHeld) {
         Worker worker = requireWorker(name);
-        if (held) {
+        if (isHeld) {
             holds.storeLedger(holds.ledger().withHold(name, true));
         } else {
             holds.release(name);

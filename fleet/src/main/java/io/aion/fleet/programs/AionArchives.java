@@ -35,10 +35,10 @@ final class AionArchives {
         if (archives == null || archives.length == 0) {
             throw new IOException("there is no archive in " + folder);
         }
-        List<Map<String, Object>> verified = new ArrayList<>();
+        List<Map<String, Object>> archiveAttributes = new ArrayList<>();
         for (File archive : archives) {
-            verified.add(Files.readAttributes(archive.toPath(), "unix:dev,ino,size,ctime"));
-            if (!lastVerified.contains(verified.getLast())) {
+            archiveAttributes.add(Files.readAttributes(archive.toPath(), "unix:dev,ino,size,ctime"));
+            if (!lastVerified.contains(archiveAttributes.getLast())) {
                 try (InputStream file = Files.newInputStream(archive.toPath());
                         InputStream in = new GZIPInputStream(file, 1 << 16)) {
                     in.transferTo(OutputStream.nullOutputStream());
@@ -47,6 +47,6 @@ final class AionArchives {
                 }
             }
         }
-        lastVerified = verified;
+        lastVerified = archiveAttributes;
     }
 }

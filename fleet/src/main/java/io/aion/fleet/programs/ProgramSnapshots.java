@@ -133,9 +133,9 @@ public final class ProgramSnapshots {
     }
 
     /** Deletes all versions except the given ones and those stored or fetched after {@code cutoff}. */
-    public void sweep(Set<String> ids, Instant cutoff) throws IOException {
+    public void sweep(Set<String> usedIds, Instant cutoff) throws IOException {
         synchronized (storeLock) {
-            store.deleteUnused(ids, cutoff);
+            store.deleteUnused(usedIds, cutoff);
         }
     }
 

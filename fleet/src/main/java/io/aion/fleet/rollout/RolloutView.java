@@ -75,7 +75,7 @@ public record RolloutView(
             String revision,
             String previousRevision,
             long secondsLeft,
-            List<String> held,
+            List<String> heldWorkers,
             boolean isUntestedTooLong,
             String trialText) {
         String trialSentence = trialText.isEmpty()
@@ -101,7 +101,7 @@ public record RolloutView(
                         .filter(worker -> !worker.isAvailable() && !worker.isHeld())
                         .map(AffectedWorker::name)
                         .toList(),
-                held,
+                heldWorkers,
                 isUntestedTooLong,
                 trialSentence);
     }
