@@ -166,30 +166,30 @@ public final class LogErasure {
         Set<String> ids = refs.stream().map(Ref::id).collect(Collectors.toSet());
         KanbanResult storedAgain = store.findByRefs(refs);
         KanbanResult children = findChildren(ids, refs.stream().map(Ref::flow).collect(Collectors.toSet()));
-        KanbanResult all = withDescendants(Stream.concat(storedAgain.kanban().stream(), children.kanban().stream())
+        KanbanResult allMatches = withDescendants(Stream.concat(storedAgain.kanban().stream(), children.kanban().stream())
                 .toList());
         // If a limit cut this page short, tell the caller that more matches follow once these are erased.
         return new SearchResponse(
-                toItems(all.kanban()),
+                toItems(allMatches.kanban()),
                 SECOND_PHASE_PREFIX + refs.getLast().id(),
-                !storedAgain.isComplete() || !children.isComplete() || !all.isComplete());
+                !storedAgain.isComplete() || !children.isComplete() || !allMatches.isComplete());
     }
 
     private KanbanResult withDescendants(List<StoredKanban> roots) {
-        Map<String, StoredKanban> all = new LinkedHashMap<>();
-        roots.forEach(kanban -> all.put(kanban.id(), kanban));
-        List<StoredKanban> parents = List.copyOf(all.values());
+        Map<String, StoredKanban> kanbanById = new LinkedHashMap<>();
+        roots.forEach(kanban -> kanbanById.put(kanban.id(), kanban));
+        List<StoredKanban> parents = List.copyOf(kanbanById.values());
         boolean isComplete = true;
-        while (!parents.isEmpty() && all.size() < MAX_DESCENDANTS) {
+        while (!parents.isEmpty() && kanbanById.size() < MAX_DESCENDANTS) {
             KanbanResult children = findChildren(
                     parents.stream().map(StoredKanban::id).collect(Collectors.toSet()),
                     parents.stream().map(StoredKanban::flow).collect(Collectors.toSet()));
             isComplete &= children.isComplete();
             parents = children.kanban().stream()
-                    .filter(child -> all.putIfAbsent(child.id(), child) == null)
+                    .filter(child -> kanbanById.putIfAbsent(child.id(), child) == null)
                     .toList();
         }
-        return new KanbanResult(List.copyOf(all.values()), isComplete && parents.isEmpty());
+        return new KanbanResult(List.copyOf(kanbanById.values()), isComplete && parents.isEmpty());
     }
 
     /** Finds the children of the given kanban, both in their own flows and in other flows. */

@@ -36,17 +36,17 @@ public final class LogErasureController {
 
     /** Returns the next kanban that an erasure covers. */
     @PostMapping(LogCalls.FIND_PATH)
-    LogCalls.SearchResponse find(@RequestBody LogCalls.SearchRequest question) {
-        return callStore(() -> erasure.find(question));
+    LogCalls.SearchResponse find(@RequestBody LogCalls.SearchRequest request) {
+        return callStore(() -> erasure.find(request));
     }
 
     /** Records kanban as erased and, if requested, removes them. */
     @PostMapping(LogCalls.MARK_PATH)
-    ErasureResponse take(@RequestBody LogCalls.MarkRequest chosen) {
-        if (chosen.kanban().size() > ErasureCriteria.MAX_IDS) {
+    ErasureResponse take(@RequestBody LogCalls.MarkRequest request) {
+        if (request.kanban().size() > ErasureCriteria.MAX_IDS) {
             throw ProblemException.badRequest("give at most " + ErasureCriteria.MAX_IDS + " kanban at once");
         }
-        return callStore(() -> new ErasureResponse(erasure.markErased(chosen), ""));
+        return callStore(() -> new ErasureResponse(erasure.markErased(request), ""));
     }
 
     /** Removes the kanban that a microservice sent within a time span. Used for kanban that are too old to keep. */
@@ -57,9 +57,9 @@ public final class LogErasureController {
 
     /** Deletes the records of erased kanban, except those of the given open erasures. */
     @PostMapping(LogCalls.DELETE_MARKS_PATH)
-    ErasureResponse forget(@RequestBody List<String> open) {
+    ErasureResponse forget(@RequestBody List<String> openErasureIds) {
         return callStore(() -> {
-            erasure.deleteRecordsExcept(open);
+            erasure.deleteRecordsExcept(openErasureIds);
             return new ErasureResponse(0, "");
         });
     }

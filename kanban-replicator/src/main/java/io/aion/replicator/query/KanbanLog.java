@@ -151,7 +151,7 @@ public final class KanbanLog {
         Set<String> loadedFlows = new HashSet<>();
         Set<String> searchedParentIds = new HashSet<>();
         Set<String> flowsToLoad = Set.of(flow);
-        Set<String> searchedIds = new HashSet<>();
+        Set<String> linkSearchedIds = new HashSet<>();
         boolean isComplete = true;
         // Each round loads some flows, and then finds the joined flows that are not loaded yet.
         for (int round = 0; round < MAX_ROUNDS && !flowsToLoad.isEmpty(); round++) {
@@ -163,7 +163,7 @@ public final class KanbanLog {
                 return Optional.empty();
             }
             flowsToLoad = new HashSet<>();
-            for (StoredKanban neighbour : findNeighbours(graph, flow, searchedParentIds, searchedIds)) {
+            for (StoredKanban neighbour : findNeighbours(graph, flow, searchedParentIds, linkSearchedIds)) {
                 if (!loadedFlows.contains(neighbour.flow())) {
                     flowsToLoad.add(neighbour.flow());
                 }
@@ -177,17 +177,17 @@ public final class KanbanLog {
      * have a kanban of the trace as a second or later parent.
      *
      * @param searchedParentIds the parents that earlier calls have searched for; this call adds to the set
-     * @param searchedIds the kanban whose children earlier calls have searched for; this call adds to the set
+     * @param linkSearchedIds the kanban whose children earlier calls have searched for; this call adds to the set
      */
     private List<StoredKanban> findNeighbours(
-            TraceGraph graph, String flow, Set<String> searchedParentIds, Set<String> searchedIds) {
+            TraceGraph graph, String flow, Set<String> searchedParentIds, Set<String> linkSearchedIds) {
         Set<String> parentIds = graph.missingParentIds(flow);
         parentIds.removeAll(searchedParentIds);
         searchedParentIds.addAll(parentIds);
         Set<String> ids = new HashSet<>();
         graph.traceOf(flow).forEach(kanban -> ids.add(kanban.id()));
-        ids.removeAll(searchedIds);
-        searchedIds.addAll(ids);
+        ids.removeAll(linkSearchedIds);
+        linkSearchedIds.addAll(ids);
         List<StoredKanban> neighbours = new ArrayList<>();
         if (!parentIds.isEmpty()) {
             neighbours.addAll(store.findByIds(parentIds, parentRange(graph.traceOf(flow), parentIds))

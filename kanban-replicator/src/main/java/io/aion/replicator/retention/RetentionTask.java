@@ -99,11 +99,11 @@ public final class RetentionTask implements AutoCloseable {
      */
     public long sweep() {
         RetentionPlan plan = RetentionPlan.of(store.size(), limits, trustedNow());
-        long sweptCount = remove(selectExpired(plan.cutoffMicros()), Long.MAX_VALUE);
+        long deletedCount = remove(selectExpired(plan.cutoffMicros()), Long.MAX_VALUE);
         // The expired kanban count towards the excess over the count and size limits.
-        sweptCount += remove(LogSelection.ALL, plan.excessCount() - sweptCount);
-        removedCount.addAndGet(sweptCount);
-        return sweptCount;
+        deletedCount += remove(LogSelection.ALL, plan.excessCount() - deletedCount);
+        removedCount.addAndGet(deletedCount);
+        return deletedCount;
     }
 
     /**

@@ -116,9 +116,9 @@ public record KanbanDocument(RawKanban raw, String bodyError) {
             this.trail = trail;
             // A microservice with "traced: yes" in services.yml sends to a queue that it names itself. Store that
             // queue's name as the key, regardless of the connection key in the body.
-            TracedRoute traced =
+            TracedRoute tracedRoute =
                     TracedRoute.parse(entry.exchange(), entry.routingKey()).orElse(null);
-            service = traced == null ? serviceOf(trail, entry.exchange()) : traced.service();
+            service = tracedRoute == null ? serviceOf(trail, entry.exchange()) : tracedRoute.service();
             // Use the send time if it is plausible, and otherwise the current time.
             timeMicros = trail.sent() >= MIN_SENT_MICROS && trail.sent() <= nowMicros + MAX_CLOCK_SKEW_MICROS
                     ? trail.sent()
@@ -135,8 +135,8 @@ public record KanbanDocument(RawKanban raw, String bodyError) {
                         trail.parents().subList(1, trail.parents().size()));
             }
             buffer.addIfSet(KanbanFields.SERVICE, service);
-            buffer.addIfSet(KanbanFields.NUMBER, traced == null ? trail.number() : traced.number());
-            buffer.addIfSet(KanbanFields.KEY, traced == null ? key : traced.target());
+            buffer.addIfSet(KanbanFields.NUMBER, tracedRoute == null ? trail.number() : tracedRoute.number());
+            buffer.addIfSet(KanbanFields.KEY, tracedRoute == null ? key : tracedRoute.target());
             buffer.add(KanbanFields.AT, timeMicros);
             buffer.addIfSet(KanbanFields.SENT, trail.sent());
             buffer.addIfSet(KanbanFields.ENTERED, trail.entered());

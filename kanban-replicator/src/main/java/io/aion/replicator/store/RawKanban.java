@@ -39,8 +39,8 @@ record RawKanban(
         String id = StoredKanban.stringField(searchFields, KanbanFields.ID);
         String flow = StoredKanban.stringField(searchFields, KanbanFields.FLOW);
         String service = StoredKanban.stringField(searchFields, KanbanFields.SERVICE);
-        long at = StoredKanban.longField(searchFields, KanbanFields.AT);
-        return new RawKanban(bson, id, flow, service, at, searchFields.containsKey(KanbanFields.LINKS), null);
+        long timeMicros = StoredKanban.longField(searchFields, KanbanFields.AT);
+        return new RawKanban(bson, id, flow, service, timeMicros, searchFields.containsKey(KanbanFields.LINKS), null);
     }
 
     /** Returns the kanban's partition of the index, which lets a query read only the data of one machine. */

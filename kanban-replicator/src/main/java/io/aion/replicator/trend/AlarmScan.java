@@ -83,26 +83,26 @@ final class AlarmScan implements LogScan {
 
     @Override
     public void add(StoredKanban kanban) {
-        long sent = kanban.at() / 1_000;
-        if (sent < to && TagValues.has(kanban.metadata(), "alarm.since")) {
+        long sentMillis = kanban.at() / 1_000;
+        if (sentMillis < to && TagValues.has(kanban.metadata(), "alarm.since")) {
             Map<String, Object> values = new HashMap<>();
             fieldPaths.forEach(path -> values.computeIfAbsent(path, _ -> TagValues.valueAt(kanban.metadata(), path)));
             // The flow ID is the ID of the kanban that started this chain of kanban, and contains its time.
-            long changedAt = KanbanId.timestampMillis(kanban.flow()).orElse(sent);
+            long changedAt = KanbanId.timestampMillis(kanban.flow()).orElse(sentMillis);
             // With an empty flow and a default of 0, eventTime returns only a measurement time from the metadata.
             events.add(new LoggedAlarm(
                     kanban.id(),
                     kanban.service(),
-                    sent,
+                    sentMillis,
                     changedAt,
                     TagValues.eventTime(kanban.metadata(), "", 0),
                     values));
         }
     }
 
-    LoggedAlarms result(long oldest, long now) {
+    LoggedAlarms result(long oldestLogMillis, long nowMillis) {
         // Kanban arrive only roughly in order, so some may be older than this page.
         events.removeIf(event -> event.sent() < pageStart);
-        return new LoggedAlarms(events, pageStart, oldest, now);
+        return new LoggedAlarms(events, pageStart, oldestLogMillis, nowMillis);
     }
 }

@@ -233,7 +233,7 @@ final class TrendScan implements LogScan {
         }
     }
 
-    Trend result(long oldest, long now) {
+    Trend result(long oldestLogMillis, long nowMillis) {
         // Reverse first, so that the stable sort keeps readings of the same millisecond in order.
         Collections.reverse(samples);
         samples.sort(Comparator.comparingLong(TrendLine.Sample::at));
@@ -245,6 +245,6 @@ final class TrendScan implements LogScan {
         // An exact query is not downsampled. Otherwise a requested step takes precedence over the automatic one.
         long step = query.exact() ? 0 : query.step() > 0 ? query.step() : autoStep;
         List<Trend.Point> points = step == 0 ? rawPoints : TrendLine.downsample(rawPoints, step);
-        return new Trend(query.from(), query.to(), step, points, sendsOnlyChanges, coveredFrom, oldest, now, events);
+        return new Trend(query.from(), query.to(), step, points, sendsOnlyChanges, coveredFrom, oldestLogMillis, nowMillis, events);
     }
 }
