@@ -91,7 +91,7 @@ class HealthConfiguration {
     }
 
     @Bean
-    ApplicationListener<ApplicationReadyEvent> helpCallerStart(AlertNotifier caller) {
-        return _ -> caller.start();
+    ApplicationListener<ApplicationReadyEvent> helpCallerStart(AlertNotifier notifier) {
+        return _ -> notifier.start();
     }
 }

@@ -110,7 +110,7 @@ public final class TransferList {
             }
         });
         return names.stream()
-                .map(name -> toDeviceStatus(
+                .map(name -> toDeviceView(
                         name,
                         senderStatuses.getOrDefault(name, NO_SENDER),
                         queues.getOrDefault(name, List.of()),
@@ -118,10 +118,10 @@ public final class TransferList {
                 .toList();
     }
 
-    private DeviceView toDeviceStatus(
+    private DeviceView toDeviceView(
             String name, DeviceSenderStatus status, List<String> queues, DeviceTraffic traffic) {
         List<TransferView> activeTransfers = traffic.transfers().stream()
-                .map(entry -> toTransferStatus(entry, status.waitReason()))
+                .map(entry -> toTransferView(entry, status.waitReason()))
                 .toList();
         boolean isBusy = status.isBusy() || !activeTransfers.isEmpty() || traffic.bytesPerSecond() > 0;
         return new DeviceView(
@@ -136,7 +136,7 @@ public final class TransferList {
                 activeTransfers);
     }
 
-    private static TransferView toTransferStatus(Transfer transfer, String deviceWaitReason) {
+    private static TransferView toTransferView(Transfer transfer, String deviceWaitReason) {
         Transfer.Identity identity = transfer.identity();
         long rate = transfer.bytesPerSecond();
         long remainingBytes = Math.max(0, transfer.totalBytes() - transfer.transferredBytes());

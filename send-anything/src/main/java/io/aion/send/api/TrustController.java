@@ -126,7 +126,7 @@ public final class TrustController {
     /** Lists the trusted devices. */
     @GetMapping("/api/trust")
     List<TrustedDeviceView> trusted() {
-        return sockets.devices().joinedDevices().stream().map(this::toResponse).toList();
+        return sockets.devices().joinedDevices().stream().map(this::toView).toList();
     }
 
     /** Creates an invitation code with which another device can join. */
@@ -178,7 +178,7 @@ public final class TrustController {
             if (Boolean.TRUE.equals(request.manage())) {
                 masterLink.setManagedBy(joined.name(), true);
             }
-            return toResponse(joined);
+            return toView(joined);
         });
     }
 
@@ -195,7 +195,7 @@ public final class TrustController {
                     }
                     return devices.allow(name, allowedServices, Boolean.TRUE.equals(request.only()));
                 })
-                .map(this::toResponse)
+                .map(this::toView)
                 .orElseThrow(() -> unknownDevice(name));
     }
 
@@ -207,7 +207,7 @@ public final class TrustController {
         }
     }
 
-    private TrustedDeviceView toResponse(TrustedDevice device) {
+    private TrustedDeviceView toView(TrustedDevice device) {
         Optional<String> name = Optional.of(device.name());
         // Include the permissions that services.yml grants.
         Set<String> allowed =
