@@ -146,7 +146,7 @@ class InstanceConfiguration {
 
     @Bean(initMethod = "start")
     NamedQueueMonitor namedQueueWatch(
-            NamedQueuesReconciler owner,
+            NamedQueuesReconciler namedQueues,
             BrokerAddress address,
             AionHome home,
             TopologyReconciler topology,
@@ -159,7 +159,7 @@ class InstanceConfiguration {
                         new Instance(facts.id().service(), facts.id().number())))
                 .map(facts -> facts.status().state())
                 .anyMatch(state -> state.runs() || state instanceof InstanceState.NoCommand);
-        return new NamedQueueMonitor(owner, address, home, topology.spills()::shareBudget, isRunning, clock);
+        return new NamedQueueMonitor(namedQueues, address, home, topology.spills()::shareBudget, isRunning, clock);
     }
 
     private static InstanceEnv environmentOf(

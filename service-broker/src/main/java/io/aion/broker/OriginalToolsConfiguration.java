@@ -35,7 +35,7 @@ class OriginalToolsConfiguration {
     AutoCloseable originalServer(
             ServiceBrokerProperties properties,
             DesiredFile file,
-            ProgramApplier apply,
+            ProgramApplier programApplier,
             OriginalWorkers workers,
             ShownInstances instances,
             Leadership leadership) {
@@ -46,7 +46,7 @@ class OriginalToolsConfiguration {
         return new OriginalServer(
                 new InetSocketAddress(settings.address(), settings.port()),
                 file,
-                apply,
+                programApplier,
                 workers,
                 instances::facts,
                 leadership::isLeader);

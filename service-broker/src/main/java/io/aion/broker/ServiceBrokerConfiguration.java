@@ -146,7 +146,7 @@ public class ServiceBrokerConfiguration {
     }
 
     /**
-     * Creates the reconciler of RabbitMQ's queues and exchanges. The unused parameter {@code first} makes Spring create
+     * Creates the reconciler of RabbitMQ's queues and exchanges. The unused parameter {@code runtime} makes Spring create
      * the runtime beforehand, because the local runtime locks AION's home against a second service broker.
      */
     @Bean
@@ -155,7 +155,7 @@ public class ServiceBrokerConfiguration {
             AionProperties aion,
             AionHome home,
             BrokerAddress address,
-            InstanceRuntime first,
+            InstanceRuntime runtime,
             Leadership leadership,
             Clock clock) {
         return TopologyReconciler.open(
@@ -283,18 +283,18 @@ public class ServiceBrokerConfiguration {
     }
 
     @Bean
-    MeterSource queueMeters(NamedQueuesReconciler named, AionProperties aion, MeterRegistry registry) {
-        return new QueueMeters(named, registry, aion.meters().maxInstances());
+    MeterSource queueMeters(NamedQueuesReconciler namedQueues, AionProperties aion, MeterRegistry registry) {
+        return new QueueMeters(namedQueues, registry, aion.meters().maxInstances());
     }
 
     @Bean
     DeadLetters deadLetters(
-            ServiceBrokerProperties properties, BrokerAddress address, NamedQueuesReconciler named, Clock clock) {
+            ServiceBrokerProperties properties, BrokerAddress address, NamedQueuesReconciler namedQueues, Clock clock) {
         return new DeadLetters(
                 address,
                 new DeadLetterSettings(
                         properties.deadHeld(), properties.deadHeldBytes().toBytes(), properties.requestTimeout()),
-                named::deadLetterHosts,
+                namedQueues::deadLetterHosts,
                 clock);
     }
 

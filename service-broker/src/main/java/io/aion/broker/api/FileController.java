@@ -133,21 +133,21 @@ public final class FileController {
             return toResponse(folderApplier.preview(text, requireValidUploadId(upload), rollback), text);
         }
         AuditFilter.describe(request, (rollback ? "back to " : "") + "services.yml", AuditEntry.DONE);
-        ApplyResult applied = folderApplier.apply(
+        ApplyResult result = folderApplier.apply(
                 text,
                 requireValidUploadId(upload),
                 rollback,
                 current -> ifMatch.equals(ANY_ETAG)
                         || ifMatch.contains('"' + ContentHash.of(ProgramPins.strip(current)) + '"'),
                 Author.of(CallerHeaders.user(request), CallerHeaders.client(request)));
-        if (applied.wasRejected()) {
-            publisher.publishEvent(new FileRefusedEvent(ApplyResult.firstError(applied.faults())));
-            return toResponse(applied, text);
+        if (result.wasRejected()) {
+            publisher.publishEvent(new FileRefusedEvent(ApplyResult.firstError(result.faults())));
+            return toResponse(result, text);
         }
-        if (applied.changed()) {
+        if (result.changed()) {
             file.awaitNoPendingFile(TAKE_EFFECT_TIMEOUT);
         }
-        return toResponse(applied.withAddresses(ports.addresses()), text);
+        return toResponse(result.withAddresses(ports.addresses()), text);
     }
 
     /** Returns what applying a file would change. */
@@ -217,9 +217,9 @@ public final class FileController {
         return content == null ? new byte[0] : content;
     }
 
-    private ResponseEntity<ApplyResult> toResponse(ApplyResult applied, byte[] text) {
-        return applied.wasRejected()
-                ? ResponseEntity.status(HttpStatus.UNPROCESSABLE_CONTENT).body(applied)
-                : ResponseEntity.ok(applied.withServicesDir(servicesDir.pathsUsedBy(text)));
+    private ResponseEntity<ApplyResult> toResponse(ApplyResult result, byte[] text) {
+        return result.wasRejected()
+                ? ResponseEntity.status(HttpStatus.UNPROCESSABLE_CONTENT).body(result)
+                : ResponseEntity.ok(result.withServicesDir(servicesDir.pathsUsedBy(text)));
     }
 }

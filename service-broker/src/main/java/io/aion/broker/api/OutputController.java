@@ -79,13 +79,13 @@ public final class OutputController {
      */
     @PostMapping("/api/output/lines")
     @ResponseType(mediaType = "application/x-ndjson")
-    public void lines(@RequestBody ResumePositions begin, HttpServletResponse response)
+    public void lines(@RequestBody ResumePositions positions, HttpServletResponse response)
             throws IOException, InterruptedException {
         if (!readerPermits.tryAcquire()) {
             throw ProblemException.unavailable(MAX_READERS + " readers take the output already; end one");
         }
         try (OutputReaders outputReaders =
-                new OutputReaders(instances, Objects.requireNonNullElse(begin.reached(), Map.of()))) {
+                new OutputReaders(instances, Objects.requireNonNullElse(positions.reached(), Map.of()))) {
             response.setContentType("application/x-ndjson;charset=UTF-8");
             OutputStream out = response.getOutputStream();
             out.write('\n');

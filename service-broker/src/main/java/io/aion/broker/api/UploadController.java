@@ -76,11 +76,11 @@ public final class UploadController {
      * the body is the upload's ID.
      */
     @PostMapping("/uploads")
-    public synchronized List<String> begin(@RequestBody byte[] list, HttpServletRequest request) throws IOException {
+    public synchronized List<String> begin(@RequestBody byte[] manifestBytes, HttpServletRequest request) throws IOException {
         AuditFilter.skip(request);
         ProgramManifest manifest;
         try {
-            manifest = ProgramManifest.parse(list);
+            manifest = ProgramManifest.parse(manifestBytes);
         } catch (IOException e) {
             throw ProblemException.badRequest(String.valueOf(e.getMessage()));
         }

@@ -255,15 +255,15 @@ public final class NamedQueuesReconciler implements AutoCloseable {
      */
     private boolean reconcile() throws InterruptedException {
         ServicesFile currentFile = desiredFile;
-        long term = leaderTerm.getAsLong();
-        if (term == 0) {
+        long startTerm = leaderTerm.getAsLong();
+        if (startTerm == 0) {
             copyRelays.update(Set.of());
         }
-        if (currentFile == null || term == 0) {
+        if (currentFile == null || startTerm == 0) {
             return false;
         }
         try {
-            runRounds(currentFile, term);
+            runRounds(currentFile, startTerm);
         } catch (IOException e) {
             reportOutage(e);
             return false;
@@ -275,15 +275,15 @@ public final class NamedQueuesReconciler implements AutoCloseable {
         return currentFile != desiredFile;
     }
 
-    private void runRounds(ServicesFile currentFile, long term) throws IOException, InterruptedException {
-        for (int round = 0; round < MAX_ROUNDS && currentFile == desiredFile && mayAct(term); round++) {
+    private void runRounds(ServicesFile currentFile, long startTerm) throws IOException, InterruptedException {
+        for (int round = 0; round < MAX_ROUNDS && currentFile == desiredFile && mayAct(startTerm); round++) {
             NamedTopology desired = topologyOf(currentFile);
             lastTopology = Optional.of(desired);
             ObservedNamedTopology observed = observer.observe(desired.virtualHosts());
             NamedQueuePlan plan = NamedQueuePlan.plan(desired, observed, settings.limits(), sizeLimit);
             updateBridges(desired, observed, plan);
             deadLetterHosts = observed.hostsWithDeadQueue(desired, deadLetterHosts);
-            NamedQueueExecutor.ExecutionResult result = executor.execute(plan.actions(), () -> mayAct(term));
+            NamedQueueExecutor.ExecutionResult result = executor.execute(plan.actions(), () -> mayAct(startTerm));
             if (isUnreachable) {
                 isUnreachable = false;
                 log.info("RabbitMQ's management answers again: queues that the file names are looked after");
@@ -310,8 +310,8 @@ public final class NamedQueuesReconciler implements AutoCloseable {
         }
     }
 
-    private boolean mayAct(long term) {
-        return !thread.isStopped() && leaderTerm.getAsLong() == term;
+    private boolean mayAct(long startTerm) {
+        return !thread.isStopped() && leaderTerm.getAsLong() == startTerm;
     }
 
     private void reportFailures(NamedTopology desired, NamedQueuePlan plan, NamedQueueExecutor.ExecutionResult result) {

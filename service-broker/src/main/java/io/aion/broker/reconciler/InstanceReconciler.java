@@ -88,7 +88,7 @@ public final class InstanceReconciler implements AutoCloseable {
     private final Thread thread;
 
     /** The leader term of the last pass, or -1 before the first. */
-    private long lastTerm = -1;
+    private long lastLeaderTerm = -1;
 
     private PlannerState plannerState = PlannerState.empty();
     /** The instances whose last run has not been judged a success or a failure yet. Their queues must be read again. */
@@ -237,14 +237,14 @@ public final class InstanceReconciler implements AutoCloseable {
     /** Reconciles once and returns when the next pass is due. */
     private Instant runPass() {
         Instant now = clock.now();
-        long currentTerm = leaderTerm.getAsLong();
-        if (currentTerm != lastTerm) {
-            if (lastTerm > 0) {
+        long currentLeaderTerm = leaderTerm.getAsLong();
+        if (currentLeaderTerm != lastLeaderTerm) {
+            if (lastLeaderTerm > 0) {
                 standBy();
             }
-            lastTerm = currentTerm;
+            lastLeaderTerm = currentLeaderTerm;
         }
-        if (currentTerm == 0) {
+        if (currentLeaderTerm == 0) {
             return now.plus(settings.resyncInterval());
         }
         Set<String> hintedServices = hints.takeDue(now);
@@ -311,7 +311,7 @@ public final class InstanceReconciler implements AutoCloseable {
     }
 
     private boolean mayAct() {
-        return !closed && leaderTerm.getAsLong() == lastTerm;
+        return !closed && leaderTerm.getAsLong() == lastLeaderTerm;
     }
 
     /** Discards all cached state, because another service broker may have changed the instances. */

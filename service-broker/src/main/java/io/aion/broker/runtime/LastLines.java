@@ -58,8 +58,8 @@ final class LastLines implements AutoCloseable {
                 lines.add(new String(readBytes(start, (int) size), StandardCharsets.UTF_8));
             } else if (size > TRUNCATED_BYTES && remainingBytes > 0) {
                 byte[] bytes = readBytes(start, Math.min(TRUNCATED_BYTES, remainingBytes));
-                int shownLength = PartialLines.safeLength(bytes, bytes.length, secrets);
-                lines.add(new String(bytes, 0, shownLength, StandardCharsets.UTF_8) + "… (cut: this line has " + size
+                int prefixLength = PartialLines.safeLength(bytes, bytes.length, secrets);
+                lines.add(new String(bytes, 0, prefixLength, StandardCharsets.UTF_8) + "… (cut: this line has " + size
                         + " bytes)");
                 size = bytes.length;
             } else {

@@ -54,10 +54,10 @@ record DrainState(
      * Determines the draining state.
      *
      * @param quietPeriod how long a queue must have stayed empty
-     * @param replaced the queues that are being recreated, which are deleted even if they have a consumer
+     * @param replacedQueues the queues that are being recreated, which are deleted even if they have a consumer
      */
     static DrainState of(
-            Topology desired, ObservedTopology observed, Instant now, Duration quietPeriod, Set<String> replaced) {
+            Topology desired, ObservedTopology observed, Instant now, Duration quietPeriod, Set<String> replacedQueues) {
         Set<String> draining = observed.queues().values().stream()
                 .map(ObservedQueue::queue)
                 .filter(queue -> !desired.queues().containsKey(queue.name()) && Ownership.owns(queue))
@@ -67,16 +67,16 @@ record DrainState(
                 .flatMap(name -> Ownership.instanceRefOf(name).stream())
                 .collect(Collectors.toSet());
         // A removed instance is active, and may still send, while one of its queues is not quiet.
-        Set<InstanceRef> removed = new HashSet<>();
-        Set<InstanceRef> active = new HashSet<>();
+        Set<InstanceRef> removedInstances = new HashSet<>();
+        Set<InstanceRef> activeInstances = new HashSet<>();
         Set<String> quietQueues = new HashSet<>();
-        Set<String> idle = new HashSet<>();
+        Set<String> idleQueues = new HashSet<>();
         for (String name : draining) {
             ObservedQueue queue = observed.queues().get(name);
-            boolean isIdle = queue != null && replaced.contains(name) && isIdle(queue, now, quietPeriod);
+            boolean isIdle = queue != null && replacedQueues.contains(name) && isIdle(queue, now, quietPeriod);
             boolean isQuiet = isIdle || (queue != null && isQuiet(queue, now, quietPeriod));
             if (isIdle) {
-                idle.add(name);
+                idleQueues.add(name);
             }
             if (isQuiet) {
                 quietQueues.add(name);
@@ -84,23 +84,23 @@ record DrainState(
             Ownership.instanceRefOf(name)
                     .filter(instance -> !desiredInstances.contains(instance))
                     .ifPresent(instance -> {
-                        removed.add(instance);
+                        removedInstances.add(instance);
                         if (!isQuiet) {
-                            active.add(instance);
+                            activeInstances.add(instance);
                         }
                     });
         }
-        Set<String> reachableQueues = propagateActivity(active, removed, observed);
+        Set<String> reachableQueues = propagateActivity(activeInstances, removedInstances, observed);
         // An activation queue holds only wake-up signals, so it may be deleted even if more signals can arrive.
         Set<String> deletable = quietQueues.stream()
                 .filter(name -> name.startsWith(Names.ACTIVATE_PREFIX) || !reachableQueues.contains(name))
                 .filter(name ->
-                        Ownership.instanceRefOf(name).filter(active::contains).isEmpty())
+                        Ownership.instanceRefOf(name).filter(activeInstances::contains).isEmpty())
                 .collect(Collectors.toCollection(TreeSet::new));
         // A replaced queue becomes idle only once it is unbound, so unbind it as soon as no active instance can send to
         // it. Do not wait until the sender's queue is deleted: a foreign binding can prevent that forever.
         Set<String> queuesToUnbind = new HashSet<>(deletable);
-        replaced.stream().filter(name -> !reachableQueues.contains(name)).forEach(queuesToUnbind::add);
+        replacedQueues.stream().filter(name -> !reachableQueues.contains(name)).forEach(queuesToUnbind::add);
         Set<String> desiredSenders = desired.exchanges().keySet().stream()
                 .filter(exchange -> exchange.startsWith(Names.AFTER_PREFIX))
                 .flatMap(exchange -> Ownership.publisherOf(exchange).stream())
@@ -108,9 +108,9 @@ record DrainState(
         return new DrainState(
                 Collections.unmodifiableSet(draining),
                 Collections.unmodifiableSet(deletable),
-                idle,
+                idleQueues,
                 queuesToUnbind,
-                removed,
+                removedInstances,
                 desiredSenders);
     }
 
@@ -141,9 +141,9 @@ record DrainState(
      * @return the queues that may still receive kanban
      */
     private static Set<String> propagateActivity(
-            Set<InstanceRef> active, Set<InstanceRef> removed, ObservedTopology observed) {
+            Set<InstanceRef> activeInstances, Set<InstanceRef> removedInstances, ObservedTopology observed) {
         Set<String> reachableQueues = new HashSet<>();
-        if (active.isEmpty()) {
+        if (activeInstances.isEmpty()) {
             return reachableQueues;
         }
         Map<String, List<Binding>> bindingsBySender = observed.bindings().stream()
@@ -153,7 +153,7 @@ record DrainState(
                         binding -> Ownership.publisherOf(binding.source()).orElse(""),
                         HashMap::new,
                         Collectors.toList()));
-        Deque<InstanceRef> pending = new ArrayDeque<>(active);
+        Deque<InstanceRef> pending = new ArrayDeque<>(activeInstances);
         while (!pending.isEmpty()) {
             InstanceRef instance = pending.remove();
             for (Binding binding : bindingsBySender.getOrDefault(instance.service(), List.of())) {
@@ -162,8 +162,8 @@ record DrainState(
                 if (instanceNumber == 0 || instanceNumber == instance.number()) {
                     reachableQueues.add(binding.destination());
                     Ownership.instanceRefOf(binding.destination())
-                            .filter(removed::contains)
-                            .filter(active::add)
+                            .filter(removedInstances::contains)
+                            .filter(activeInstances::add)
                             .ifPresent(pending::add);
                 }
             }

@@ -41,8 +41,8 @@ public final class TopologyPlan {
     /** The queues that have one of AION's names but were not created by AION. */
     private final Set<String> foreignQueues = new HashSet<>();
 
-    private TopologyPlan(Topology target, ObservedTopology observed, Instant now, PlanDelays delays) {
-        this.migration = QueueMigration.of(target, observed);
+    private TopologyPlan(Topology finalTopology, ObservedTopology observed, Instant now, PlanDelays delays) {
+        this.migration = QueueMigration.of(finalTopology, observed);
         this.desired = migration.topology();
         this.observed = observed;
         this.drainState = DrainState.of(desired, observed, now, delays.drainQuietPeriod(), migration.replacedQueues());

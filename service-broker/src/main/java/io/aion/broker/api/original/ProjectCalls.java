@@ -79,23 +79,23 @@ final class ProjectCalls {
 
     /** Applies a new services.yml, provided that {@code isExpectedText} accepts the current text. */
     private Map<String, Object> replaceFile(byte[] text, Predicate<byte[]> isExpectedText) {
-        ApplyResult applied;
+        ApplyResult result;
         try {
             // The argument false means that this is not a rollback.
-            applied = programApplier.apply(text, false, isExpectedText, new Author("", "original"));
+            result = programApplier.apply(text, false, isExpectedText, new Author("", "original"));
         } catch (ApplyException e) {
             return failureResponse(List.of("error: " + e.getMessage()));
         }
         List<String> lines = new ArrayList<>();
         List<String> yamlPaths = ServicesEdits.keyPathsAt(
-                text, applied.faults().stream().map(Fault::line).toList());
+                text, result.faults().stream().map(Fault::line).toList());
         for (int i = 0; i < yamlPaths.size(); i++) {
-            lines.add(formatFault(yamlPaths.get(i), applied.faults().get(i)));
+            lines.add(formatFault(yamlPaths.get(i), result.faults().get(i)));
         }
-        if (applied.wasRejected()) {
+        if (result.wasRejected()) {
             return failureResponse(lines);
         }
-        if (applied.endsEverything()) {
+        if (result.endsEverything()) {
             lines.add(
                     "WARNING: THIS ENDS EVERY MICROSERVICE THAT RAN BEFORE (if that was not meant: aionctl rollback)");
         }
