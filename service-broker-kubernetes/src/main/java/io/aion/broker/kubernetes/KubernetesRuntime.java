@@ -258,7 +258,7 @@ public final class KubernetesRuntime implements InstanceRuntime {
     @Override
     public Optional<? extends InstanceLog> log(InstanceId id) {
         return RunObservation.newestPod(cluster.pods(), id)
-                .map(podLaunch -> cluster.log(podLaunch, secrets(id), settings.requestTimeout()));
+                .map(pod -> cluster.log(pod, secrets(id), settings.requestTimeout()));
     }
 
     @Override

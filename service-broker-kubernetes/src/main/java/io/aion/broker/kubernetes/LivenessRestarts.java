@@ -16,13 +16,13 @@ import java.util.Optional;
 record LivenessRestarts(KubernetesAccess access) {
 
     /** Returns the time of each such restart after the given time, by the name of the instance or AION service. */
-    Map<String, Instant> findAfter(Instant earliest) {
+    Map<String, Instant> findAfter(Instant cutoff) {
         Map<String, Instant> restartTimes = new HashMap<>();
         for (Event event : killEvents()) {
             if (String.valueOf(event.getMessage()).contains("failed liveness probe")
                     && event.getLastTimestamp() != null) {
                 Instant time = Instant.parse(event.getLastTimestamp());
-                if (time.isAfter(earliest)) {
+                if (time.isAfter(cutoff)) {
                     workloadName(event.getInvolvedObject().getName()).ifPresent(name -> restartTimes.put(name, time));
                 }
             }

@@ -71,11 +71,11 @@ final class PodOutputReader implements OutputReader {
     private void splitIntoChunks(String lines) {
         StringBuilder text = new StringBuilder();
         Instant chunkStart = lastLineTime;
-        for (int begin = 0, end; begin < lines.length(); begin = end) {
-            end = lines.indexOf('\n', begin) + 1;
-            int space = lines.indexOf(' ', begin);
+        for (int lineStart = 0, lineEnd; lineStart < lines.length(); lineStart = lineEnd) {
+            lineEnd = lines.indexOf('\n', lineStart) + 1;
+            int spaceIndex = lines.indexOf(' ', lineStart);
             // A line without a timestamp gets the epoch, and is therefore skipped.
-            Instant lineTime = space < 0 || space > end ? Instant.EPOCH : parseTime(lines.substring(begin, space));
+            Instant lineTime = spaceIndex < 0 || spaceIndex > lineEnd ? Instant.EPOCH : parseTime(lines.substring(lineStart, spaceIndex));
             if (!lineTime.isAfter(lastLineTime)) {
                 continue;
             }
@@ -84,7 +84,7 @@ final class PodOutputReader implements OutputReader {
             }
             chunkStart = text.isEmpty() ? lineTime : chunkStart;
             lastLineTime = lineTime;
-            text.append(lines, space + 1, end);
+            text.append(lines, spaceIndex + 1, lineEnd);
         }
         flushChunk(chunkStart, text);
     }
