@@ -103,7 +103,7 @@ class BoardConfiguration {
     @Bean(destroyMethod = "")
     DepthWatch depthWatch(
             LogWatch log,
-            LiveBoard live,
+            LiveBoard liveBoard,
             AionProperties aion,
             BrokerAddress address,
             AionHome home,
@@ -111,7 +111,7 @@ class BoardConfiguration {
         StatusKanbanProperties.Board boardProperties = properties.board();
         return new DepthWatch(
                 log,
-                live,
+                liveBoard,
                 aion.rabbitmq().managementUrl(),
                 address,
                 home,

@@ -94,7 +94,7 @@ class KanbanGatewayConfiguration {
             StatusKanbanProperties properties,
             GatewaySettings settings,
             GatewayInstances instances,
-            UnlistedSenders strangers,
+            UnlistedSenders unlistedSenders,
             ServicesView file,
             StaticStore staticStore,
             StaticTopics topics,
@@ -109,7 +109,7 @@ class KanbanGatewayConfiguration {
                         grpc.pingAfter(),
                         grpc.pingTimeout()),
                 new KanbanGrpcService(
-                        instances, new OutputDispatcher(instances, strangers, file, settings), staticStore, topics),
+                        instances, new OutputDispatcher(instances, unlistedSenders, file, settings), staticStore, topics),
                 List.of(new MetricCollectingServerInterceptor(registry)));
     }
 }

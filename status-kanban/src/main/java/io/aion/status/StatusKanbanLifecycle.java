@@ -26,7 +26,7 @@ import org.springframework.context.SmartLifecycle;
 final class StatusKanbanLifecycle implements SmartLifecycle {
 
     private final Duration pollInterval;
-    private final ServicesView file;
+    private final ServicesView servicesView;
     private final LogWatch logWatch;
     private final DepthWatch depthWatch;
     private final BoardFeed feed;
@@ -44,7 +44,7 @@ final class StatusKanbanLifecycle implements SmartLifecycle {
 
     StatusKanbanLifecycle(
             StatusKanbanProperties properties,
-            ServicesView file,
+            ServicesView servicesView,
             LogWatch logWatch,
             DepthWatch depthWatch,
             BoardFeed feed,
@@ -57,7 +57,7 @@ final class StatusKanbanLifecycle implements SmartLifecycle {
             GrpcServer server,
             RuleHost rules) {
         pollInterval = properties.fileEvery();
-        this.file = file;
+        this.servicesView = servicesView;
         this.logWatch = logWatch;
         this.depthWatch = depthWatch;
         this.feed = feed;
@@ -73,9 +73,9 @@ final class StatusKanbanLifecycle implements SmartLifecycle {
 
     @Override
     public void start() {
-        file.reload();
+        servicesView.reload();
         filePoller.scheduleWithFixedDelay(
-                file::reload, pollInterval.toMillis(), pollInterval.toMillis(), TimeUnit.MILLISECONDS);
+                servicesView::reload, pollInterval.toMillis(), pollInterval.toMillis(), TimeUnit.MILLISECONDS);
         logWatch.start();
         depthWatch.start();
         topics.start();

@@ -57,7 +57,7 @@ public final class AlarmController {
     private static final List<String> STATES_IN_LIST_ORDER = List.of("raised", "cleared", "shelved");
 
     private final RuleHost rules;
-    private final ServicesView file;
+    private final ServicesView servicesView;
     private final DirectSender sender;
     private final LiveBoard board;
 
@@ -131,9 +131,9 @@ public final class AlarmController {
      */
     public record KeptEntry(int number, Map<String, Object> by, Map<String, @Nullable Object> fields, String changed) {}
 
-    public AlarmController(RuleHost rules, ServicesView file, DirectSender sender, LiveBoard board) {
+    public AlarmController(RuleHost rules, ServicesView servicesView, DirectSender sender, LiveBoard board) {
         this.rules = rules;
-        this.file = file;
+        this.servicesView = servicesView;
         this.sender = sender;
         this.board = board;
     }
@@ -146,7 +146,7 @@ public final class AlarmController {
      */
     @GetMapping("/api/board/alarms")
     public List<Alarm> alarms(@RequestParam(defaultValue = "false") boolean all) {
-        return file.current().microservices().values().stream()
+        return servicesView.current().microservices().values().stream()
                 .filter(service -> service.has(Trait.RAISES_ALARMS))
                 .flatMap(rule -> alarmsOf(rule, _ -> true))
                 .filter(alarm -> all || alarm.state().equals("raised"))
@@ -199,7 +199,7 @@ public final class AlarmController {
     /** Lists the fields that a {@code compute} rule keeps. The list is empty for any other microservice. */
     @GetMapping("/api/board/kept/{service}")
     public List<KeptEntry> kept(@PathVariable String service) {
-        return file.current().microservice(service).filter(Microservice::isRule).stream()
+        return servicesView.current().microservice(service).filter(Microservice::isRule).stream()
                 .flatMap(AlarmController::instanceNumbers)
                 .flatMap(number -> readState(service, number, Rule::keptFields)
                         .map(item -> new KeptEntry(number, item.by(), item.fields(), item.changed())))
@@ -211,7 +211,7 @@ public final class AlarmController {
      * data can't be erased from the audit log later.
      */
     private String auditName(Map<String, Object> by) {
-        Set<String> personalFields = file.current().microservices().values().stream()
+        Set<String> personalFields = servicesView.current().microservices().values().stream()
                 .flatMap(service -> service.personalData().stream())
                 .flatMap(data -> data.metadata().stream())
                 .collect(Collectors.toSet());
@@ -222,13 +222,13 @@ public final class AlarmController {
     }
 
     private Microservice requireRule(String name) {
-        return file.current()
+        return servicesView.current()
                 .microservice(name)
                 .filter(service -> service.isRule() && !service.has(Trait.SOURCE))
                 .orElseThrow(() -> ProblemException.notFound("this device has no rule '" + name + "' that takes kanban"
-                        + (file.current().microservices().containsKey(name)
+                        + (servicesView.current().microservices().containsKey(name)
                                 ? ""
-                                : file.current().suggestionFor(name))));
+                                : servicesView.current().suggestionFor(name))));
     }
 
     /**

@@ -25,13 +25,13 @@ import org.springframework.web.bind.annotation.RestController;
 public final class KanbanController {
 
     private final DirectSender sender;
-    private final ServicesView file;
+    private final ServicesView servicesView;
     private final LiveBoard board;
 
-    public KanbanController(DirectSender sender, ServicesView file, LiveBoard board) {
+    public KanbanController(DirectSender sender, ServicesView servicesView, LiveBoard board) {
         this.board = board;
         this.sender = sender;
-        this.file = file;
+        this.servicesView = servicesView;
     }
 
     /**
@@ -64,7 +64,7 @@ public final class KanbanController {
      * therefore recorded only for a microservice that talks to a machine and declares no personal data.
      */
     private String auditedMetadata(String name, Kanban kanban) {
-        return file.current()
+        return servicesView.current()
                 .microservice(name)
                 .filter(service -> service.has(Trait.REACHES_MACHINE)
                         && service.personalData().isEmpty())
@@ -73,12 +73,12 @@ public final class KanbanController {
     }
 
     private void requireInstance(String name, int number) {
-        file.reload();
-        int scale = file.current()
+        servicesView.reload();
+        int scale = servicesView.current()
                 .microservice(name)
                 .filter(Microservice::hasQueue)
                 .orElseThrow(() -> ProblemException.notFound("services.yml has no service '" + name
-                        + "' that takes kanban" + file.current().suggestionFor(name)))
+                        + "' that takes kanban" + servicesView.current().suggestionFor(name)))
                 .scale();
         if (number < 1 || number > scale) {
             throw ProblemException.notFound("service '" + name + "' has the numbers 1 to " + scale + ", not " + number);

@@ -45,10 +45,10 @@ public final class RuleController {
     /** Erases the rule state that concerns a person, or a microservice within a time range. */
     @PostMapping(ErasureCriteria.RULE_STATES_PATH)
     public ErasureResponse erase(@RequestBody ErasureCriteria request) {
-        ErasureResponse erased = rules.erase(request);
+        ErasureResponse response = rules.erase(request);
         if (!request.dryRun()) {
             snapshots.erase(request);
         }
-        return erased;
+        return response;
     }
 }

@@ -30,7 +30,7 @@ public final class TagController {
     private static final Duration MAX_SILENCE = Duration.ofDays(7);
 
     private final RuleHost rules;
-    private final ServicesView file;
+    private final ServicesView servicesView;
 
     /**
      * The information that a trend chart needs in addition to the values.
@@ -56,20 +56,20 @@ public final class TagController {
             @Nullable Double low,
             @Nullable Double high) {}
 
-    TagController(RuleHost rules, ServicesView file) {
+    TagController(RuleHost rules, ServicesView servicesView) {
         this.rules = rules;
-        this.file = file;
+        this.servicesView = servicesView;
     }
 
     /** Returns the limits and units of one machine's tags. */
     @GetMapping("/api/board/tags/{service}")
     TagFacts tags(@PathVariable String service, @RequestParam(defaultValue = "") String machine) {
-        ServicesFile current = file.current();
-        if (!(current.microservice(service).orElse(null) instanceof Microservice source)) {
+        ServicesFile servicesFile = servicesView.current();
+        if (!(servicesFile.microservice(service).orElse(null) instanceof Microservice source)) {
             return new TagFacts(List.of(), Map.of(), 0);
         }
         List<TagLimit> limits = receiverNames(source)
-                .flatMap(name -> current.microservice(name).stream())
+                .flatMap(name -> servicesFile.microservice(name).stream())
                 .filter(rule -> rule.has(Trait.RAISES_ALARMS))
                 .flatMap(rule -> limitsOf(rule, machine))
                 .toList();
@@ -80,7 +80,7 @@ public final class TagController {
                 .orElse(Map.of());
         // A rule is driven by its input, so it may be silent for as long as its senders are. The exception is a window
         // rule, which sends on a timer.
-        long maxSilenceMillis = current.microservices().values().stream()
+        long maxSilenceMillis = servicesFile.microservices().values().stream()
                 .filter(other -> other.equals(source)
                         || (source.isRule()
                                 && !source.isWindow()

@@ -92,14 +92,14 @@ public final class SnapshotScheduler implements AutoCloseable {
         ServicesFile currentFile = services.current();
         StateErasure erasure = new StateErasure(request, currentFile);
         for (SnapshotSummary snapshot : store.list()) {
-            List<RuleSnapshot> before = store.read(snapshot).orElse(List.of());
-            List<RuleSnapshot> after = before.stream()
+            List<RuleSnapshot> originalRules = store.read(snapshot).orElse(List.of());
+            List<RuleSnapshot> rulesAfterErasure = originalRules.stream()
                     .map(rule -> rule.entries().isEmpty()
                             ? rule
                             : withoutErasedData(rule, snapshot.at(), currentFile, erasure))
                     .toList();
-            if (!after.equals(before)) {
-                store.write(snapshot.at(), after);
+            if (!rulesAfterErasure.equals(originalRules)) {
+                store.write(snapshot.at(), rulesAfterErasure);
             }
         }
     }
