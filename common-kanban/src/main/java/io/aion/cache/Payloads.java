@@ -146,7 +146,8 @@ public final class Payloads implements AutoCloseable {
      */
     public static List<PayloadReference> unused(Kanban received, List<@Nullable Object> outputReferences) {
         Set<String> forwardedIdentities = new HashSet<>();
-        outputReferences.forEach(rawReferences -> forwardedIdentities.addAll(PayloadMetadata.identities(rawReferences)));
+        outputReferences.forEach(
+                rawReferences -> forwardedIdentities.addAll(PayloadMetadata.identities(rawReferences)));
         return PayloadMetadata.notForwarded(PayloadMetadata.rawReferences(received), forwardedIdentities);
     }
 

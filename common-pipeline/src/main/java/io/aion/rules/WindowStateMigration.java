@@ -90,7 +90,8 @@ final class WindowStateMigration {
      * @param reachedEventTime the event time that the old entry has reached
      * @param reachedClockTime when it reached that time, on the same clock as {@code now}
      */
-    private void copyToSuccessor(WindowEntry oldEntry, String successorName, long reachedEventTime, long reachedClockTime) {
+    private void copyToSuccessor(
+            WindowEntry oldEntry, String successorName, long reachedEventTime, long reachedClockTime) {
         WindowStep step = load(successorName);
         WindowEntry successorEntry = step.windows;
         if (oldEntry.latestEventTime < successorEntry.latestEventTime) {

@@ -137,7 +137,8 @@ public class DataSweeperConfiguration {
             KanbanWatch kanbanWatch,
             Clock clock,
             MeterRegistry registry) {
-        Sweeper sweeper = new Sweeper(home.root(), stateDir(home), settings(properties), source, keptFiles, kanbanWatch, clock);
+        Sweeper sweeper =
+                new Sweeper(home.root(), stateDir(home), settings(properties), source, keptFiles, kanbanWatch, clock);
         AionMeter.SWEPT_FILES.counter(registry, sweeper, Sweeper::deletedFiles);
         AionMeter.SWEPT_BYTES.counter(registry, sweeper, Sweeper::deletedBytes);
         AionMeter.SWEEP_LEFT.gauge(registry, () -> sweeper.keptCount(FileVerdict.USED), "used");

@@ -109,7 +109,10 @@ class KanbanGatewayConfiguration {
                         grpc.pingAfter(),
                         grpc.pingTimeout()),
                 new KanbanGrpcService(
-                        instances, new OutputDispatcher(instances, unlistedSenders, file, settings), staticStore, topics),
+                        instances,
+                        new OutputDispatcher(instances, unlistedSenders, file, settings),
+                        staticStore,
+                        topics),
                 List.of(new MetricCollectingServerInterceptor(registry)));
     }
 }

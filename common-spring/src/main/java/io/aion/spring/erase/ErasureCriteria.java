@@ -107,12 +107,14 @@ public record ErasureCriteria(
          * @param timestamp its timestamp
          */
         public boolean matchesKanban(Map<String, ?> metadata, String service, Instant timestamp) {
-            return (search != null && isBeforeCutoff(timestamp) && search.isFoundIn(metadata)) || isInSpan(service, timestamp);
+            return (search != null && isBeforeCutoff(timestamp) && search.isFoundIn(metadata))
+                    || isInSpan(service, timestamp);
         }
 
         /** Returns whether a log line matches. */
         public boolean matchesLine(String text, String service, Instant timestamp) {
-            return (search != null && isBeforeCutoff(timestamp) && search.isFoundIn(text)) || isInSpan(service, timestamp);
+            return (search != null && isBeforeCutoff(timestamp) && search.isFoundIn(text))
+                    || isInSpan(service, timestamp);
         }
 
         private boolean isInSpan(String service, Instant timestamp) {

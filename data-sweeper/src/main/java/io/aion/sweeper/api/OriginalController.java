@@ -46,8 +46,7 @@ public final class OriginalController {
         }
         NamePattern excluded =
                 NamePattern.ofNames(parseStrings(body, "exclude_files"), parseStrings(body, EXTENSIONS_KEY));
-        KeepAliveResponse.write(
-                sweeper.emptyFolder(parseFolder(body), recursive.asBoolean(false), excluded), response);
+        KeepAliveResponse.write(sweeper.emptyFolder(parseFolder(body), recursive.asBoolean(false), excluded), response);
     }
 
     private String parseFolder(JsonNode body) throws IOException {

@@ -77,7 +77,8 @@ public record Erasure(
     }
 
     static Erasure of(String id, Instant requestedAt, @Nullable HashedId person, @Nullable ServiceTimeRange span) {
-        return new Erasure(id, requestedAt, person, span, Set.of(), ErasedCounts.ZERO, List.of(), null, null, List.of());
+        return new Erasure(
+                id, requestedAt, person, span, Set.of(), ErasedCounts.ZERO, List.of(), null, null, List.of());
     }
 
     /**

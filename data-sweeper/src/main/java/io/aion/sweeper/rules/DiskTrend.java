@@ -75,8 +75,8 @@ public final class DiskTrend {
                 return Double.POSITIVE_INFINITY;
             }
         }
-        Duration elapsed =
-                Duration.between(samples.getFirst().time(), samples.get(lastIndex).time());
+        Duration elapsed = Duration.between(
+                samples.getFirst().time(), samples.get(lastIndex).time());
         // Divide the current free amount by the consumption per hour.
         return free[3] * (elapsed.toMillis() / 3_600_000.0) / (free[0] - free[3]);
     }

@@ -75,8 +75,8 @@ final class SweepTally {
                 useReasons.contains(useReason) || (useReasons.size() < MAX_USE_REASONS && useReasons.add(useReason))
                         ? useReason
                         : "";
-        LineTotals totals =
-                totalsByLine.computeIfAbsent(new LineKey(decidingRule, verdict, displayReason), key -> new LineTotals());
+        LineTotals totals = totalsByLine.computeIfAbsent(
+                new LineKey(decidingRule, verdict, displayReason), key -> new LineTotals());
         totals.files++;
         totals.bytes += size;
         if (totals.examplePath.isEmpty()) {

@@ -61,8 +61,8 @@ public final class AlertNotifications {
     public String sendDue(String service, List<DeviceTrouble> alerts, long nowMs) {
         // Send nothing while the local RabbitMQ blocks publishers. RabbitMQ would buffer every attempt, and later
         // deliver them all as duplicates.
-        boolean isRabbitMqBlocked = alerts.stream()
-                .anyMatch(alert -> alert.worker().isEmpty() && alert.kind() == PipelineTrouble.BLOCKED);
+        boolean isRabbitMqBlocked =
+                alerts.stream().anyMatch(alert -> alert.worker().isEmpty() && alert.kind() == PipelineTrouble.BLOCKED);
         for (TroubleNotification notification :
                 openAlerts.update(alerts, nowMs, clock.instant().truncatedTo(ChronoUnit.MILLIS))) {
             if (isRabbitMqBlocked) {

@@ -144,7 +144,9 @@ public final class OriginalWorkers {
         for (String name : List.copyOf(sessions.keySet())) {
             if (registeredWorkers.stream().noneMatch(worker -> worker.name().equals(name))
                     && sessions.remove(name) instanceof WorkerSession replacedSession) {
-                replacedSession.connection().end("a worker '" + name + "' has joined with its key, and takes that name");
+                replacedSession
+                        .connection()
+                        .end("a worker '" + name + "' has joined with its key, and takes that name");
             } else if (sessions.get(name) instanceof WorkerSession session
                     && desiredFile.workerParts().get(name) instanceof DevicePart part
                     && part.errors().isEmpty()

@@ -80,7 +80,8 @@ final class StepWatch {
                 && rollout.active()
                 && phase == Phase.UNTRIED
                 && elapsedSlots >= ActivityHistory.MIN_STEP_SLOTS) {
-            trial = StepTrial.start(trialStarter, state, rollout, workers, changes).orElse(null);
+            trial = StepTrial.start(trialStarter, state, rollout, workers, changes)
+                    .orElse(null);
         }
         regressionSinceNanos = verdict.hasRegression() ? regressionSinceNanos : evaluatedAtNanos;
         verdict = activity.compare(state, rollout, changes);

@@ -166,8 +166,9 @@ public final class LogErasure {
         Set<String> ids = refs.stream().map(Ref::id).collect(Collectors.toSet());
         KanbanResult storedAgain = store.findByRefs(refs);
         KanbanResult children = findChildren(ids, refs.stream().map(Ref::flow).collect(Collectors.toSet()));
-        KanbanResult allMatches = withDescendants(Stream.concat(storedAgain.kanban().stream(), children.kanban().stream())
-                .toList());
+        KanbanResult allMatches =
+                withDescendants(Stream.concat(storedAgain.kanban().stream(), children.kanban().stream())
+                        .toList());
         // If a limit cut this page short, tell the caller that more matches follow once these are erased.
         return new SearchResponse(
                 toItems(allMatches.kanban()),

@@ -245,6 +245,15 @@ final class TrendScan implements LogScan {
         // An exact query is not downsampled. Otherwise a requested step takes precedence over the automatic one.
         long step = query.exact() ? 0 : query.step() > 0 ? query.step() : autoStep;
         List<Trend.Point> points = step == 0 ? rawPoints : TrendLine.downsample(rawPoints, step);
-        return new Trend(query.from(), query.to(), step, points, sendsOnlyChanges, coveredFrom, oldestLogMillis, nowMillis, events);
+        return new Trend(
+                query.from(),
+                query.to(),
+                step,
+                points,
+                sendsOnlyChanges,
+                coveredFrom,
+                oldestLogMillis,
+                nowMillis,
+                events);
     }
 }

@@ -75,7 +75,9 @@ final class PodOutputReader implements OutputReader {
             lineEnd = lines.indexOf('\n', lineStart) + 1;
             int spaceIndex = lines.indexOf(' ', lineStart);
             // A line without a timestamp gets the epoch, and is therefore skipped.
-            Instant lineTime = spaceIndex < 0 || spaceIndex > lineEnd ? Instant.EPOCH : parseTime(lines.substring(lineStart, spaceIndex));
+            Instant lineTime = spaceIndex < 0 || spaceIndex > lineEnd
+                    ? Instant.EPOCH
+                    : parseTime(lines.substring(lineStart, spaceIndex));
             if (!lineTime.isAfter(lastLineTime)) {
                 continue;
             }

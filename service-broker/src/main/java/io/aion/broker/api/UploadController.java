@@ -76,7 +76,8 @@ public final class UploadController {
      * the body is the upload's ID.
      */
     @PostMapping("/uploads")
-    public synchronized List<String> begin(@RequestBody byte[] manifestBytes, HttpServletRequest request) throws IOException {
+    public synchronized List<String> begin(@RequestBody byte[] manifestBytes, HttpServletRequest request)
+            throws IOException {
         AuditFilter.skip(request);
         ProgramManifest manifest;
         try {

@@ -57,7 +57,11 @@ record DrainState(
      * @param replacedQueues the queues that are being recreated, which are deleted even if they have a consumer
      */
     static DrainState of(
-            Topology desired, ObservedTopology observed, Instant now, Duration quietPeriod, Set<String> replacedQueues) {
+            Topology desired,
+            ObservedTopology observed,
+            Instant now,
+            Duration quietPeriod,
+            Set<String> replacedQueues) {
         Set<String> draining = observed.queues().values().stream()
                 .map(ObservedQueue::queue)
                 .filter(queue -> !desired.queues().containsKey(queue.name()) && Ownership.owns(queue))
@@ -94,8 +98,9 @@ record DrainState(
         // An activation queue holds only wake-up signals, so it may be deleted even if more signals can arrive.
         Set<String> deletable = quietQueues.stream()
                 .filter(name -> name.startsWith(Names.ACTIVATE_PREFIX) || !reachableQueues.contains(name))
-                .filter(name ->
-                        Ownership.instanceRefOf(name).filter(activeInstances::contains).isEmpty())
+                .filter(name -> Ownership.instanceRefOf(name)
+                        .filter(activeInstances::contains)
+                        .isEmpty())
                 .collect(Collectors.toCollection(TreeSet::new));
         // A replaced queue becomes idle only once it is unbound, so unbind it as soon as no active instance can send to
         // it. Do not wait until the sender's queue is deleted: a foreign binding can prevent that forever.

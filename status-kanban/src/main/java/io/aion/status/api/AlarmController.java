@@ -222,7 +222,8 @@ public final class AlarmController {
     }
 
     private Microservice requireRule(String name) {
-        return servicesView.current()
+        return servicesView
+                .current()
                 .microservice(name)
                 .filter(service -> service.isRule() && !service.has(Trait.SOURCE))
                 .orElseThrow(() -> ProblemException.notFound("this device has no rule '" + name + "' that takes kanban"

@@ -64,7 +64,8 @@ public final class KanbanController {
      * therefore recorded only for a microservice that talks to a machine and declares no personal data.
      */
     private String auditedMetadata(String name, Kanban kanban) {
-        return servicesView.current()
+        return servicesView
+                .current()
                 .microservice(name)
                 .filter(service -> service.has(Trait.REACHES_MACHINE)
                         && service.personalData().isEmpty())
@@ -74,7 +75,8 @@ public final class KanbanController {
 
     private void requireInstance(String name, int number) {
         servicesView.reload();
-        int scale = servicesView.current()
+        int scale = servicesView
+                .current()
                 .microservice(name)
                 .filter(Microservice::hasQueue)
                 .orElseThrow(() -> ProblemException.notFound("services.yml has no service '" + name

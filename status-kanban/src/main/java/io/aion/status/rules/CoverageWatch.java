@@ -96,8 +96,8 @@ public final class CoverageWatch {
                             .anyMatch(stuckServices::contains);
             String summary = coverage.blind().stream()
                     // trouble() is true for a blind spot that deserves a health alert. Name at most three of those.
-                    .filter(blindSpot ->
-                            blindSpot.trouble() && !(hasUpstreamOutage && blindSpot.tag().isEmpty()))
+                    .filter(blindSpot -> blindSpot.trouble()
+                            && !(hasUpstreamOutage && blindSpot.tag().isEmpty()))
                     .limit(3)
                     .map(Coverage.BlindSpot::text)
                     .collect(Collectors.joining(". "));

@@ -16,6 +16,7 @@ public final class CountHistory {
 
     /** 25 hours, so that the whole last day keeps its 10-minute buckets. */
     private static final int DAY_UNITS = 6_000;
+
     private static final int MONTH_UNITS = 172_800;
     private static final int TEN_MINUTES_UNITS = 40;
     private static final int HALF_DAY_UNITS = 2_880;

@@ -51,8 +51,8 @@ public final class FlowReplies {
         if (outcome == ReplyTracker.FlowOutcome.GOES_ON) {
             return false;
         }
-        FlowResult result =
-                new FlowResult(outcome == ReplyTracker.FlowOutcome.ANSWER ? toPageKanban.apply(kanban) : Optional.empty());
+        FlowResult result = new FlowResult(
+                outcome == ReplyTracker.FlowOutcome.ANSWER ? toPageKanban.apply(kanban) : Optional.empty());
         pendingFlows.remove(tracker.flowId());
         results.put(tracker.flowId(), result);
         replyBytes += result.sizeInBytes();

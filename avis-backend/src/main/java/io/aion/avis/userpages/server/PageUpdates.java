@@ -72,6 +72,7 @@ final class PageUpdates implements AutoCloseable {
 
     /** The last {@code round} that the browser sent. The browser changes this number to get its data again. */
     private long round;
+
     private boolean awaitsReply;
     private String sentShowJson = "";
     /** The JSON of the last state that was sent, or empty on a new connection. */

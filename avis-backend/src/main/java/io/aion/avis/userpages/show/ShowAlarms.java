@@ -128,7 +128,8 @@ public final class ShowAlarms {
                 list.add(toJson(alarm));
             }
         }
-        dashboard.put("raised", alarms.stream().filter(PlantAlarm::isRaised).count())
+        dashboard
+                .put("raised", alarms.stream().filter(PlantAlarm::isRaised).count())
                 .put("unlisted", Math.max(0, countWithoutThing - MAX_LISTED_ALARMS));
         // Send only each alert's short text. Its detailed reason may quote the output of microservices.
         ArrayNode troubles = dashboard.putArray("troubles");
