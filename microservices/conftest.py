@@ -69,6 +69,7 @@ def npm_package(package):
 
 @contextlib.contextmanager
 def server(command, ready, stop=signal.SIGKILL, **options):
+    """Runs the command during the `with` block, which starts once `ready()` is true. `stop` is the signal that ends the process."""
     with subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, **options) as process:
         try:
             until(lambda: process.poll() is not None or ready(), command[0])
@@ -87,7 +88,7 @@ def simulator(name):
 
 
 def unplug(connection):
-    """Drops all packets to this socket, like an unplugged cable. Returns a function that tells if the peer still retransmits."""
+    """Drops all packets to this socket, like an unplugged cable. Returns a function that tells whether the peer still retransmits."""
     # The BPF instruction "return 0", and the socket option SO_ATTACH_FILTER.
     drop_all, attach_filter = ctypes.create_string_buffer(struct.pack("HBBI", 6, 0, 0, 0)), 26
     ends = [f"0100007F:{port:04X}" for _, port in (connection.getpeername(), connection.getsockname())]
@@ -112,7 +113,9 @@ class Proxy:
         """Like `cut_after`, but the data never reaches the server."""
         self.before_answer = None
         """Called with the client's socket before each response is forwarded."""
+        # The number of connections that `cut_after` or `drop_when` has cut.
         self.cuts = 0
+        # The number of connections that were closed because of `is_unreachable`.
         self.refused = 0
         self._accept_thread = self._start_accepting()
 

@@ -16,7 +16,7 @@ from readymade.retry import TryLater
 HUB_API_VERSION, PROVISIONING_API_VERSION = "2021-04-12", "2019-03-31"
 KEEP_ALIVE_SECONDS = 60  # the hub allows up to 1,177
 TOKEN_SECONDS = 86_400  # the hub disconnects when the token expires; each connection creates a new one
-LONG_TOKEN_SECONDS = 400 * 86_400  # for a device whose clock is behind; with a larger error, the hub's certificate is rejected anyway
+LONG_TOKEN_SECONDS = 400 * 86_400  # a token lifetime that still works if the device's clock is behind; beyond it, TLS rejects the hub's certificate
 AUTH_FAILURES = (134, 135)  # MQTT reason codes: bad user name or password, not authorized
 
 log = logging.getLogger("readymade")
@@ -42,6 +42,7 @@ class Identity:
         self._clock_is_behind = False
 
     def connect_to_hub(self, url: str, host: str, device: str, on_message: OnMessage, clean: bool) -> Connection:
+        """Connects to the hub. `clean` is MQTT's clean-session flag: with False, the hub keeps the subscriptions between connections."""
         login = {"url": url, "clientId": device, "username": f"{host}/{device}/?api-version={HUB_API_VERSION}"}
         return self._connect("the IoT hub", login, lambda seconds: self._token(f"{host}/devices/{device}", seconds), on_message, clean)
 

@@ -14,7 +14,7 @@ from readymade.mqtt_connection import Connection
 CALLS_TOPIC = "$iothub/methods/POST/"
 MAX_RESPONSE_BYTES = 128 * 1024
 MAX_OPEN_CALLS = 100  # unanswered calls to remember; the hub does not report when a caller times out
-CONFIRM_TIMEOUT_SECONDS = 2.0  # the wait for RabbitMQ to confirm a call's kanban, since the response can arrive first
+CONFIRM_TIMEOUT_SECONDS = 2.0  # the wait for RabbitMQ to confirm a call's kanban; the kanban with the response can arrive before that
 
 
 class DirectMethods:
@@ -80,4 +80,5 @@ def _error_body(message: str) -> bytes:
 
 
 def _respond(connection: Connection, request_id: str, status: int, body: bytes) -> None:
+    # QoS 1, not retained.
     connection.publish(f"$iothub/methods/res/{status}/?$rid={quote(request_id, safe='')}", body, 1, False)

@@ -11,8 +11,10 @@ class Options(TypedDict):
     provisioningUrl: NotRequired[str]
     json: NotRequired[dict[str, str]]
     properties: NotRequired[dict[str, str]]
+    # Whether each cloud-to-device message starts a flow.
     messages: bool
     methods: NotRequired[list[str]]
+    # Whether the device twin's desired properties start a flow.
     desired: bool
     url: NotRequired[str]
     ca: NotRequired[str]

@@ -39,6 +39,7 @@ class Provisioning:
         self._resource = f"{settings['idScope']}/registrations/{self._registration_id}"
         self._assignment: Assignment | None = None
         self._failing_since: float | None = None
+        # `_not_before` is the earliest monotonic time for the next registration, and `_pause` is the current backoff in seconds.
         self._should_register, self._not_before, self._pause, self._last_failure = False, 0.0, 1.0, ""
         # Load the stored assignment. Ignore a file that is missing, damaged or for another registration.
         with contextlib.suppress(OSError, ValueError, LookupError, TypeError):
@@ -100,6 +101,7 @@ class Provisioning:
         while True:
             request = f"GET/iotdps-get-operationstatus/?$rid={uuid.uuid4()}&operationId={operation}"
             request = request if operation else f"PUT/iotdps-register/?$rid={uuid.uuid4()}"
+            # Registers on the first pass, and polls the status once the operation has an id. QoS 1, not retained.
             connection.publish(TOPIC_PREFIX + request, b"" if operation else json.dumps({"registrationId": self._registration_id}).encode(), 1, False)
             connection.acknowledge(answer := answers.get(timeout=TIMEOUT_SECONDS))
             status = int(parse_name_and_request_id(answer.topic.removeprefix(f"{TOPIC_PREFIX}res/"))[0])

@@ -62,6 +62,7 @@ class Twin:
                 subscribe(connection, RESPONSES_TOPIC)
                 self._subscribed_connection = connection
             request_id, deadline = uuid.uuid4().hex, time.monotonic() + TIMEOUT_SECONDS
+            # QoS 0, not retained.
             connection.publish(f"$iothub/twin/{operation}/?$rid={request_id}", body, 0, False)
             while time.monotonic() < deadline:
                 try:

@@ -15,7 +15,7 @@ MAX_BROWSERS = 32  # concurrent connections; each costs a copy of every frame
 
 
 class Refusal(IntEnum):
-    """WebSocket close codes. They are used because a page can't read the HTTP status of a rejected handshake."""
+    """The reasons for refusing a connection, as WebSocket close codes. A page can't read the HTTP status of a rejected handshake."""
 
     TOKEN = 4401
     ORIGIN = 4403
@@ -28,6 +28,7 @@ class Browsers:
 
     def __init__(self, settings: BrowserSettings) -> None:
         self._settings = settings
+        # `Seldom` is a rate-limited logger.
         self._refusal_log = Seldom()
         self.pages: dict[str, ServerConnection] = {}
         """The open WebSockets, keyed by id."""

@@ -21,6 +21,8 @@
 (function () {
   "use strict";
 
+  // The message for each state. `held`: the last picture stays on screen. `silent`: no frames arrive. `unwanted`: the settings accept no
+  // input from browsers.
   const STATUS_TEXTS = {
     connecting: "Connecting…",
     asking: "Please allow this page to use the camera or microphone.",
@@ -45,6 +47,7 @@
   /** @type {Record<number, State>} */
   const CLOSE_CODES = { 4401: "token", 4403: "origin", 4404: "unwanted", 4429: "full" };
   const RETRY_MS = 2000;
+  // The upper limit of the backoff between WebRTC attempts.
   const MAX_WEBRTC_PAUSE_MS = 600000;
   const STALL_MS = 1500; // time allowed for an announced video frame to appear on screen
   const HEARTBEAT_TIMEOUT_MS = 8000; // four missed heartbeats
@@ -384,7 +387,10 @@
   function watch(canvas, options = {}) {
     if (!window.createImageBitmap) return refuse(options, "old");
     const video = Object.assign(document.createElement("video"), { muted: true, playsInline: true, autoplay: true });
+    // `shownAt` is when the last picture was drawn. `pausedSocket` is the WebSocket whose pictures are paused while WebRTC plays.
     let /** @type {Metadata} */ metadata, /** @type {number} */ shownAt, /** @type {WebSocket | null} */ pausedSocket;
+    // `announcedFrames` holds the metadata received for recent WebRTC frames. `undrawnTimestamp` is the RTP timestamp of the frame that
+    // waits for its metadata.
     let /** @type {{timestamp: number, metadata: Metadata}[]} */ announcedFrames = [], /** @type {number | undefined} */ undrawnTimestamp;
     let holdsLastPicture = false, receivedAt = new Date();
     let playedAt = 0; // when the last WebRTC frame was drawn; 0 while pictures arrive over the WebSocket

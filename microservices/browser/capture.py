@@ -37,7 +37,7 @@ log = logging.getLogger("readymade")
 
 
 class Capture:
-    """Captures a frame only when the pipeline has room, so that frames never queue in the browser, the network or here.
+    """Captures a frame only when the pipeline can take another, so that frames never queue in the browser, the network or here.
 
     The pipeline is the chain of microservices that follow. A frame occupies it until they have freed its data (see `PayloadWindow`).
 
@@ -58,7 +58,8 @@ class Capture:
         self._next_frame: asyncio.Future[bytes] | None = None
         self._next_frame_at = 0.0
         self._drop_log = Seldom()
-        # Frames from a covered lens are dropped and reported as an outage, unless the setting `plain` allows featureless frames.
+        # Frames from a covered lens are dropped and reported as an outage. The setting `plain` declares that the scene may be featureless,
+        # which turns this check off.
         self._lens_check, self._is_covered = None, False
         if settings["camera"] != "none" and not settings["plain"]:
             try:
@@ -209,6 +210,7 @@ class Capture:
         await self._send(replace(kanban, connection_key="message"))
 
     def _metadata(self, seconds_ago: float) -> dict[str, Any]:
+        # `at` is the capture time in epoch seconds, and `clock` is the same moment on the monotonic clock.
         return {"camera": self._service.here.instance, "at": time.time() - seconds_ago, "clock": time.monotonic() - seconds_ago}
 
     def _kanban(self, key: str, seconds_ago: float) -> aion.Kanban:

@@ -61,7 +61,11 @@ class LiveVideo:
     """Holds only the newest frame. Each browser pulls frames at its own pace, so a slow one skips frames and blocks nobody."""
 
     def __init__(self, here: aion.Environment, loop: asyncio.AbstractEventLoop, should_forward: bool, should_hold: bool) -> None:
-        """`loop` runs `serve`. `should_forward` applies to each kanban. `should_hold` shows the last frame beyond MAX_AGE_SECONDS."""
+        """Creates the live video, whose `serve` runs on `loop`.
+
+        With `should_forward`, each kanban is passed on to the next service. With `should_hold`, the last frame stays on screen after
+        MAX_AGE_SECONDS.
+        """
         self._frame_cache = FrameCache(here)
         self._loop = loop
         self._should_hold = should_hold
@@ -81,7 +85,7 @@ class LiveVideo:
             # MEMBER is the metadata key that holds the payload references.
             metadata = {name: value for name, value in work.kanban.metadata.items() if name != MEMBER}
             self._newest = Frame(picture, metadata, time.monotonic())
-            # The loop is not running until the server can listen, and these callbacks would pile up.
+            # The loop does not run until the server listens. Callbacks scheduled before that would pile up.
             if self._loop.is_running():
                 self._loop.call_soon_threadsafe(self._announce)
             self._frame_cache.put(self._newest)
@@ -96,6 +100,7 @@ class LiveVideo:
     async def serve(self, browser: ServerConnection) -> None:
         """Sends the newest frame immediately, and a newer one each time the browser asks."""
         await send_json(browser, "start", socket=str(browser.id), hold=self._should_hold)
+        # The frame that this browser received last.
         shown = None
         while True:
             while (frame := self._current()) is None or frame is shown:

@@ -35,7 +35,9 @@ class Peer:
     """A WebRTC peer. A handler first sets up its tracks with `receive` or `send`, and then calls `answer`."""
 
     def __init__(self, offer: str, local: Address, host: str, address: str) -> None:
-        """`address` is the sender of the offer, `local` is the TCP socket that received it, and `host` is its Host header."""
+        """`address` is the address of the offer's sender. `local` is the local address that received the request, and `host` is its Host
+        header.
+        """
         self.offer = offer
         self.address = address
         self.sdp_answer: asyncio.Future[str] = asyncio.get_running_loop().create_future()

@@ -14,6 +14,7 @@ class ConnectionWithBody(ServerConnection):
     body: bytes | None = b""
     """The request body, or None if it is too long or chunked."""
     _received = b""
+    # None until the request is complete.
     _has_body: bool | None = None
 
     def data_received(self, data: bytes) -> None:
@@ -24,7 +25,7 @@ class ConnectionWithBody(ServerConnection):
             super().data_received(data)
 
     def _forward_when_complete(self) -> None:
-        """Once the request is complete, stores its body and forwards the head without the framing headers. `_has_body` is None until then."""
+        """Once the request is complete, stores its body and forwards the head without the framing headers."""
         head, separator, body = self._received.partition(b"\r\n\r\n")
         if not separator and len(head) < MAX_HEAD_BYTES:
             return

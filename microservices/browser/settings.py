@@ -4,15 +4,21 @@ from typing import Literal, NotRequired, TypedDict
 
 
 class BrowserSettings(TypedDict):
+    # The TCP port, and the UDP port for WebRTC.
     listen: int
     camera: Literal["none", "front", "back"]
     framesPerSecond: int
+    # The maximum length of a frame's longer side.
     pixels: int
+    # Whether the scene may be featureless, which turns off the check for a covered lens.
     plain: bool
     microphone: bool
+    # The length of one audio clip, in milliseconds.
     soundLength: int
     messages: bool
+    # Whether the page keeps showing the last frame until the next one arrives, instead of live video.
     hold: bool
+    # Whether each received kanban is forwarded to the next service.
     handOn: bool
     address: str
     token: NotRequired[str]

@@ -30,7 +30,7 @@ class UdpPort(asyncio.DatagramProtocol):
 
     @classmethod
     async def for_address(cls, address: Address) -> "UdpPort":
-        """Returns the port for a local address, and opens it permanently on first use. Raises OSError.
+        """Returns the port for a local address, and opens it on first use. The port is never closed. Raises OSError.
 
         Each address gets its own socket. A wildcard socket could reply from a different address than the peer used, and ICE discards such
         replies.

@@ -34,5 +34,5 @@ def _host_score(text: str, position: int) -> int:
 
 
 def shown(address: str) -> str:
-    """Masks the credentials in a URL for logging, including a password in the query, which some cameras use."""
+    """Returns the URL as it is shown in logs: with its credentials masked, including a password in the query."""
     return re.sub(r"(?i)(pass\w*|pwd)=[^&]*", r"\1=***", re.sub(r"//(?:[^/]*|[^/:]*:.*)@", "//***@", encode_credentials(address)))

@@ -103,6 +103,7 @@ class Camera:
         raise aion.GiveUp(f"no fresh frame within {self._settings['maxAge']} s of the start of its flow ('maxAge'): {cause}")
 
     def _metadata(self, frame: Frame) -> dict[str, object]:
+        # `at` is the capture time in epoch seconds, and `clock` is the same moment on the monotonic clock.
         return {"camera": self._service.here.instance, "at": frame.at, "clock": frame.clock}
 
     def _jpeg(self, frame: Frame) -> bytes:

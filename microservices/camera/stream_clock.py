@@ -13,6 +13,7 @@ class StreamClock:
 
     def __init__(self) -> None:
         self._origin = math.inf  # when the stream's own time was 0
+        # The value of `_origin` when the current warm-up started, and that start time.
         self._warm_up_origin = math.inf
         self._warm_up_start = 0.0
         self._last_arrival = 0.0

@@ -24,13 +24,13 @@ from readymade.frame_check import FrameCheck
 from stream_clock import StreamClock
 
 STOP_TIMEOUT_SECONDS = 5.0  # time to finish the current frame at shutdown; AION kills the process after 10 s
-ANSWER = 10_000  # the timeout in milliseconds for opening and reading a network camera
-FIRST_PAUSE, LONGEST_PAUSE = 1.0, 15.0  # seconds between attempts to open the camera
-MAX_LAG_SECONDS = 1.0  # `take` gets no frame that is older
+ANSWER = 10_000  # how long to wait for a network camera's answer when opening or reading it, in milliseconds
+FIRST_PAUSE, LONGEST_PAUSE = 1.0, 15.0  # the initial and the maximum backoff between attempts to open the camera, in seconds
+MAX_LAG_SECONDS = 1.0  # a streamed frame that is already older than this when it is read is not offered to `take`
 IDLE_REQUEST_SECONDS = 10.0  # time between requests to an HTTP camera while no pictures are needed
 CHECK_INTERVAL_SECONDS = 1.0  # time between keyframe checks while no frames are needed
 USUAL_RATE = 25.0  # frames per second assumed for a file that specifies no rate
-USB_RESOLUTIONS = (1920, 1080), (1280, 720), (640, 480)  # tried in order; the last, OpenCV's default, loses distant people
+USB_RESOLUTIONS = (1920, 1080), (1280, 720), (640, 480)  # tried in order; the last is OpenCV's default, too coarse to detect distant people
 USB_RATE = 30.0  # frames per second that most USB cameras support
 STOPPED_PROBLEM, UNPLUGGED_HINT = "it sends no pictures any more", "look whether the camera is plugged in"
 NO_PICTURE_PROBLEM = "it has no picture that can be read"
@@ -70,7 +70,7 @@ class Pace:
         return now >= self._due_at
 
     def took(self, now: float) -> None:
-        """Records that a frame was selected, and schedules the next one."""
+        """Records that the caller took (selected) a frame at `now`, and schedules the next frame."""
         self._due_at = max(self._due_at + self._interval, now)
 
 
@@ -94,7 +94,7 @@ class Source:
         self._condition = threading.Condition()
         self._newest: Frame | None = None
         self.passed_over = 0
-        """The number of frames that were replaced by a newer one before being taken."""
+        """The number of frames that were skipped, because a newer frame replaced them before `take` returned them."""
         self._stopping = threading.Event()
         self._thread = threading.Thread(target=self._run, name="source", daemon=True)
 
@@ -210,7 +210,7 @@ class Source:
             if self._report and (clock.is_trusted or (not has_timestamps and count > 1)):
                 self._report("")
             self._offer(video, captured_at, is_time_reliable=bool(interval) or (has_timestamps and clock.is_trusted))
-        # The end of a file is normal. A camera should never end.
+        # The end of a file is normal, but a camera should never end. A source without any frame is always a problem.
         return "" if interval and count else STOPPED_PROBLEM if count else NO_PICTURE_PROBLEM
 
     def _read_pictures(self, video: cv2.VideoCapture, opened_at: float) -> bool:

@@ -1,10 +1,11 @@
 """Starts one flow for a whole file, or one flow for each of its rows.
 
-Rows are sent from a private copy, so that sending can resume after a restart even if the file has changed. There is only one such copy,
-so one file's rows must be finished before the next file's. A SentFileRecord holds the progress: `line` is the last line sent, and `rest`
-is a last line without a line break, which is held back because it may be incomplete.
+Rows are sent from a private copy, so that sending can resume after a restart even if the file has changed. There is only one such copy, so
+one file's rows must be finished before the next file's.
 
-Progress is recorded after sending, so a crash can cause duplicates but no loss.
+A SentFileRecord holds the progress. Its `line` is the number of the last line sent, and its `form` is the detected file format. Its `rest`
+is a last line without a line break, which is held back because it may be incomplete. Progress is recorded after sending, so a crash can
+cause duplicates but no loss.
 """
 
 import itertools

@@ -16,10 +16,10 @@ from readymade.csv_file import CsvFile, CsvTail
 from readymade.encoding import UnreadableFileError, encoding_of, lines
 from settings import FolderSettings
 
-MAX_LINE_CHARS = 200_000  # this many characters of a JSON line fit into a kanban, even if each takes several bytes
+MAX_LINE_CHARS = 200_000  # a JSON line of this length fits into a kanban, even if each character takes several bytes
 # The character for each value of the settings `delimiter` and `decimal`. An empty string means that it is detected.
 CHARACTERS = {"auto": "", "comma": ",", "semicolon": ";", "tab": "\t", "bar": "|", "space": " ", "point": "."}
-# A sample of the fields that are added to each row. They count toward a kanban's value limit.
+# A sample of the fields that are added to each row. They are included when checking that a row fits into a kanban.
 _ORIGIN_SAMPLE = {"folder": {"name": "", "line": 0}}
 MAX_MALFORMED_ROWS = 1_000  # the most rows that one pass may skip
 MIN_VALID_RATIO = 4  # minimum valid rows per malformed row in a new file; with fewer, the settings are probably wrong
@@ -41,7 +41,7 @@ class DetectedFormat:
     delimiter: str = ""
     header: list[str] = field(default_factory=list)
     columns: list[str] = field(default_factory=list)
-    # The decimal separator of each column.
+    # The decimal mark (point or comma) of each column.
     marks: dict[str, str] = field(default_factory=dict)
     times: dict[str, float] = field(default_factory=dict)
     """The most recent timestamp in each column, in epoch seconds."""
@@ -53,8 +53,8 @@ class FileRows:
     def __init__(self, file: Path, file_format: DetectedFormat, zone: tzinfo | None) -> None:
         """Validates `file`. Raises UnreadableFileError or OSError.
 
-        If `file_format.lines` is 0, `file` holds the watched file from its start. Otherwise it holds only the lines appended after that
-        many.
+        If `file_format.lines` is 0, `file` holds the watched file from its start. Otherwise it holds only the lines that follow the first
+        `file_format.lines` lines.
         """
         self.file_format = file_format
         self.errors_by_line: dict[int, str] = {}

@@ -25,7 +25,7 @@ from sent import SentFileStore
 from settings import FolderSettings
 
 MAX_SCAN_INTERVAL = 1.0  # seconds
-INCOMPLETE_AFTER_SETTLES = 30  # multiples of `settle` before an incomplete file is reported: one minute by default
+INCOMPLETE_AFTER_SETTLES = 30  # how long a file may stay incomplete before it is reported, in multiples of `settle`; one minute by default
 
 log = logging.getLogger("readymade")
 
@@ -125,7 +125,7 @@ class FolderWatcher:
     def _incomplete_reason(self, version: Version, now: float) -> str:
         """Returns why the file may be incomplete, or an empty string."""
         since, size = self._waiting_since[version.name]
-        # A file that keeps gaining rows never settles, so count from when its change was first seen.
+        # A file that keeps gaining rows never stays unchanged for the `settle` time, so count from when its change was first seen.
         is_growing = self._settings["format"] != "file" and not self._settings["remove"] and version.size > size
         if now - (since if is_growing else self._unchanged_since[version]) < self._settle_seconds:
             return "it keeps changing; it must stay as it is for the time of 'settle'"
@@ -157,7 +157,7 @@ class FolderWatcher:
         # If only the ctime differs, compare the content to distinguish a new file from one that was moved or remounted.
         if record and record.version != version and record.version._replace(ctime_ns=version.ctime_ns) == version:
             digest = files.digest(file)
-            # Records written by the first release have no digest.
+            # A record has no digest if an earlier release wrote it.
             if record.digest in (digest, b""):
                 self._store.add(record._replace(version=version, digest=digest))
         if not self._is_sent(version):

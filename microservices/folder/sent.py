@@ -11,7 +11,8 @@ from files import Version
 DAY_SECONDS = 86_400
 # An unreachable share looks like an empty folder. Remember its files, so that they are not sent again when it returns.
 REMEMBERED_DAYS = 30
-# Columns added since the first release, which had only three.
+# The columns that a database from an earlier release may lack. `touched` is the file's ctime, and `day` is the last day on which the file
+# was seen. SentFileRecord describes the others.
 ADDED_COLUMNS = {
     "touched": "INTEGER DEFAULT 0",
     "digest": "BLOB DEFAULT x''",
@@ -29,7 +30,7 @@ class SentFileRecord(NamedTuple):
 
     version: Version
     digest: bytes
-    """The digest of the content. Empty in records written by the first release."""
+    """The digest of the content. Empty if an earlier release wrote the record."""
     line: int = 0
     """The line number of the last row sent."""
     flow: str = ""

@@ -7,6 +7,7 @@ class FolderSettings(TypedDict):
     path: str
     pattern: str
     subfolders: bool
+    # How long a file must stay unchanged to count as complete, in milliseconds.
     settle: int
     remove: bool
     format: Literal["file", "csv", "jsonl"]
@@ -16,4 +17,5 @@ class FolderSettings(TypedDict):
     headerLine: NotRequired[int]
     dataLine: NotRequired[int]
     columns: NotRequired[list[str]]
+    # The CSV columns that stay text, even if they look like numbers.
     texts: NotRequired[list[str]]

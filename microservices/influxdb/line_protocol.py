@@ -40,6 +40,7 @@ class Point(NamedTuple):
     tags: str
     fields: dict[str, str]
     """The formatted values, keyed by unescaped field name."""
+    # Nanoseconds since the epoch.
     time: int
     omitted: dict[str, str]
     """The reason for each field that can't be written."""
@@ -94,8 +95,8 @@ def point_of(settings: Options, work: aion.Work) -> Point:
 def _nanoseconds(field: str, work: aion.Work) -> int:
     if field:
         return (parse_time(field, template.value(f"{{{field}}}", work)) - EPOCH) // timedelta(microseconds=1) * 1000
-    # Points with equal times overwrite each other, and many flows can start in one millisecond. Derive the nanoseconds from the id, so
-    # that a redelivered kanban gets the same time.
+    # Points with equal times overwrite each other, and many flows can start in one millisecond. So add nanoseconds that are derived from
+    # the kanban's id. A redelivered kanban then still gets the same time.
     return round(template.flow_start(work).timestamp() * 1000) * 1_000_000 + zlib.crc32(template.header_id(work).encode()) % 1_000_000
 
 

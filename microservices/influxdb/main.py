@@ -18,7 +18,8 @@ BATCH_SIZE = 500  # points in one request
 POINT_ERRORS = re.compile(r"answers (?:413|422)|answers .*(?:partial write|pars(?:e|ing)|conflict|line protocol|invalid column type)")
 # Extracts the field and its rejected type from the JSON error message of InfluxDB 1, 2 or 3.
 CONFLICT = re.compile(r"""(?:input field \\?"|type for column ')(.+?)(?:\\?" on measurement .*? is type |', expected .*? got [\w:]+::)([a-z]+)""")
-# The time between dead letters for the same bad field. One per reading would fill the dead-letter queue and block the valid fields too.
+# The minimum time between dead letters for the same bad field. A dead letter for each reading would fill the dead-letter queue, which would
+# block the valid fields too.
 REPORT_INTERVAL_SECONDS = 3600
 
 

@@ -68,7 +68,7 @@ def usable_pictures(files: list[Path], allow_duplicates: bool) -> list[Path]:
 
 
 def assess(model: Dinov2, pixels: int, mask: Image.Image | None, taught: list[Path], good: list[Path], bad: list[Path]) -> Assessment:
-    """Scores all pictures at one resolution. Each training picture is scored against the other training pictures."""
+    """Scores all pictures at one resolution. `taught` holds the training pictures, each of which is scored against the others."""
     print(f"judges {len(taught) + len(good) + len(bad)} pictures with {pixels} pixels", file=sys.stderr)
     patches = (model.patches(apply_mask(picture(read_file(file)), mask), pixels) for file in taught)
     judge = Judge(functools.reduce(GoodPictures.adding, patches, GoodPictures()))

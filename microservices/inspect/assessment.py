@@ -11,7 +11,7 @@ import numpy as np
 
 # The values of the setting `tolerance` to compare, in percent of the learned limit.
 TOLERANCES = 80, 90, 100, 110, 125, 150, 200
-MAX_PICTURES = 24  # applies to each kind of mistake; the worst come first
+MAX_PICTURES = 24  # the most pictures shown for each kind of mistake, worst first
 STYLE = "body{font:16px system-ui;max-width:960px;margin:2em auto}td,th{padding:2px 12px;text-align:right}figure{display:inline-block;width:300px;"
 STYLE += "margin:8px;vertical-align:top;overflow-wrap:anywhere}img{max-width:100%}text{text-anchor:middle}circle{opacity:.6}"
 

@@ -12,7 +12,7 @@ import numpy as np
 from PIL import Image
 
 PATCH_PIXELS = 14  # the side of a patch
-FEATURE_LAYERS = 6, 12  # the layers whose output is used: the middle one captures edges and texture, and the last what an object is
+FEATURE_LAYERS = 6, 12  # the layers whose output is used; layer 6 captures edges and texture, and layer 12 the kind of object
 HEAD_SIZE = 64  # dimensions per attention head, the same for all model sizes
 MEAN, DEVIATION = np.array([[0.485, 0.456, 0.406], [0.229, 0.224, 0.225]], np.float32)  # ImageNet normalization, as in training
 

@@ -1,11 +1,12 @@
 """Learns from a folder of good pictures, and forwards each kanban with a verdict on its picture.
 
-Each product's judge scores how much a picture differs from the good ones, which score about 1. A picture above `judge.limit` is a reject. A
-picture above `judge.usual_limit` may show a flaw, even if the tolerance lets it pass.
+Each product (kind of part) has a `Judge`, which scores how much a picture differs from the good ones. Those score about 1. A picture above
+`judge.limit` is a reject. A picture above `judge.usual_limit` may show a flaw, even if the tolerance lets it pass. Without the setting
+`product`, there is a single product with an empty name.
 
 A kanban with `teach: good` or `teach: bad` adds its picture to the examples instead, which is called a teaching. If a button on an
-operator's screen sent the kanban, `aionPage` names the page and the user, and `shown` holds the metadata that was displayed. Without the
-setting `product`, there is a single product with an empty name.
+operator's screen sent the kanban, the field `aionPage` names the page and the user. The field `shown` then holds the metadata that the
+screen displayed.
 """
 
 import logging
@@ -48,6 +49,7 @@ log = logging.getLogger("inspect")
 class InspectSettings(TypedDict):
     pictures: str
     product: NotRequired[str]
+    # Scales the learned limit, in percent.
     tolerance: int
     pixels: int
     mask: NotRequired[str]
@@ -117,6 +119,7 @@ class Inspection:
     def _judge(self, name: str, data: bytes, is_repeated: bool) -> tuple[dict[str, Any], tuple[str, ...]]:
         """Returns the verdict's metadata and, for a reject, the paths of its saved pictures."""
         image, product = picture(data), self._products.get(name)
+        # `taught` is the number of good pictures learned. `falseRejects` is the expected percentage of good parts that are rejected.
         details: dict[str, Any] = {"product": name, "taught": product.good_count, "limit": None, "falseRejects": None}
         good, score, anomaly = False, None, None
         if judge := product.judge:
@@ -160,8 +163,8 @@ class Inspection:
     def _require_confirmation(self, work: aion.Work, key: tuple[str, ...], score: float) -> None:
         """Raises GiveUp to ask for confirmation, unless this kanban is the confirmation.
 
-        A kanban resent from the dead-letter queue predates the question, so it does not confirm. For compatibility with earlier releases, a
-        program is asked only if it sends `sure: false`.
+        A kanban resent from the dead-letter queue predates the question, so it does not confirm. The field `sure: true` confirms in
+        advance. For compatibility with earlier releases, a program is asked only if it sends `sure: false`.
         """
         now, metadata = datetime.now(UTC), work.kanban.metadata
         self._pending_confirmations = {pending: at for pending, at in self._pending_confirmations.items() if abs(now - at) < MAX_CONFIRM_DELAY}

@@ -20,6 +20,7 @@ def mark_anomalies(picture: Image.Image, anomaly: np.ndarray | None) -> bytes:
     if anomaly is not None:
         smooth = np.asarray(Image.fromarray(anomaly.astype(np.float32)).resize(image.size, Image.Resampling.BICUBIC))
         region = Image.fromarray(smooth > MARK_THRESHOLD * anomaly.max() + (1 - MARK_THRESHOLD) * np.median(anomaly)).convert("L")
+        # The outline is the region, widened by blurring, minus the region itself.
         image.paste("red", mask=ImageChops.subtract(region.filter(ImageFilter.BoxBlur(4)).point([0] + [255] * 255), region))
     image.save(jpeg := io.BytesIO(), "JPEG", quality=85)
     return jpeg.getvalue()

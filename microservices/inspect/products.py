@@ -172,7 +172,9 @@ class ProductCache:
         return product
 
     def learn(self, names: Sequence[str]) -> None:
-        """Updates the cached products, and preloads `names` while there is room, so that no parts are missed at a changeover."""
+        """Updates the cached products. Also preloads `names` while the cache has space, so that learning does not delay a product
+        changeover.
+        """
         for name in dict.fromkeys([*self._cache.copy(), *names]):
             with self._lock:
                 if name not in self._cache and len(self._cache) < MAX_PRODUCTS and self._size() < MAX_BYTES * 0.75:

@@ -19,10 +19,11 @@ TOP_PATCHES = 4  # top patches to average; one alone is mostly noise, and more w
 LAYER_WEIGHTS = np.array([1, 1.4])  # the last layer is less sensitive to lighting
 MISSING_WEIGHT = 0.37  # weight of missing patches in the score; without it, a plate that lacks a hole would pass
 MEDIAN_SHARE = 0.55  # fraction of the median patch to subtract; lighting affects all patches, a defect only a few
-# The typical spread (standard deviation) of good scores. It counts twice as much as the measured spread, which rests on few pictures.
+# The typical spread (standard deviation) of good scores. `limit_for` weights it twice as much as the measured spread, which is based on few
+# pictures.
 USUAL_SPREAD = 0.11
 LIMIT_SPREADS = 2.5  # distance from the median good score to the limit, in spreads
-FAR_FACTOR = 1.5  # `Judge.far_limit` lies this many times as far above the median good score as the limit; few good parts score that high
+FAR_FACTOR = 1.5  # `Judge.far_limit` is this many times as far from the median good score as the limit is
 MIN_LIMIT_SPREADS = 1.5  # lower bound for LIMIT_SPREADS when bad pictures lower the limit
 BAD_SCORE_SHARE = 0.95  # the limit as a fraction of a bad picture's score; the same defect may score a little lower next time
 MAD_TO_SPREAD = 1.4826  # converts the median absolute deviation to a standard deviation
@@ -36,7 +37,10 @@ ALIKE_TOLERANCE = 2  # maximum difference per pixel between two thumbnails of th
 
 @dataclass(frozen=True)
 class GoodPictures:
-    """Each good picture's patches from `Dinov2.patches`. `distances[a][b]` holds the distances from a's patches to picture b."""
+    """The patches of the good pictures, from `Dinov2.patches`, and the distances between them.
+
+    `distances[a][b]` holds the distance from each patch of picture `a` to the most similar patch of picture `b`.
+    """
 
     patches: tuple[np.ndarray, ...] = ()
     distances: tuple[dict[int, np.ndarray], ...] = ()
@@ -96,7 +100,11 @@ class Judge:
         return round(float(peaks @ self._peak_weights), 2), maps[int(np.argmax(peaks / self._median_peaks))]
 
     def _maps(self, nearest: np.ndarray, backward: Mapping[int, np.ndarray]) -> tuple[np.ndarray, np.ndarray]:
-        """Returns the anomaly maps of the new patches and of the missing patches."""
+        """Returns the anomaly maps of the new patches and of the missing patches.
+
+        `nearest` holds the distance from each patch to the most similar good patch. `backward` holds, for each good picture, the distances
+        from its patches to this picture.
+        """
         new = self._merge_layers(nearest)
         return new - MEDIAN_SHARE * np.median(new), min(
             (self._merge_layers(distances) / self._typical_distances[b] for b, distances in backward.items()), key=_peak
@@ -132,7 +140,10 @@ def are_alike(preview: np.ndarray, other: np.ndarray) -> bool:
 
 
 def _distances(patches: np.ndarray, others: Sequence[np.ndarray]) -> tuple[list[np.ndarray], list[np.ndarray]]:
-    """Returns, for each other picture, the cosine distance from each patch to its nearest neighbour, in both directions."""
+    """Returns the cosine distances from each patch to its nearest neighbour, for each picture in `others`.
+
+    The first list (forward) measures from `patches` to that picture, and the second (backward) from that picture to `patches`.
+    """
     own, forward, backward = _flatten(patches), [], []
     for other in others:
         similarity = own @ _flatten(other).mT

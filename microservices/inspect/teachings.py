@@ -13,6 +13,7 @@ from products import visible_entries
 from readymade.model_input import read_file
 from readymade.template import as_text
 
+# `kind` is "good" or "bad". `shown` is the metadata that the user's screen displayed, as JSON. `undone` is the time of the undo, or NULL.
 CREATE_TABLE = """CREATE TABLE IF NOT EXISTS teachings (
     number INTEGER PRIMARY KEY AUTOINCREMENT, product TEXT, file TEXT, kind TEXT, time TEXT, user TEXT, score REAL, shown TEXT,
     undone TEXT, undone_by TEXT)"""

@@ -12,7 +12,9 @@ MODEL, FILE = "facebook/dinov2-small", "model.safetensors"
 
 
 def load(folder: Path | None, models: Path) -> Dinov2:
-    """Loads the model from `folder` or, if that is None, from the download. Exits if the model is unusable."""
+    """Loads the model from `folder`. If that is None, uses the copy under `models`, downloading it if needed. Exits if the model is
+    unusable.
+    """
     file = folder / FILE if folder else downloaded(models)
     try:
         model = Dinov2(file)

@@ -66,7 +66,7 @@ class LineDevice:
             raise aion.GiveUp(f"{self._subject} may have got all, a part or none of it: {reason_of(error)}") from None
 
     def _read(self, port: Port) -> None:
-        """Reads lines until the process stops or the port fails. If `ask` is set, polls the device with that command."""
+        """Reads lines until the process stops or the port fails. Polls the device if the setting `ask` holds a command for that."""
         poll_command, data = self._codec.poll_command, port.read(QUIET_SECONDS)
         # Data that arrives right after opening may be the rest of a line.
         self._splitter.restart(within_line=bool(data) and ("serial" in self._settings or self._splitter.is_within_line))

@@ -1,4 +1,4 @@
-"""A serial port or a TCP connection, which one thread reads and two may write."""
+"""A serial port or a TCP connection. One thread reads from it, and two threads may write to it."""
 
 import contextlib
 import os

@@ -28,6 +28,7 @@ class LineSplitter:
     @property
     def has_partial_line(self) -> bool:
         """Whether a partial line is buffered. A checksum or line break after a frame does not count."""
+        # With framing, up to two bytes without an STX may be the checksum of the previous frame.
         return STX in self._pending or len(self._pending.strip()) > 2 if self._is_framed else bool(self._pending)
 
     def restart(self, within_line: bool) -> None:

@@ -9,7 +9,7 @@ from readymade.schema import accepts, schema_of
 from readymade.values import field_name, value_or_unreadable
 from tag import Tag, value_of
 
-MAX_TAGS = 500  # the same limit as for `read`
+MAX_TAGS = 500  # the most tags that the setting `read` allows
 
 
 def main() -> None:

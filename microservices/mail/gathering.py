@@ -1,8 +1,8 @@
 """Decides when mails are sent.
 
-If the setting `gather` gives an interval, the first kanban is mailed at once. The kanban that follow within the interval are combined
-into one mail, the digest. They are acknowledged and stored as rows in the client's persistent state, so they survive a crash and the
-prefetch count does not limit them.
+If the setting `gather` gives an interval, the first kanban is mailed at once. The kanban that follow within the interval are combined into
+one mail, the digest. Each of them is stored as a row in `work.state`, the client library's persistent state, and then acknowledged. The
+rows therefore survive a crash, and RabbitMQ's prefetch count does not limit their number.
 """
 
 import hashlib
@@ -20,14 +20,18 @@ from readymade import template
 MAX_DIGEST_ROWS = 20_000
 MAX_DIGEST_BYTES = 6_000_000  # after Base64 encoding this stays below Postfix's 10 MB limit
 MAX_ROW_BYTES = 100_000  # a longer text is sent as a separate mail
-# A compromise, because the state holds at most 10,000 entries and rewrites a changed entry in full.
+# Each state entry holds a few rows. The state allows at most 10,000 entries, but a large entry is costly, because each change rewrites it
+# in full.
 ROWS_PER_ENTRY = 4
 MAX_ENTRIES, MAX_STATE_BYTES = 9_000, 12_000_000  # below the state's limits of 10,000 entries and 16 MiB
 RETENTION = timedelta(days=7)  # how long a rejected digest's rows are kept for `aionctl dead resend`
 
 
 class DigestScheduler:
-    """Keeps one digest for each set of recipients (a group). The state holds an open digest under its group, and a closed one under its id.
+    """Keeps one digest for each group, which is a set of recipients.
+
+    A digest is open while it collects rows, and closed while it waits to be sent. The state holds an open digest under its group, and a
+    closed digest under its id.
 
     Closing and sending use separate timers, because the state changes of a call are rolled back if the server rejects the mail. With one
     timer, a rejected digest would reopen and later kanban would join it.

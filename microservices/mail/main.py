@@ -31,7 +31,7 @@ class Mailer:
         self._refused_since: dict[str, float] = {}
 
     def send(self, to: list[str], mail: bytes) -> None:
-        """Returns when the server has accepted the mail for all recipients. Raises TryLater for a retry, or GiveUp if it is futile."""
+        """Returns once the server has accepted the mail for all recipients. Raises TryLater if a retry may help, and GiveUp if it can't."""
         settings = self._settings
         try:
             with contextlib.closing(smtp.connect(settings["host"], self._port, self._tls if settings["security"] == "tls" else None)) as server:

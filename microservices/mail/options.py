@@ -21,6 +21,7 @@ Options = TypedDict(
         "text": NotRequired[str],
         "table": NotRequired[str],
         "attach": bool,
+        # The interval, in seconds, within which kanban are combined into one mail.
         "gather": NotRequired[int],
     },
 )

@@ -10,7 +10,7 @@ from readymade.retry import one_line
 
 RECIPIENT_RETRY_SECONDS = 600.0  # how long a temporarily rejected recipient is retried; greylisting ends after about 300
 # Enhanced status codes (RFC 3463), without their first digit.
-MAILBOX_STATUS = re.compile(r"1\.(?:[1-46]|10)|2\.[12]")  # unknown, without a domain, disabled or full
+MAILBOX_STATUS = re.compile(r"1\.(?:[1-46]|10)|2\.[12]")  # the mailbox is unknown, has no valid domain, is disabled or is full
 TOO_LARGE_STATUS = re.compile(r"2\.3|3\.4|2\.270")
 # Account problems: a bad sender, Gmail's daily limit, SPF and DKIM, and Microsoft's limits, throttling, authentication and send-as rights.
 ACCOUNT_STATUS = re.compile(r"1\.[78]|4\.5|7\.2[0-7]|1\.90|2\.25[1-5]|7\.23[23]|7\.57|7\.60|7\.7[05][0-9]")
@@ -20,6 +20,7 @@ ACCOUNT_WORDS = re.compile(
 )
 CONTENT_WORDS = re.compile(r"\bspam\b|virus|malware|content|attachment|invalidrecipient")
 SIZE_WORDS = re.compile(r"size|too (?:big|large|much)")
+# Words that usually indicate a problem of the whole server.
 SERVER_WORDS = re.compile(r"quota|relay(?:ing)? (?:access )?(?:denied|not)")  # in a reply to RCPT, these may concern just one recipient
 
 
@@ -61,8 +62,8 @@ def should_give_up_recipient(reply: Reply, others_accepted: bool, from_kanban: b
     """
     is_mailbox_error, timed_out = bool(MAILBOX_STATUS.fullmatch(reply.status)), refused_for >= RECIPIENT_RETRY_SECONDS
     if others_accepted:
-        # An accepted recipient proves that sender, login and quota are fine. Postfix reports even a nonexistent domain as a temporary
-        # error.
+        # An accepted recipient proves that the sender, the login and the quota are fine. Give up on a mailbox error even if it is temporary
+        # (4xx), because Postfix reports a nonexistent domain that way.
         return reply.code >= 500 or is_mailbox_error or timed_out
     if not from_kanban:
         return False  # a fixed address would fail for every later mail too

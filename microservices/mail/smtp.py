@@ -8,7 +8,7 @@ from typing import Any
 
 from readymade.retry import TIMEOUT_SECONDS
 
-# See section 4.5.3.2. A server is silent while it scans a mail, and a client that times out too early sends the mail twice.
+# See RFC 5321, section 4.5.3.2. A server is silent while it scans a mail, and a client that times out too early sends the mail twice.
 REPLY_TIMEOUT_SECONDS = 300.0  # applies to one reply, or to one block of the mail
 DATA_TIMEOUT_SECONDS = 600.0  # applies from the DATA command on
 BLOCK_BYTES = 16_384

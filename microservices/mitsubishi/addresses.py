@@ -12,6 +12,7 @@ BIT_DEVICES = {"X": 0x9C, "Y": 0x9D, "M": 0x90, "L": 0x92, "F": 0x93, "V": 0x94,
 BIT_DEVICES |= {"TS": 0xC1, "TC": 0xC0, "STS": 0xC7, "STC": 0xC6, "CS": 0xC4, "CC": 0xC3}
 WORD_DEVICES = {"D": 0xA8, "W": 0xB4, "R": 0xAF, "ZR": 0xB0, "Z": 0xCC, "SD": 0xA9, "SW": 0xB5, "TN": 0xC2, "STN": 0xC8, "CN": 0xC5}
 HEXADECIMAL_DEVICES = ("X", "Y", "B", "W", "SB", "SW")
+# The PLC series that number their X and Y devices in octal.
 OCTAL_SERIES = ("iQ-F", "FX5")
 BYTE_ORDER = "DCBA"  # the low byte and the low word first
 _AREAS = "|".join(sorted(BIT_DEVICES | WORD_DEVICES, key=len, reverse=True))
@@ -24,7 +25,7 @@ class ShiftJisText:
 
     capacity: int
     high_byte_first: bool
-    """Keyence keeps "AB" as 0x4142, and Mitsubishi as 0x4241."""
+    """Whether the first character is in a word's high byte. Keyence stores "AB" as 0x4142, and Mitsubishi as 0x4241."""
 
     @property
     def size(self) -> int:

@@ -49,6 +49,7 @@ def plc_name(settings: MitsubishiSettings) -> str:
 
 def pack_bits(bits: bytes) -> bytes:
     """Packs two bit devices into each byte, as a frame requires."""
+    # Each input byte is 0 or 1, and becomes one hexadecimal digit. An odd count is padded with 0.
     return bytes.fromhex(bits.hex()[1::2] + "0" * (len(bits) % 2))
 
 
@@ -95,7 +96,10 @@ class Plc:
         self._has_responded = False
 
     def _request(self, command: int, area: str, start: int, size: int, data: bytes = b"") -> bytes:
-        """Sends a command and returns its data. `start` and `size` are in bytes. A failure before any response suggests a setup error."""
+        """Sends a command and returns the data of its response. `start` and `size` are in bytes.
+
+        If the PLC has never responded on this connection, a failure is reported as a likely setup error.
+        """
         code, width = (BIT_DEVICES[area], 1) if area in BIT_DEVICES else (WORD_DEVICES[area], 2)
         body = (
             struct.pack("<HHH3sBH", MONITORING_TIMER, command, area in BIT_DEVICES, (start // width).to_bytes(3, "little"), code, size // width)

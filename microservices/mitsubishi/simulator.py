@@ -44,6 +44,7 @@ class Session(socketserver.StreamRequestHandler):
             while (head := self.rfile.read(9)).startswith(b"\x50\0"):
                 request = self.rfile.read(int.from_bytes(head[7:], "little"))
                 end_code, data = execute(request)
+                # An error response repeats the request's routing fields, command and subcommand.
                 body = struct.pack("<H", end_code) + (head[2:7] + request[2:6] if end_code else data)
                 self.wfile.write(b"\xd0\0" + head[2:7] + struct.pack("<H", len(body)) + body)
 

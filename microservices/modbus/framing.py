@@ -51,14 +51,17 @@ class RtuFraming:
 
     def __init__(self) -> None:
         self.has_echo: bool | None = None
-        """Whether requests are echoed, as by some two-wire adapters. Detected on reads, since a write's response looks like its echo."""
+        """Whether the line echoes requests, as some two-wire adapters do. None until a read shows it; a write's response looks like its
+        echo.
+        """
         self._request = b""
         self._answer_size = 0
         self._buffer = b""
 
     @property
     def is_garbled(self) -> bool:
-        """Whether the bytes received since the request are neither a valid frame, whose CRC is 0, nor empty."""
+        """Whether bytes other than an echo have arrived since the request, and do not form a valid frame."""
+        # The CRC of a valid frame is 0.
         return crc(self._after_echo()) not in (b"\0\0", crc(b""))
 
     def encode_request(self, unit: int, pdu: bytes, answer_size: int) -> bytes:

@@ -16,7 +16,7 @@ from readymade.retry import log
 from readymade.serial_port import open_serial
 from readymade.waiting import thread
 
-SHARED_TIMEOUT_SECONDS = 1.0  # the default timeout where a silent unit would block a shared line
+SHARED_TIMEOUT_SECONDS = 1.0  # the default timeout on a shared line, where a silent unit blocks the others
 MIN_TIMEOUT_SECONDS = 0.05  # the operating system alone can delay a response this long
 LATE_FACTOR = 2  # multiples of the timeout during which an overdue RTU response may still arrive
 LISTEN_WINDOW_SECONDS = 0.6  # for 0.5 s after a request to another unit, libmodbus devices treat any frame as its response
@@ -49,14 +49,15 @@ class Line:
             SHARED_TIMEOUT_SECONDS if self._rtu or "units" in settings else RESPONSE_TIMEOUT_SECONDS
         )
         self._char_seconds = BITS_PER_CHAR / settings["baud"] if "serial" in settings else 0
+        # The silence between frames, in seconds. A serial line needs at least 3.5 character times.
         self._pause = max(settings["pause"] / 1000, max(3.5 * self._char_seconds, MIN_FRAME_GAP_SECONDS) if self._char_seconds else 0)
         # Each unit's latest response time, in seconds.
         self._answer_times: dict[int, float] = {}
         # Until when a late response may arrive, keyed by the request's shape: its unit, function code and response size.
         self._overdue_until: dict[tuple[int, int, int], float] = {}
         self._last_unanswered = (-1, -math.inf)  # the unit and time of the last unanswered request
-        # Whether to pause for LISTEN_WINDOW_SECONDS after an unanswered request, because other units would miss a request. `ask` detects
-        # this.
+        # Whether to pause for LISTEN_WINDOW_SECONDS after an unanswered request, because other units would miss a request in that time.
+        # `ask` sets this flag when it sees that happen.
         self._should_pause_after_timeout = False
         self._deadline = math.inf
         self._open()
@@ -127,8 +128,8 @@ class Line:
         try:
             answer = self._exchange(unit, pdu, answer_size, timeout)
         except ConnectionError:
-            # If the connection has worked before or was idle, a new one may help. The recursion ends, because a new connection has done
-            # neither.
+            # If the connection has worked before or was idle, a new connection may help. This recurses only once, because neither is true
+            # of a new connection.
             if self._has_responded or is_stale:
                 self._reopen()
                 return self._read(unit, pdu, answer_size, timeout)
@@ -138,7 +139,8 @@ class Line:
                 raise
             self._disconnecting_units.add(unit)
             self._reopen()
-            # Until some unit has returned data, only another request can show whether this unit is unreachable.
+            # Until some unit has returned data, the cause is unknown. InconclusiveTimeoutError says that another request must show whether
+            # this unit is unreachable.
             raise (NoResponseError if self._answer_times else InconclusiveTimeoutError)(
                 "closes the connection instead of answering", MIN_TIMEOUT_SECONDS
             ) from None

@@ -21,6 +21,7 @@ def candidates(address: str) -> dict[str, str]:
         return {"bool": address}
     short = [f"{type_name} {order}" for type_name in ("UINT", "INT", "STRING[8]") for order in ("ABCD", "BADC")]
     wide = [f"{type_name} {order}" for type_name in ("UDINT", "DINT", "REAL", "ULINT", "LINT", "LREAL") for order in BYTE_ORDERS]
+    # Lists the 16-bit numbers first, then the wider numbers, then the strings.
     return {suffix.lower().replace("[8]", "").replace(" ", "_"): f"{address} {suffix}" for suffix in short[:4] + wide + short[4:]}
 
 

@@ -31,7 +31,7 @@ _cached_point = functools.cache(parse_point)  # machines of the same type share 
 
 
 class Device(NamedTuple):
-    """The Modbus state of a unit, which is one device on a line. It outlives connections, so that `reader` remembers which ranges fail."""
+    """The state of one unit. It outlives connections, so that `reader` remembers which address ranges fail."""
 
     id: int
     reader: BlockReader

@@ -10,9 +10,11 @@ class UnitSettings(TypedDict):
 
     unit: int
     name: NotRequired[str]
+    # The default byte order, such as CDAB. A is the most significant byte.
     order: NotRequired[str]
     read: NotRequired[dict[str, str] | str]
     table: NotRequired[str]
+    # The number that a tag list gives to the first address of a table: 0 or 1.
     countsFrom: NotRequired[int]
     write: NotRequired[dict[str, str]]
 
@@ -29,9 +31,14 @@ class ModbusSettings(MachineSettings):
     stopBits: int
     unit: int
     units: NotRequired[list[UnitSettings]]
+    # The default byte order, such as CDAB. A is the most significant byte.
     order: str
     table: NotRequired[str]
+    # The number that a tag list gives to the first address of a table: 0 or 1.
     countsFrom: NotRequired[int]
+    # The response timeout, in milliseconds.
     timeout: NotRequired[int]
+    # The minimum silence before each request, in milliseconds.
     pause: int
+    # The most registers to read in one request.
     blockSize: int

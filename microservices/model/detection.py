@@ -8,8 +8,8 @@ from typing import NamedTuple
 
 import numpy as np
 
-MOST = 300  # maximum boxes per picture; the best are kept
-SAME = 0.5  # intersection over union above which two boxes show the same object
+MOST = 300  # the maximum number of boxes per picture; those with the best scores are kept
+SAME = 0.5  # two boxes show the same object if their intersection over union exceeds this
 
 Shape = Sequence[int | str | None]
 
@@ -53,7 +53,7 @@ def fixed_length(length: int | str | None, default: int) -> int:
 def best_rows(candidates: Candidates, min_score: float) -> tuple[list[int], list[int]]:
     """Applies non-maximum suppression per class to the rows that score at least `min_score`.
 
-    Returns up to MOST kept rows and the suppressed rows, both best first.
+    Returns the indexes of the kept rows and of the suppressed rows, both best first. The constant MOST limits the kept rows.
     """
     corners = np.clip(candidates.corners, 0, 1)
     areas = (corners[:, 2:] - corners[:, :2]).prod(axis=1)

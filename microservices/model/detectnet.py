@@ -15,6 +15,7 @@ SUPPORTED_MODELS = (
     "NVIDIA's PeopleNet or TrafficCamNet (input N x 3 x 544 x 960; outputs output_cov/Sigmoid, N x 3 or 4 x 34 x 60, and "
     "output_bbox/BiasAdd, N x 12 or 16 x 34 x 60)"
 )
+# The class labels, keyed by the number of classes: PeopleNet has three, and TrafficCamNet four.
 LABELS = {3: ("Person", "Bag", "Face"), 4: ("Car", "Bicycle", "Person", "Road sign")}
 CELL_PIXELS = 16
 PIXELS_PER_UNIT = 35.0  # the model gives distances in this unit

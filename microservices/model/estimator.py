@@ -17,7 +17,11 @@ INPUT_TYPES: dict[str, type] = {f"tensor({name})": kind for name, kind in _TYPES
 
 
 class Estimator:
-    """A model with one input for all columns, or one per column as exported from a DataFrame. Raises UnusableModelError for others."""
+    """Runs the model on one row of values.
+
+    The model must have one input for all columns, or one input per column, as when exported from a DataFrame. For any other model, the
+    constructor raises UnusableModelError.
+    """
 
     def __init__(self, session: Any, fields: Sequence[str]) -> None:
         self._session, inputs = session, session.get_inputs()
@@ -49,6 +53,7 @@ class Estimator:
             raise aion.GiveUp(f"the model does not accept {values}; train it with that value, or filter such readings out: {outputs}")
         self._last_good_row = row
         first, *others = (_to_json(output[0]) for output in outputs)
+        # A classifier's second output holds its scores: by label, as a list, or as a single number.
         if not self._is_classifier or not others:
             return {"label" if self._is_classifier else "value": first}
         if isinstance(scores := others[0], dict):

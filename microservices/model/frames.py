@@ -22,7 +22,11 @@ MAX_STREAMED = 64  # payloads kept for a next service that lags behind the other
 
 
 class OutgoingPayloads:
-    """Stores the outgoing payloads. Redis keeps them only in memory even for persistent kanban: only alarm frames belong on disk."""
+    """Prepares the outgoing payloads.
+
+    Snapshots and copies of streamed frames are kept only in the memory of Redis, even if the kanban are persistent, because only the frames
+    of alarms belong on disk.
+    """
 
     def __init__(self, here: aion.Environment, zone: Sequence[Point]) -> None:
         self._zone, self._write_log = zone, Seldom()
@@ -50,12 +54,15 @@ class OutgoingPayloads:
         return outgoing
 
     def _write(self, work: aion.Work, data: bytes) -> aion.PayloadReference:
-        """Stores a payload. Beyond MAX_STREAMED stream frames, deletes the oldest if some of its readers, but not all, have freed it."""
+        """Stores a payload, and keeps streamed frames from piling up for one slow service.
+
+        If more than MAX_STREAMED such frames are tracked, the oldest is deleted, provided that some but not all of its readers have freed
+        it.
+        """
         written = self._sent.add(data)
         if is_streamed(work):
             self._streamed.append(written)
-            # This keeps frames from piling up for one slow service. `freed_count` counts readers, or returns FREED_BY_ALL for a deleted
-            # payload.
+            # `freed_count` is the number of readers that have freed the payload, or FREED_BY_ALL if it is deleted already.
             if len(self._streamed) > MAX_STREAMED and 0 < self._sent.freed_count(oldest := self._streamed.pop(0)) < FREED_BY_ALL:
                 self._sent.discard(oldest)
         return written

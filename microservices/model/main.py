@@ -108,8 +108,8 @@ class Inference:
             return
         metadata = dict(work.kanban.metadata)
         if is_last_service := "AION_LAST_SERVICE" in os.environ:
-            # No service follows, so drop the payload references. The client then deletes the payloads, and `browser` captures more frames
-            # only after that.
+            # No service follows, so drop the payload references, which makes the client library delete the payloads. The `browser`
+            # connector waits for that before it captures more frames.
             metadata.pop(MEMBER, None)
         for result, file_list, image in self._results(work):
             if image and self._check_blank(work, image, result):
@@ -126,7 +126,8 @@ class Inference:
     def _check_blank(self, work: aion.Work, image: Image.Image, result: dict[str, Any]) -> bool:
         """Returns whether to withhold the result because the picture is blank. Such a result could wrongly clear an alarm.
 
-        Also updates `_blank_sources`. Classifiers of files are exempt, because they may be meant to recognize blank pictures.
+        Also updates `_blank_sources`. A classifier's result is withheld only for a camera's frame. A classifier of other pictures may be
+        meant to recognize blank ones.
         """
         could_clear_alarm = result.get("boxes") == [] or ("label" in result and "camera" in work.kanban.metadata)
         should_withhold = could_clear_alarm and is_blank(image)

@@ -44,7 +44,7 @@ class TextGenerator:
         return outputs["logits"][0, -1]
 
     def complete(self, prompt: Sequence[int], end_token: int, max_length: int, banned: Sequence[int] = ()) -> list[int]:
-        """Decodes greedily after the prompt, until the `end_token` token or a total length of `max_length` tokens."""
+        """Decodes greedily after the prompt, until `end_token` or a total of `max_length` tokens. Never chooses a token in `banned`."""
         logits = [self.next_logits(token) for token in prompt][-1]
         start = len(self._tokens)
         while len(self._tokens) < max_length:

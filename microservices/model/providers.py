@@ -62,7 +62,10 @@ class Runtime:
         return f"the model runs on {'the processor' if active == CPU_PROVIDER else active} instead of {self._provider}: {self._fallback_reason}"
 
     def _import_onnxruntime(self) -> Any:
-        """Imports onnxruntime. An accelerator's package replaces it, so `run --accelerator` installs that in a separate folder."""
+        """Imports onnxruntime, or an accelerator's variant of it.
+
+        Both have the same module name, so `run --accelerator` installs the variant in a separate folder.
+        """
         extra_paths = [] if self._provider == "cpu" else [f"{sys.prefix}-accelerator"]
         sys.path[:0] = extra_paths
         try:

@@ -11,7 +11,7 @@ from readymade import template
 from readymade.identity import machine_of
 
 MAX_MACHINES = 10_000  # the same limit as for a rule
-REPORT_SECONDS = 3600  # how long after its last reading a machine's missing values are reported; the machine may have been removed
+REPORT_SECONDS = 3600  # how long a machine's missing values are reported after its last reading; the machine may have been removed since
 
 
 class ReadingsTask:

@@ -11,8 +11,10 @@ class ModelSettings(TypedDict):
     payload: NotRequired[str]
     text: str
     language: NotRequired[str]
+    # The lowest score of a box that is reported, in percent.
     minScore: int
     zone: NotRequired[str]
+    # Kanban whose flow started more than this many seconds ago are skipped.
     maxAge: NotRequired[int]
     threads: int
     provider: str

@@ -43,6 +43,7 @@ class Model:
         return str(self.config.get("id2label", {}).get(str(index), f"LABEL_{index}"))
 
     def labels(self, logits: np.ndarray) -> Result:
+        """Returns a classifier's result: the best label and its score, and the MAX_LABELS best in `labels`."""
         scores = sigmoid(logits) if self.config.get("problem_type") == "multi_label_classification" or len(logits) == 1 else softmax(logits)
         best = [{"label": self.label(index), "score": round(float(scores[index]), 3)} for index in np.argsort(-scores)[:MAX_LABELS]]
         return {**best[0], "labels": best}

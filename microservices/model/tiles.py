@@ -10,7 +10,7 @@ from zones import Point
 TILE_SCALE = 2  # the size of a tile as a multiple of the model's input size
 MIN_TILE_PIXELS = 600  # a tiny model is chosen for speed, so it must not get many small tiles
 OVERLAP = 0.25  # fraction of a tile; any smaller object lies entirely within at least one tile
-MARGIN, HEADROOM = 0.05, 0.2  # fractions of the picture added around and above a zone, which need only contain a person's feet
+MARGIN, HEADROOM = 0.05, 0.2  # fractions of the picture added around and above a zone, because the zone may contain only a person's feet
 EDGE_MARGIN = 0.02  # fraction of a tile; a box this close to the border counts as cut off
 
 Tile = tuple[int, int, int, int]
@@ -33,7 +33,10 @@ def tiles(size: tuple[int, int], model_size: tuple[int, int], zone: Sequence[Poi
 
 
 def _starts(begin: float, end: float, length: int, side: int) -> list[int]:
-    """Returns the pixel offsets of tiles of length `side` that cover the fractions `begin` to `end` of a length `length`."""
+    """Returns the pixel offsets of the tiles along one axis.
+
+    The picture is `length` pixels long, and a tile is `side` pixels long. The tiles cover `begin` to `end`, as fractions of `length`.
+    """
     first, last = max(begin, 0) * length, min(end, 1) * length - side
     if last <= first:
         return [int(np.clip((first + last) / 2, 0, length - side))]
@@ -44,6 +47,7 @@ def merge_boxes(whole: Candidates, by_tile: dict[Tile, Candidates], size: tuple[
     """Merges all boxes into picture coordinates. Drops boxes cut off by a tile, whose bottom centre would be misplaced."""
     parts = [(whole.corners, whole.scores, whole.classes)]
     for (left, top, right, bottom), found in by_tile.items():
+        # Only a tile's inner borders cut boxes off, not those on the picture's edge. Multiplying a tuple by 2 repeats it for both corners.
         touches = np.hstack([found.corners[:, :2] < EDGE_MARGIN, found.corners[:, 2:] > 1 - EDGE_MARGIN])
         kept = ~(touches & (left > 0, top > 0, right < size[0], bottom < size[1])).any(axis=1)
         corners = (found.corners * ((right - left, bottom - top) * 2) + (left, top) * 2) / (size * 2)

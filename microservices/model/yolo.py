@@ -39,8 +39,8 @@ def plan(
 ) -> DetectorPlan | None:
     """Returns a YOLO model's labels, input size and decoder, or None for any other model.
 
-    `metadata` is the export's metadata. `run_blank` runs the model on a blank picture of a given height and width. Only real outputs reveal
-    all dimensions, because an export may declare even constant ones as dynamic.
+    `metadata` is the export's metadata. `run_blank` runs the model on a blank picture of a given height and width. The model must be run to
+    learn its output shape, because an export may declare even constant dimensions as dynamic.
     """
     if len(inputs) != 1 or not outputs or len(inputs[0].shape) != 4 or inputs[0].shape[1] != 3 or len(outputs[0].shape) != 3:
         return None
@@ -56,6 +56,7 @@ def plan(
     if not names and classes == len(COCO):
         names = dict(enumerate(COCO))
     labels = [names.get(number, f"class {number}") for number in range(classes)]
+    # True: keep the picture's aspect ratio, and pad it.
     return DetectorPlan(labels, width, height, True, lambda outputs: decode(outputs[0][0], width, height))
 
 

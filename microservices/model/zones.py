@@ -6,7 +6,7 @@ Point = tuple[float, float]
 
 
 def points(text: str, name: str, min_count: int, max_count: int) -> list[Point]:
-    """Parses ``0.1,0.9 0.5,0.2 ...``. Raises ValueError with a message about the setting called ``name``."""
+    """Parses points such as `0.1,0.9 0.5,0.2`. Raises ValueError with a message about the setting called `name`."""
     parsed: list[Point] = []
     for part in text.split():
         try:

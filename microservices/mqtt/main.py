@@ -28,7 +28,8 @@ from subscriptions import Subscriptions
 
 MAX_TOPIC_BYTES = 65_535  # MQTT's limit
 PACKET_OVERHEAD = 24  # maximum bytes of a PUBLISH packet in addition to its topic, payload and id
-BATCH_SIZE = 2 * MAX_WINDOW  # kanban; larger than the send window, which drains at the end of each batch
+BATCH_SIZE = 2 * MAX_WINDOW  # the most kanban in a batch; above MAX_WINDOW, because each batch ends by waiting for all acknowledgements
+# MQTT reason codes.
 NOT_AUTHORIZED = 135
 PERMANENT_ERRORS = (144, 149, 153)  # topic name invalid, packet too large, payload format invalid
 

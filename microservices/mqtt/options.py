@@ -4,7 +4,7 @@ from typing import NotRequired, TypedDict
 
 
 class WillOptions(TypedDict):
-    """The MQTT last will: a topic, and the texts that say there whether this microservice is connected."""
+    """The MQTT last will. The text `online` or `offline` is published to `topic`, to show whether this microservice is connected."""
 
     topic: str
     online: str

@@ -10,6 +10,7 @@ from options import Options
 from readymade.mqtt_connection import Connection, describe_reason
 from readymade.retry import TryLater
 
+# The value in `_session_filters` for a filter that the broker has not confirmed.
 UNCONFIRMED = ""
 
 log = logging.getLogger("readymade")
@@ -30,8 +31,9 @@ class Subscriptions:
             stored = json.loads(file.read_bytes())
         except (OSError, ValueError):
             stored = {}
-        # Maps each filter that the session may have to the session for which the broker confirmed it. Earlier versions stored a list.
-        # With MQTT 5, resubscribe at every start, because that does not resend retained messages.
+        # Maps each filter that the broker may still have to the `_session_key` under which the broker confirmed it, or to UNCONFIRMED. A
+        # list, as earlier releases stored, counts as unconfirmed. So does everything with MQTT 5, where subscribing again does not resend
+        # retained messages.
         self._session_filters: dict[str, str] = (
             stored if isinstance(stored, dict) and settings["version"] != "5" else dict.fromkeys(stored, UNCONFIRMED)
         )

@@ -149,7 +149,7 @@ class Session:
             with self._opener.open(
                 urllib.request.Request(url, body, {**headers, **self._headers}, method=method), timeout=TIMEOUT_SECONDS
             ) as response:
-                # A 2xx status means that the change was made. An error while reading the body must not cause a retry.
+                # A 2xx status means that the change was made (`applied`). An error while reading the body must then not cause a retry.
                 applied, content = method != "GET" and 200 <= response.status < 300, b""
                 with contextlib.suppress(*(_IO_ERRORS if applied else ())):
                     content = _body(response)

@@ -9,6 +9,7 @@ class WriteSettings(TypedDict):
     entitySet: str
     operation: Literal["create", "update", "delete"]
     fields: dict[str, str]
+    # The fields that identify an existing entity. If one has the same values, nothing is created.
     unique: NotRequired[list[str]]
 
 
@@ -19,7 +20,9 @@ class ODataSettings(TypedDict):
     filter: NotRequired[str]
     select: NotRequired[list[str]]
     expand: NotRequired[list[str]]
+    # The poll interval, in seconds.
     every: NotRequired[int]
+    # Whether polling also starts a flow for a changed entity, and not only for a new one.
     changes: bool
     write: NotRequired[list[WriteSettings]]
     timeZone: NotRequired[str]

@@ -21,7 +21,7 @@ V2_SUFFIXES = {"Int64": "L", "Decimal": "M", "Double": "d", "Single": "f"}
 V2_PREFIXES = {"DateTime": "datetime", "DateTimeOffset": "datetimeoffset", "Guid": "guid", "Time": "time"}
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 SAP_EARLIEST_MS = -62_135_769_600_000  # 0001-01-01 in the Julian calendar, two days before Python's earliest
-EXACT_DIGITS = 15  # digits of a number in a kanban; a longer number stays a string
+EXACT_DIGITS = 15  # the most digits that a number in a kanban holds exactly; a longer number stays a string
 MAX_DIGITS = 100
 _V2_TIMESTAMP = re.compile(r"/Date\((-?\d{1,20})(?:([+-]\d{1,4}))?\)/")
 _TIME_OF_DAY = re.compile(r"(\d\d):(\d\d)(?::(\d\d(?:\.\d+)?))?")
@@ -117,7 +117,7 @@ def fill_filter(schema: Schema, structure: Structure, filter_template: str, work
             prop = owner.properties.get(step)
             owner = schema.structures.get(prop.type if prop else "", Structure())
         guessed = Property("Boolean" if isinstance(value, bool) else "Decimal" if isinstance(value, int | float) else "String")
-        # Ignore the property's scale, because a bound may have more digits than a stored value.
+        # Ignore the property's scale, because the value in a comparison may have more digits than a stored value.
         return (part["comparison"] or "") + literal(schema, part["path"] or "the filter", Property((prop or guessed).type), value)
 
     return _FILTER_PART.sub(fill_part, filter_template)

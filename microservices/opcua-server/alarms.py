@@ -26,6 +26,7 @@ class AlarmVariables:
         if not isinstance(alarm := metadata.get("alarm"), dict) or alarm.get("state") not in ("raised", "cleared"):
             return {}
         by_value = template.value(f"{{{self._by_fields[work.sender]}?}}", work) if work.sender in self._by_fields else None
+        # The kanban of a rule that checks limits, or else empty.
         limit = metadata if {"tag", "side"} <= metadata.keys() else {}
         parts = (machine.text(".") if by_value is None and machine else by_value, limit.get("tag"), limit.get("level"))
         names = ["".join(f"{template.as_text(part)}." for part in parts if part is not None)]

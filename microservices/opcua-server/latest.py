@@ -1,8 +1,10 @@
 """Maintains the OPC UA address space: one folder per machine, and one variable per value with its timestamp and quality.
 
-A kanban carries either a reading of a machine or a derived result, such as an alarm or the statistics of a time window. Only a reading
-has a time in its field `machine`, among other facts such as the polling interval. A feed is the series of kanban from one sender about
-one machine. If its next kanban is overdue, the feed is silent, and its values get an uncertain status.
+A kanban carries either a reading of a machine or a derived result, such as an alarm or the statistics of a time window. The field `machine`
+of a reading holds its time, its polling interval and other details. A derived result has no time there.
+
+A feed is the series of kanban from one sender about one machine. If its next kanban is overdue, the feed is silent, and its values get an
+uncertain status.
 """
 
 import json
@@ -27,7 +29,7 @@ from readymade.retry import log
 NAMESPACE, NAMESPACE_INDEX = "urn:aion:values", 2
 MAX_VARIABLES = 60_000  # ten times what a plant needs; limits memory use if a sender keeps inventing names
 MAX_EXACT_INT = 2**53  # a Double represents every integer up to this value exactly
-MISSED_INTERVALS, GRACE_SECONDS = 3, 15.0  # a machine is silent after this many intervals, plus this time for its reader to restart
+MISSED_INTERVALS, GRACE_SECONDS = 3, 15.0  # a feed is silent after this many missed intervals, plus this many seconds for its sender to restart
 LATE_WINDOW_FACTOR = 1.1  # multiple of a window's length after which the next result is overdue; a local day may have 25 hours
 TYPES, STATUS = ua.VariantType, ua.StatusCodes
 
@@ -36,7 +38,7 @@ TYPES, STATUS = ua.VariantType, ua.StatusCodes
 class _Feed:
     """Tracks the kanban that one sender sends about one machine into one folder."""
 
-    # On the monotonic clock.
+    # The time on the monotonic clock after which the feed counts as silent.
     silent_after: float = math.inf
     is_silent: bool = False
     is_offline: bool | None = None
@@ -90,7 +92,7 @@ class LatestValueNodes:
         if alarm := self._alarms.values(work):
             await self._update_folder(f"{work.sender or 'values'}.alarms", work, alarm, {})
         for folder in self._folders_of(work):
-            # The level of an earlier alarm must not appear to belong to this one.
+            # Clear the `level` of an earlier alarm, so that it does not appear to belong to this alarm.
             stale = {"level": None} if alarm and "side" in values and "level" in self._folders.get(folder, ()) else {}
             await self._update_folder(template.as_text(folder), work, {**stale, **values}, details)
 
@@ -118,9 +120,9 @@ class LatestValueNodes:
             return [configured or sender]
         # The result of a window or an alarm must not replace the readings.
         machine_folder = (machine.text(".") or sender) if details else f"{machine.text('.')}.{sender}"
-        # Earlier releases named the folder after the sender. Keep updating it for existing SCADA clients, until two machines share a field
-        # there.
-        unnamed = machine._replace(name="")  # Used if the name is just SOURCE/UNIT, which an alarm rule adds to tell its sources apart.
+        # Earlier releases named the folder after the sender. Keep updating this legacy folder for existing SCADA clients, until two
+        # machines share a field there.
+        unnamed = machine._replace(name="")  # used if the name is just SOURCE/UNIT, as an alarm rule sets it
         # The legacy name for a reading is the machine's name, or else SENDER.UNIT or SENDER. For a derived result, it is SENDER.
         legacy = (
             (unnamed if "alarm" in values and machine.name == unnamed.text() else machine)._replace(source=sender).text(".") if details else sender
@@ -136,7 +138,7 @@ class LatestValueNodes:
             feed.silent_after = 0
         return [machine_folder]
 
-    # Writes the values, creates missing variables, and sets when the feed's next kanban is due. `machine` holds the facts of a reading,
+    # Writes the values, creates missing variables, and sets when the feed's next kanban is due. `machine` holds the details of a reading,
     # such as its time and interval, and is empty for a derived result.
     async def _update_folder(self, folder: str, work: aion.Work, values: Mapping[str, Any], machine: Mapping[str, Any]) -> None:
         time = parse_time("machine.time", machine["time"]) if machine else template.flow_start(work)
@@ -172,12 +174,13 @@ class LatestValueNodes:
                 variable.feed = feed
         if discovered:
             self._persist(discovered)
-        if "source" in machine and not machine.get("partial") and not offline:  # a full reading lacks only tags that are no longer read
+        if "source" in machine and not machine.get("partial") and not offline:  # a tag that is missing from a full reading is no longer read
             for variable in self._variables_of(folder, feed, existing.keys() - fields.keys()):
                 await self._set_value(variable, *variable.latest[:2], STATUS.UncertainLastUsableValue, time)
         interval = machine.get("interval")
         feed.silent_after = monotonic() + MISSED_INTERVALS * interval / 1000 + GRACE_SECONDS if isinstance(interval, int | float) else math.inf
-        # Ignore a feed that has sent only `offline` kanban, because it would never report the machine's return.
+        # Leave `is_offline` at None for a feed that has sent only `offline` kanban, because that feed would never report the machine's
+        # return.
         feed.is_offline = offline if machine and "alarm" not in values and (not offline or feed.is_offline is not None) else None
         if seconds := _window_seconds(values):
             feed.window_seconds = max(feed.window_seconds, seconds)
@@ -211,7 +214,7 @@ class LatestValueNodes:
         await self._address_space.write_attribute_value(variable.node, ua.AttributeIds.Value, data)
 
     async def _retype(self, variable: _Variable, kind: ua.VariantType) -> None:
-        """Changes a variable's type. Writes a null, because asyncua accepts a value of a new type only after one."""
+        """Changes a variable's type. Also writes a null, because asyncua accepts a value of a new type only after a null."""
         variable.type = kind
         await self._address_space.write_attribute_value(variable.node, ua.AttributeIds.DataType, ua.DataValue(ua.Variant(ua.NodeId(kind.value))))
         await self._set_value(variable, None, TYPES.Null, STATUS.BadWaitingForInitialData, None)
@@ -230,7 +233,10 @@ class LatestValueNodes:
 
     @contextmanager
     def _hiding_children(self, parent: ua.NodeId) -> Iterator[Node]:
-        """Hides a node's children while one is added. asyncua's duplicate check is too slow for thousands, and the ids are unique."""
+        """Hides a node's children while a child is added, to skip asyncua's duplicate check.
+
+        That check is too slow for thousands of children, and it is not needed, because the ids are unique.
+        """
         data = self._address_space[parent]
         earlier, data.references = data.references, []
         try:

@@ -33,10 +33,12 @@ VALID_DAYS = 36_500  # validity of the generated certificate; nobody renews it, 
 class Options(TypedDict):
     """The settings defined in settings.json."""
 
+    # The TCP port.
     listen: int
     address: str
     username: NotRequired[str]
     password: NotRequired[str]
+    # Whether clients may also connect without encryption.
     unencrypted: bool
     certificate: NotRequired[str]
     privateKey: NotRequired[str]

@@ -21,7 +21,7 @@ from readymade.schema import accepts, schema_of
 from readymade.values import Unreadable, ValueRefusedError, field_name
 from session import Certificates, OpcUaSettings, call, close_session, open_session, server_name
 
-MAX_VARIABLES = 500  # the same limit as for `read`
+MAX_VARIABLES = 500  # the most variables that the setting `read` allows
 MAX_NODES = 5_000  # the most nodes to browse; each takes a request
 FILE_SETTINGS = ("certificate", "privateKey", "serverCertificate")
 
@@ -32,7 +32,7 @@ Variable = tuple[tuple[str, ...], ua.NodeId]
 def browse_variables(client: Client, start: ua.NodeId, skip: int) -> tuple[list[Variable], list[Variable]]:
     """Browses breadth-first from `start`. Returns the variables found, and the folders that have unvisited nodes.
 
-    Omits the first `skip` variables, properties, and the server's own diagnostics.
+    Skips the first `skip` variables. Also omits all property nodes, and the server's own diagnostics.
     """
     node = client.get_node(start)
     first: Variable = ((call(node.read_browse_name()).Name,), start)

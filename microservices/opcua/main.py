@@ -63,8 +63,8 @@ class OpcUaConnection:
         self._refused_names: list[str] = []
         self._polled_names: list[str] = []
         self._retry_timer = RetryTimer()
-        # After connecting, `read` returns these in order: the history that was missed (None until the first `read`), each name's first
-        # current sample, and any further changes that arrived with the first samples.
+        # After connecting, `read` returns these three in order. `_missed_history` is None until the first `read`. `_first_samples` holds
+        # each name's first current sample. `_later_samples` holds any further changes that arrived together with those.
         self._missed_history: Iterator[list[Sample]] | None = None
         self._first_samples: dict[str, Sample] = {}
         self._later_samples: list[Sample] = []
@@ -204,8 +204,8 @@ class OpcUaConnection:
             yield current
 
     def _history_page(self, name: str, start: datetime) -> list[Sample]:
-        # Omit the end time, so that no continuation point is needed. A server has fewer continuation points than there are nodes.
-        # The arguments are IsReadModified, StartTime, EndTime (the epoch means none), NumValuesPerNode and ReturnBounds.
+        # Omit the end time, so that no continuation point (paging cursor) is needed. A server has too few of them for all nodes. The
+        # arguments are IsReadModified, StartTime, EndTime (the epoch means none), NumValuesPerNode and ReturnBounds.
         details = ua.ReadRawModifiedDetails(False, start, ua.get_win_epoch(), HISTORY_PAGE_SIZE, False)
         node = ua.HistoryReadValueId(self._nodes[name].nodeid)
         try:

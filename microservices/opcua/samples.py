@@ -11,7 +11,7 @@ from readymade.incoming import replace_file
 from readymade.retry import log
 from readymade.values import Reading, unwrap
 
-SAVE_INTERVAL_SECONDS = 10.0  # limits flash wear, at the cost of repeating this much history after a crash
+SAVE_INTERVAL_SECONDS = 10.0  # limits flash wear; after a crash, up to this much history is sent again
 
 
 class Sample(NamedTuple):
@@ -35,7 +35,10 @@ def grouped(samples: Iterable[Sample], seconds: float) -> Iterator[list[Sample]]
 
 
 class LatestSamples:
-    """The latest sample of each name. Samples of historized nodes are persisted, and mark where to resume the history."""
+    """The latest sample of each name.
+
+    If the server keeps a history of a node (it is historized), its sample is persisted. That sample marks where to resume the history.
+    """
 
     def __init__(self, file: Path, addresses: Mapping[str, str]) -> None:
         self._file = file

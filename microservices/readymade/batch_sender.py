@@ -1,6 +1,7 @@
 """Combines readings that are due together into one RabbitMQ message, a batch.
 
-RabbitMQ returns a batch if AION's service broker has set up no route for batches. The readings are then sent as single kanban.
+RabbitMQ returns a batch as unroutable if AION's service broker has set up no route for batches. The readings are then sent as single
+kanban.
 """
 
 import asyncio
@@ -77,6 +78,7 @@ def _portions(outputs: dict[str, Output]) -> Iterator[dict[str, Output]]:
     size = 0
     for id, output in outputs.items():
         size += len(output.body)
+        # `reading_batch.MOST` is the maximum number of kanban in a batch.
         if len(portion) == reading_batch.MOST or size > FULL_BYTES:
             yield portion
             portion, size = {}, len(output.body)

@@ -27,8 +27,8 @@ OutcomeCallback = Callable[[Exception | None], None]
 class Batch:
     """Kanban in queue order. A kanban leaves the batch as soon as it is marked as delivered or given up.
 
-    If `deliver` returns, all remaining kanban count as delivered. If it raises TryLater, they are retried after a pause. If it raises
-    any other error, such as aion.GiveUp, they are bisected and retried until the bad kanban is isolated.
+    If `deliver` returns, all remaining kanban count as delivered. If it raises TryLater, they are retried after a pause. If it raises any
+    other error, such as aion.GiveUp, the batch is split in halves, which are retried until the bad kanban is isolated.
     """
 
     def __init__(self, callbacks: Mapping[aion.Work, OutcomeCallback]) -> None:

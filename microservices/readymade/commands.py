@@ -80,6 +80,7 @@ class CommandLog:
         except FileExistsError:
             return False
         self._recent_files.append(file.name)
+        # REMEMBERED is the number of ids that the client library keeps for detecting duplicates.
         if len(self._recent_files) > REMEMBERED:
             (self._folder / self._recent_files.popleft()).unlink(missing_ok=True)
         sync(self._folder)

@@ -65,7 +65,7 @@ class CsvFile:
         if header_line and sample and sample[0].line != header_line:
             raise UnreadableFileError(f"line {header_line} is empty; correct 'headerLine'")
         # The header is the sample's first row if `header_line` is given, and is otherwise detected. An empty file has no header, and
-        # neither has a file for which only `columns` is given. Line 0 stands for that.
+        # neither has a file for which only `columns` is given. An empty Record with line 0 means "no header".
         self._header = Record(0, []) if not sample or (columns and not header_line) else sample[0] if header_line else _find_header(sample)
         self._last_unit_line = data_line - 1 if data_line else _last_unit_line(self._header, sample, bool(header_line))
         self.columns = _column_names(list(columns) or self._header.cells)

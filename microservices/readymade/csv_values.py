@@ -15,8 +15,8 @@ from readymade.encoding import UnreadableFileError
 from readymade.numerals import COMMA, POINT
 
 Value = str | int | float | None
-# Matches identifiers, which stay strings. As numbers they would lose leading zeros, a plus sign, or digits in programs that only have
-# floats.
+# Matches identifiers, which stay strings. As numbers they would lose their leading zeros or plus sign. Very long ones would also lose
+# digits in programs that have only floats.
 _IDENTIFIER = re.compile(r"[0０]\d+|-?\d{16,}|\+\d{9,}")
 # Markers of a failed reading.
 _FAILURE_MARKER = re.compile(r"[-+#]*(?:err(?:or)?|over|under|ovf|o\.?l|burn ?out|inf|invalid|\*+|\++|#+|エラー)!?", re.IGNORECASE)
@@ -68,7 +68,8 @@ class _Column:
 def values(
     table: CsvFile, decimal: str = "", texts: Collection[str] = (), column_types: dict[str, str] | None = None
 ) -> Iterator[tuple[int, dict[str, Value]]]:
-    """Returns the line number and values of each row. Scans the whole file first, and raises UnreadableFileError or OSError at that point.
+    """Returns the line number and values of each row. Scans the whole file before returning, which may raise UnreadableFileError or
+    OSError.
 
     `decimal` is the decimal mark. The columns in `texts` stay strings. An empty cell becomes None. `column_types` holds the column types
     found in earlier rows of a growing file. They also apply to these rows, and `column_types` is updated in place.
@@ -114,7 +115,8 @@ def _decimal_marks(columns: list[_Column], decimal: str, delimiter: str) -> dict
 def _appended_decimal_marks(columns: list[_Column], decimal: str, delimiter: str, column_types: dict[str, str]) -> dict[str, str]:
     """Returns the decimal marks for appended rows. An unusual cell neither changes a column's type nor raises an error."""
     proven = {*column_types.values()} & {POINT, COMMA} or {mark for column in columns for mark in column.proof}
-    # The mark for columns without their own: the setting, else the only proven mark, else a point if commas delimit, else unknown.
+    # The mark for columns that have none yet. In order of precedence: the setting, the only proven mark, a point if the delimiter is a
+    # comma, and INTEGERS (unknown).
     default = decimal or (min(proven) if len(proven) == 1 else POINT if delimiter == COMMA else INTEGERS)
     marks = {
         column.name: default for column in columns if column.name in column_types or column.is_numeric(POINT if default == INTEGERS else default)

@@ -30,7 +30,8 @@ def split_reading(work: aion.Work) -> tuple[Mapping[str, Any], Mapping[str, Any]
         return values, {}
     if "time" in machine:
         return values, values.pop("machine")
-    # Otherwise `machine` stays among the values, except for two members that the aggregating rule `window` copies from readings.
+    # Otherwise `machine` stays among the values. Drop its members `source` and `faults`, which the aggregating rule `window` copies from
+    # readings.
     return values | {"machine": {name: member for name, member in machine.items() if name not in ("source", "faults")}}, {}
 
 

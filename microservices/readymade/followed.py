@@ -19,6 +19,7 @@ class WatchedList(Generic[Content]):
         self.error = ""
         """Why the saved file is not in effect."""
         self._read = read
+        # The file's version at the last call of `has_changed`, and the last version that was read.
         self._seen_version = self._checked_version = self._file_version()
         self.content = read()
         WatchedList.instances.append(self)

@@ -12,7 +12,7 @@ from readymade.scene_memory import SceneMemory
 FROZEN_AFTER_SECONDS = 10.0  # some cameras refresh their snapshot only every few seconds
 RECENT_FRAMES = 8  # frames to remember; a hung camera may cycle through its buffers
 # A picture is blank if its brightness (0 to 255) varies by at most MAX_BLANK_RANGE. For a picture that is no brighter than MAX_DARK_LEVEL,
-# the limit is MAX_DARK_BLANK_RANGE, because a camera's higher gain adds noise.
+# the limit is MAX_DARK_BLANK_RANGE, because a camera raises its gain in the dark, which adds noise.
 MAX_BLANK_RANGE, MAX_DARK_BLANK_RANGE, MAX_DARK_LEVEL = 6, 20, 32
 FROZEN_FAULT = "it repeats the same picture, so it is probably frozen; restart the camera"
 BLANK_FAULT = "its picture is blank; check its lens and the light"

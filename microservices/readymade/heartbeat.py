@@ -8,7 +8,7 @@ from typing import TypeVar
 
 from readymade.memory_file import memory_file
 
-MAX_IDLE_BEATS = 480  # one-second beats for which a delivery may use no CPU; far longer than any network timeout
+MAX_IDLE_BEATS = 480  # a delivery that uses no CPU for this many beats (seconds) counts as hung; far longer than any network timeout
 
 T = TypeVar("T")
 

@@ -15,7 +15,7 @@ class MachineId(NamedTuple):
     unit: str
 
     def text(self, separator: str = "/") -> str:
-        """Returns `press-2` for an entry of `machines`, `ovens/left` for an entry of `units`, and `press` for a single machine."""
+        """Returns the machine's name if it has one, such as `press-2`. Otherwise returns `source/unit`, or just `source` without a unit."""
         return self.name or separator.join(filter(None, (self.source, self.unit)))
 
 

@@ -105,7 +105,7 @@ def _parse_float(digits: str) -> float | str:
     if not math.isfinite(number):
         return digits
     exact = Decimal(digits)
-    # A program that prints a double may write more digits than the double needs.
+    # Accept the float if printing it gives the same number, in its shortest form or with as many digits as the text has.
     printed = (repr(number), f"{number:.{len(exact.as_tuple().digits) - 1}e}")
     return number if exact in map(Decimal, printed) else digits
 

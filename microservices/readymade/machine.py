@@ -29,19 +29,25 @@ from readymade.values import parse_writables
 
 GROUP_SIZE = 64  # maximum links per group; a group's readings are published together
 SWITCH_INTERVAL_SECONDS = 0.05  # long, because every thread that waits for the GIL wakes at this interval, and hundreds may be waiting
-MAX_WRITE_PAUSE_SECONDS = 2.0  # time between two write attempts; a longer pause would exceed `maxAge`
+MAX_WRITE_PAUSE_SECONDS = 2.0  # the longest backoff between two write attempts; a longer pause could exceed `maxAge`
 
 
 class MachineSettings(TypedDict):
     """The settings that all machine connectors have in common."""
 
+    # Many machines of one kind: their own settings by name, or the path of a CSV list.
     machines: NotRequired[dict[str, dict[str, str | int]] | str]
+    # The addresses to read by name, or the path of a CSV tag list.
     read: NotRequired[dict[str, str] | str]
+    # The polling interval, in milliseconds.
     every: int
     onlyChanges: bool
+    # The amount by which a value must change before it is sent again.
     deadband: NotRequired[str]
+    # With `deadband`, the seconds between two readings that contain all values.
     fullEvery: int
     write: NotRequired[dict[str, str]]
+    # The seconds from the start of its flow within which a kanban may still be written.
     maxAge: int
 
 
@@ -55,7 +61,10 @@ class Link(NamedTuple):
 
 
 def link_to(name: str, subject: str, read: Mapping[str, str], settings: MachineSettings, connect: Callable[[Unit], MachineConnection]) -> Link:
-    """Creates the link for a machine that has its own connection. `name` is its key in the result of `machines_of`."""
+    """Creates the link for a machine that has its own connection.
+
+    `name` is the machine's key in the result of `machines_of`, and `subject` describes the machine in messages.
+    """
     unit = Unit(f"{name} ({subject})" if name else subject, read, parse_writables(settings.get("write", {})), name, "name" if name else "unit")
     return Link(SharedConnection(unit.subject, lambda: connect(unit)), [unit])
 
@@ -69,8 +78,8 @@ def run_machines(service: Service, settings: MachineSettings, links: Sequence[Li
     period = settings["every"] / 1000
     started, group_count = time.monotonic(), math.ceil(len(links) / GROUP_SIZE)
     run_on_loop = _event_loop(service) if cooperative and len(links) > 1 else None
-    # On the event loop, this set holds the readers that are polling now. When the last of them finishes, their readings are sent without
-    # waiting for `linger` to pass.
+    # On the event loop, this set holds the readers that are polling now. When the last of them finishes, their readings are sent at once,
+    # without waiting for further readings.
     polling_readers: set[MachineReader] | None = set() if run_on_loop else None
 
     def poll_link(index: int, link: Link) -> None:

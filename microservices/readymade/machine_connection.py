@@ -54,7 +54,8 @@ class MachineConnection(Protocol):
     def read(self, unit: Unit, wait_budget: float) -> list[Reading]:
         """Returns the new readings, oldest first. It is called only after RabbitMQ has confirmed the unit's earlier readings.
 
-        `wait_budget` is the number of seconds to wait for a unit whose last request timed out. A longer wait would delay the other units.
+        If the unit's last request timed out, `wait_budget` limits the wait in seconds, so that the other units are not delayed. Otherwise
+        it is infinite.
         """
 
     def prepare(self, unit: Unit, name: str, value: object) -> Callable[[], None]:

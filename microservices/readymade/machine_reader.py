@@ -30,7 +30,7 @@ from readymade.settling import reread_after_trigger
 from readymade.values import Reading, Unreadable
 from readymade.waiting import thread
 
-MIN_WAIT_SHARE = 0.1  # fraction of a cycle that a silent unit gets even if the others leave no time
+MIN_WAIT_SHARE = 0.1  # the minimum wait for a silent unit, as a fraction of a cycle, even if the other units leave no time
 MAX_SLEEP_SECONDS = 1.0  # short, because a pending write may bring a unit's next read forward
 MAX_GATHER_SECONDS = 0.1  # how long a reading may be held back to be sent with other units' readings
 ROUNDING_TOLERANCE = 0.001  # fraction of a cycle; keeps a time exactly on a cycle boundary from being rounded down
@@ -49,6 +49,7 @@ class _UnitPollState:
     is_silent: bool = False
     # Whether the unit has responded since this process started.
     has_responded: bool = False
+    # When the unit next gets the full timeout even if it is silent.
     next_full_wait_at: float = 0.0
     requested_at: int = 0  # when the last request was sent, in epoch microseconds; 0 before the first
     previous_values: dict[str, object] = field(default_factory=dict)
@@ -69,9 +70,10 @@ class PollSchedule(NamedTuple):
     max_interval_ms: int
     """The maximum milliseconds between two kanban of a unit, or 0 if kanban are sent only on change."""
     polling_readers: "set[MachineReader] | None"
-    """The readers of all connections that are polling now and should finish within `linger`. The last one to finish ends that wait.
+    """The readers of all connections that are polling now and should finish within `linger`. When the last one finishes, the readings are
+    sent at once.
 
-    None if each reader has its own thread. The threads start one after another, so the set could empty too early.
+    None if each reader has its own thread, because the threads start one after another and the set could empty too early.
     """
 
     def next_cycle_after(self, due: float) -> float:
@@ -101,6 +103,7 @@ class MachineReader:
         self._send_deadline = 0.0
         # When the current round started, or infinity between two rounds.
         self._round_start = math.inf
+        # Whether the last round took less than the schedule's `linger`.
         self._was_round_fast = False
         self._unconfirmed: list[tuple[_UnitPollState, str, SendFailures]] = []
 

@@ -37,7 +37,7 @@ class ParallelWriter:
         unit = target_unit(list(self._writers), work.kanban.metadata)
         if not self._command_log.is_new(work, unit.subject):  # skips a duplicate; must be checked while the kanban are in queue order
             return
-        # The client handles a redelivered kanban alone. This write may wait long, so let the kanban for other machines start.
+        # The client library starts no other kanban while it handles a redelivered one. This write may wait long, so lift that restriction.
         self._service.make_way()
         # `watched` lets the heartbeat detect a write that hangs.
         attempt = functools.partial(self._service.heartbeat.watched(self._attempt), (unit, work))

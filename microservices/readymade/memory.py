@@ -35,7 +35,7 @@ def plan_blocks(points: Mapping[str, Point], max_bytes: int, max_gap: int) -> li
             blocks.append([])
         blocks[-1].append((name, point))
         end = max(end, point.end)
-    # Read booleans last. If they are unchanged since the previous cycle, they also held while the other values were read.
+    # Read booleans last. A boolean that is unchanged since the previous cycle then had the same value while the other values were read.
     return sorted(blocks, key=lambda block: any(isinstance(point.layout, Bit) for _, point in block))
 
 

@@ -71,7 +71,7 @@ class MqttBridge(ABC):
             connection = self._connection
             try:
                 self._serve(connection := self.ensure_connected(), backoff)
-                stopping.wait(FIRST_PAUSE_SECONDS)  # no exception: the publishing thread noticed the loss first, and logs it
+                stopping.wait(FIRST_PAUSE_SECONDS)  # a normal return means that the publishing thread noticed the loss first, and logs it
             except TryLater as failure:
                 self._pause(backoff.record_failure(failure), connection)
         self._unconfirmed.join()

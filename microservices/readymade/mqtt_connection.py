@@ -133,6 +133,7 @@ class Connection:
         # paho's thread puts each packet id and response here, and None when the connection ends.
         self._response_queue: queue.SimpleQueue[tuple[int, Any] | None] = queue.SimpleQueue()
         self._responses: dict[int, Any] = {}  # responses keyed by packet id; some cloud brokers acknowledge out of order
+        # How many published messages may currently await the broker's acknowledgement.
         self._window = 1
         self._max_per_second = settings.get("maxPerSecond", AWS_MAX_PER_SECOND if AWS_HOST.fullmatch(url.hostname or "") else 0)
         self._next_publish_at = 0.0

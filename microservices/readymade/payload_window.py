@@ -17,9 +17,9 @@ from aion.store import Seldom, Store
 from aion.work import output_of
 
 FREE_TIMEOUT_SECONDS = 10.0  # after this time a payload no longer occupies the window, because its kanban may be dead-lettered
-PAYLOAD_KEEP_SECONDS = "300"  # with the usual 24 h, frames that nobody handles would push everything else out of the cache
+PAYLOAD_KEEP_SECONDS = "300"  # the payloads' lifetime; with the usual 24 h, unhandled frames would push everything else out of the cache
 MAX_SPARES = 8  # payloads kept for an absent reader; more would be stale when it returns
-FREED_BY_ALL = payloads.MAX_READERS  # a reader count which means that all readers have freed the payload
+FREED_BY_ALL = payloads.MAX_READERS  # a sentinel reader count, which means that all readers have freed the payload
 STUCK_MESSAGE = "the payload '%s' is still there after %d s, so %s; check that the next services run, and that the last one does not pass it on"
 
 
@@ -37,6 +37,7 @@ class SentPayloads(Store):
 
     def add(self, data: bytes, key: str = "default") -> aion.PayloadReference:
         """Writes a payload for all next services of this connection key. Raises OSError."""
+        # The payload's name, "one", is arbitrary.
         output = output_of(aion.Kanban(connection_key=key), self._here, {"one": aion.Payload(data, readers=reader_count(key))})
         return payloads.reference("one", self.write([output])[0].kanban.metadata[payloads.MEMBER]["one"])
 
@@ -62,12 +63,12 @@ class SentPayloads(Store):
 class PayloadWindow:
     """Limits how many payloads are in the pipeline at a time.
 
-    Every client frees a payload after handling its kanban, so the slowest reader sets the rate, whatever program it is. If one of several
-    readers frees nothing for FREE_TIMEOUT_SECONDS, it counts as absent, and is ignored until it frees a payload again.
+    The window holds the payloads that the active readers have yet to free, and is full at `size`. Every client library frees a payload
+    after handling its kanban, so the slowest reader sets the rate.
 
-    The window holds the payloads that the active readers have yet to free, and is full at `size`. Readers are only counted, not identified.
-    A payload that only absent readers still need is a spare. A few spares are kept outside the window, because a further marker on one of
-    them shows that a reader has returned.
+    If one of several readers frees nothing for FREE_TIMEOUT_SECONDS, it counts as absent, and the window no longer waits for it. A payload
+    that only absent readers still need is a spare. A few spares are kept outside the window. Readers are only counted, not identified, so a
+    further marker on a spare is the sign that an absent reader has returned.
     """
 
     def __init__(self, here: aion.Environment, name: str, size: int, clock: Callable[[], float] = time.monotonic) -> None:

@@ -4,7 +4,8 @@ A camera with the setting `every` sends periodic frames on a timer, each as a ka
 receive them. The camera drops frames while its readers are busy, so the slowest reader would set the rate for all.
 
 FrameSkipper runs in a reader, and skips frames that it shares with other readers. FrameRate runs in the camera, and raises an alert if too
-many frames are dropped. A busy connector that is the only reader suppresses that alert by setting the camera's busy key in the cache.
+many frames are dropped. If a busy connector is the camera's only reader, it delays no other reader. It then suppresses that alert by
+setting the camera's busy key in the cache.
 """
 
 import asyncio

@@ -18,9 +18,10 @@ class Reporting:
     def __init__(self, only_changes: bool, deadbands: Mapping[str, Decimal], full_every: float, minor: bool = False) -> None:
         """`deadbands` has an entry for each value that is read. If it is empty, every kanban contains all values.
 
-        With `minor`, changes within the deadband are sent in the field `machine.minor`, because they may cross an alarm's limit.
+        With `minor`, even changes within the deadband are sent, in the field `machine.minor`, because they may cross an alarm's limit.
         """
         self.only_changes = only_changes
+        # Whether kanban may contain only the changed values.
         self.by_exception = bool(deadbands)
         self._deadbands = deadbands
         self._full_every = full_every

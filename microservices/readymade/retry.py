@@ -62,8 +62,8 @@ class Backoff:
             self._logged_reason, self._logged_at = reason, now
         pause, self._pause = self._pause, min(self._pause * 2, MAX_PAUSE_SECONDS)
         pause = max(min(pause, self._max_pause), min(failure.seconds, MAX_RETRY_AFTER_SECONDS))
-        # Let outages expire, because `record_success` is not always called. A kanban may be dead-lettered, and an attempt to run a server
-        # does not return when it succeeds.
+        # Let each outage expire, because `record_success` is not always called. For example, the kanban may be dead-lettered instead, or
+        # the attempt may start a server and never return.
         Backoff._outages[self] = reason, now + pause + 2 * TIMEOUT_SECONDS
         return pause
 

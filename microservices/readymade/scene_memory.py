@@ -10,7 +10,10 @@ AVERAGED_PICTURES = 300  # the usual scene is a moving average over about this m
 
 
 class SceneMemory:
-    """Holds for each tile its usual colour (channels 0 to 2), and how often it has an edge (channel 3). Pictures have 64 x 48 pixels."""
+    """The usual scene of a camera, learned from thumbnails of 64 x 48 pixels.
+
+    For each tile, it holds the usual colour (channels 0 to 2), and how often the tile has an edge (channel 3).
+    """
 
     def __init__(self, stored: bytes = b"") -> None:
         """`stored` is an earlier result of `to_bytes`. It is ignored if it is incomplete."""

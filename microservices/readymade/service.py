@@ -143,7 +143,8 @@ class Service:
         self._loop = asyncio.get_running_loop()
         self._keep_beating()
         self._client = aion.Client(self.here)
-        # Private hooks of the client: one drops waiting frames that a newer frame replaces, and one takes kanban without a task for each.
+        # Private hooks of the client. `_overtaken` selects the waiting frames that a newer frame replaces. `_sink` receives kanban without
+        # starting an asyncio task for each.
         self._client._overtaken = self._frame_skipper.replaced_frames
         self._client._sink = self._sink
         self._batch_sender = BatchSender(self._client)

@@ -1,10 +1,13 @@
-"""Keeps a trigger consistent with its data, although the machine keeps running between a reading's requests. Performs no I/O."""
+"""Keeps a trigger, such as a "part finished" bit, consistent with the other values of its reading. Performs no I/O.
+
+A reading may take several requests, and the machine keeps running between them.
+"""
 
 from collections.abc import Callable, Mapping
 
 from readymade.values import Reading
 
-MAX_REREADS = 2  # one for a value that changes constantly, and one for a trigger that fires in the meantime
+MAX_REREADS = 2  # one reread for a value that changes constantly, and one for a trigger that fires in the meantime
 
 
 def reread_after_trigger(reading: Reading, previous: Mapping[str, object], read_again: Callable[[], Reading], any_change: bool) -> Reading:

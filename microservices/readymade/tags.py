@@ -23,7 +23,7 @@ from readymade.values import ValueRefusedError, field_name, format_for_message
 
 MAX_TAGS = 20_000  # all values of a reading have to fit into one kanban
 MAX_COLUMNS = 200
-MAX_NAME_CHARS = 63  # the same limit as in `read`
+MAX_NAME_CHARS = 63  # the longest name that the setting `read` allows
 MAX_LOGGED_ROWS = 20  # skipped rows that are logged individually
 KEPWARE_TYPES = {"BOOLEAN": "BOOL", "SHORT": "INT", "LONG": "DINT", "LLONG": "LINT", "QWORD": "LWORD", "FLOAT": "REAL", "DOUBLE": "LREAL"}
 RANGE_COLUMNS = ("rawLow", "rawHigh", "scaledLow", "scaledHigh")
@@ -48,8 +48,10 @@ class TagList(dict[str, str]):
 def addresses_to_read(read: dict[str, str] | str, schema: Mapping[str, Any], dialect: Callable[[Sequence[Row]], AddressOf]) -> dict[str, str]:
     """Returns the addresses by name: either the `read` setting itself, or the tags of the file that it names.
 
-    Invalid rows are logged and skipped. Exits if the whole file is unusable. `schema` holds the properties of settings.json. `dialect`
-    takes all rows and returns the protocol's AddressOf function. It raises UnreadableFileError if the rows are ambiguous.
+    Invalid rows are logged and skipped. Exits if the whole file is unusable. `schema` holds the properties of settings.json.
+
+    `dialect` takes all rows, and returns the function that converts a row to the protocol's address. `dialect` raises UnreadableFileError
+    if the rows are ambiguous.
     """
     if not isinstance(read, str):
         return read

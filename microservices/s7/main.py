@@ -34,7 +34,7 @@ class S7Connection:
         layout, skipped_bytes = target.layout, 0
         data = layout.encode(value)
         # Read first, to check that the PLC responds before anything is written. A string starts with its capacity, which the write must
-        # skip.
+        # leave unchanged.
         if isinstance(layout, CountedText):
             skipped_bytes = layout.bytes_to_preserve(self._plc.read_bytes(target.area, target.start, 2 * layout.width), data)
         else:

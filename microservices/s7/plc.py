@@ -32,6 +32,7 @@ class S7Settings(MachineSettings):
     slot: int
     localTsap: NotRequired[str]
     remoteTsap: NotRequired[str]
+    # The number of the data block that a tag list's offsets refer to.
     block: NotRequired[int]
 
 

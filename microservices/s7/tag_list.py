@@ -33,7 +33,8 @@ def address_parser(block: int | None, rows: Sequence[Row]) -> AddressOf:
             return row["address"] + suffix(row)
         byte, _, bit = row.get("offset", "").replace(",", ".").partition(".")  # a spreadsheet turns 4.0 into 4
         location = row.get("address", f"DB{block}.DBX{byte}.{bit or 0}").upper().replace(" ", "").removeprefix("%")
-        # TIA Portal addresses a type that has no width letter by its first bit.
+        # For a type other than BOOL, TIA Portal may give the address of the first bit, such as DB1.DBX4.0. Convert that to a byte, word or
+        # double word address.
         if not type_name.startswith("BOOL") and (match := _BYTE_AND_BIT.fullmatch(location)):
             code = STRUCT_CODES.get(type_name.partition("[")[0])
             location = f"{match[1]}{WIDTH_LETTERS.get(Number(code).size, 'B') if code else 'B'}{match[2]}"

@@ -47,7 +47,10 @@ def fit_to_type(type: str, field: Any) -> Value:
 
 
 def fit_command_value(type: str, declared_type: str, value: Value) -> Value:
-    """Converts a command's value to the metric's type. `declared_type` is the host's, if it sent one. Raises like `fit_to_type`."""
+    """Converts a command's value to the metric's type. Raises ValueError like `fit_to_type`.
+
+    `declared_type` is the type that the commanding host sent with the value, or empty.
+    """
     if value is None:
         raise ValueError(f"a value of the type {type}")
     if (signed := _SIGNED.get(declared_type or type)) and isinstance(value, int) and value >= (half := signed.stop):

@@ -98,7 +98,7 @@ class EdgeNode(MqttBridge):
             if metrics := self._metrics.of_kanban(work):
                 self._publish(session, self._device(work), metrics, work)
         elif "device" not in self._settings:
-            # publish nulls, because a node death would take all its machines offline
+            # Publish nulls instead of a node death, which would take all the node's machines offline.
             self._publish(session, NODE, self._metrics.of_offline(work), work)
         else:
             for device in self._offline_devices(work):

@@ -11,6 +11,7 @@ from readymade.mqtt_connection import MAX_WINDOW, Connection, Will
 from readymade.retry import TryLater
 
 NAMESPACE = "spBv1.0"
+# The name of the metric with which a host requests new birth messages.
 REBIRTH = "Node Control/Rebirth"
 NODE = ""  # the device id that stands for the edge node itself
 DeviceValues = dict[str, dict[str, Metric]]
@@ -100,6 +101,7 @@ class Session:
 
     def end(self) -> None:
         """Publishes the node's death message and disconnects. The broker discards the will on a clean disconnect."""
+        # QoS 1, not retained.
         self.connection.publish(self._death.topic, self._death.payload, 1, False)
         self.connection.close()
 
@@ -110,4 +112,5 @@ class Session:
     def _publish(self, verb: str, device: str, metrics: Sequence[Metric]) -> None:
         payload = encode(metrics, now_ms(), self._seq)
         self._seq = (self._seq + 1) % 256
+        # QoS 0, not retained.
         self.connection.publish(topic(self._settings, verb, device), payload, 0, False)

@@ -19,7 +19,7 @@ class TableDefinition:
     """Manages one table's schema. The methods may raise DatabaseError."""
 
     def __init__(self, database: Database, name: str, key: Sequence[str], row_key_columns: Sequence[str]) -> None:
-        """`key` is the primary key. If it is empty, the kanban's id and the columns `row_key_columns` identify a row."""
+        """`key` is the primary key. If it is empty, the kanban's id and the `row_key_columns` together identify a row."""
         self._database = database
         self._name = name
         self._key = key

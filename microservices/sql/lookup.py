@@ -32,7 +32,7 @@ class Lookup:
 
     def __init__(self, query: Query, data_path: Path) -> None:
         self._query = query
-        # The data-sweeper empties `received` after a day, and when the disk is full.
+        # Downloads go into the folder `received`, which the data-sweeper empties after a day, and when the disk is full.
         self._downloads = data_path / "received"
 
     def run(self, work: aion.Work) -> None:

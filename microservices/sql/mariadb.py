@@ -29,7 +29,7 @@ class Mariadb(DatabaseServer):
         Kind.TIME: "DATETIME(3)",
         Kind.TEXT: "MEDIUMTEXT CHARACTER SET utf8mb4",
     }
-    # Four such columns fit into one index. The collation is binary, so that a1 and A1 are different keys.
+    # The length lets four such columns fit into one index. The collation is binary, so that a1 and A1 are different keys.
     key_text_type = "VARCHAR(191) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin"
     quoted_pattern = r"""'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|`[^`]*`"""
     alter_table = "/*M!100300 SET STATEMENT max_statement_time = 0 FOR */ ALTER TABLE"  # ALTER rewrites the table, which may take long
@@ -100,8 +100,8 @@ class Mariadb(DatabaseServer):
         code, text = error.args if len(error.args) == 2 else (0, "")
         if code == SEVERAL_ROWS:
             return DatabaseError(Fault.VALUES, "a row with another key has the same value in a unique column, or a subquery gives several rows")
-        # Besides the standard SQLSTATE classes: 1265 data truncated, 1644 signalled by a trigger, and MySQL's 1366 incorrect value and
-        # 3819 CHECK.
+        # Value errors have the SQLSTATE class 22 (data) or 23 (constraint), or one of these codes: 1265 data truncated, 1366 incorrect
+        # value, 1644 signalled by a trigger, 3819 CHECK failed.
         is_value_error = (getattr(error, "sqlstate", None) or "").startswith(("22", "23")) or code in (1265, 1366, 1644, 3819)
         # 1048 means that a column can't be null.
         return DatabaseError(Fault.NULL if code == 1048 else Fault.VALUES if is_value_error else Fault.OTHER, text or error)

@@ -13,7 +13,7 @@ from database import Database, DatabaseError, Fault, RowReader
 from readymade import numerals, template
 from readymade.retry import TryLater
 
-_IN_QUOTES = re.compile(r"\{[^\W\d][\w.]*\??\}|\{\$\w+\}")  # placeholders; other braces in a string are JSON or an array
+_IN_QUOTES = re.compile(r"\{[^\W\d][\w.]*\??\}|\{\$\w+\}")  # finds a placeholder within a quoted string; other braces there are JSON or an array
 
 
 class Query:
@@ -63,6 +63,7 @@ class Query:
             raise SystemExit(f"{inner[0]} is in quotes in 'query'; write it without them, and join it to a text with || or CONCAT")
         if not part["value"]:
             return part[0]
+        # Undo the escaping of % that `Database.escape` has applied to the placeholder too.
         self._placeholders.append(part["value"].replace(self._database.escape("%"), "%"))
         return self._database.parameter(len(self._placeholders))
 

@@ -1,4 +1,4 @@
-"""Deletes the rows that are older than `keep`."""
+"""Deletes the rows that are older than the setting `keep`, a duration such as `30d`."""
 
 import threading
 from datetime import UTC, datetime, timedelta

@@ -1,6 +1,6 @@
 """Implements Database for SQLite. Users may copy, move or delete the file while it is in use.
 
-A changed inode reveals a move or deletion, and the file is then opened again. WAL is the write-ahead log.
+A changed inode reveals a move or deletion, and the file is then opened again. SQLite's write-ahead log (WAL) is a separate file.
 
 A column's type depends on its first value. Until that arrives, a provisional (untyped placeholder) table or column lets queries work. A
 named constraint marks it, so that it can later be dropped and created again with a type.

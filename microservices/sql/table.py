@@ -2,8 +2,8 @@
 
 A kanban normally becomes one row. With the setting `perTag`, each of its fields (tags) becomes a row.
 
-The layout is the table's structure in the database, and is cached. To fit a row means to convert its values for the layout's columns. A
-value that the database would silently change does not fit. A `work` is one received kanban.
+The layout is the table's structure in the database, and is cached. Fitting a row converts its values to the types of the layout's columns.
+A value does not fit if the database would silently change it. A `work` is one received kanban.
 """
 
 import contextlib

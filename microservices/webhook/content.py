@@ -23,7 +23,8 @@ MAX_FILES = 100  # per form; each file is synced to disk
 MAX_PART_HEADER_BYTES = 8_192
 MAX_FILE_NAME_BYTES = 255  # the limit on Linux
 BYTE_ORDER_MARKS = {codecs.BOM_UTF8: "utf-8-sig", codecs.BOM_UTF32_LE: "utf-32", codecs.BOM_UTF16_LE: "utf-16", codecs.BOM_UTF16_BE: "utf-16"}
-# Under these names, Windows and browsers send a superset (WHATWG Encoding Standard), as with ① in Shift_JIS.
+# Windows and browsers use these charset names for a superset of the charset (WHATWG Encoding Standard). For example, they send ① as
+# Shift_JIS.
 SUPERSETS = dict.fromkeys(("shift_jis", "windows-31j", "x-sjis"), "cp932") | dict.fromkeys(("gb2312", "gbk"), "gb18030")
 SUPERSETS |= {"euc_kr": "cp949", "iso8859-1": "cp1252"}
 NON_CHARSET_CODECS = ("idna", "punycode", "raw-unicode-escape", "undefined", "unicode-escape")
