@@ -428,22 +428,22 @@ data:
 
     # reports_damage SERVER OUTPUT: succeeds if the output shows corrupt data and no problem with the machine. A killed server reports neither.
     reports_damage() {
-      local damage machine
+      local corruption_pattern machine_fault_pattern
       if [ "$1" = RabbitMQ ]; then
-        damage='BOOT FAILED|Kernel pid terminated|terminating (in do_|during )boot|is missing or damaged'
-        machine='\b(eacces|eaddrinuse|eagain|emfile|enfile|enomem|enospc|erofs|system_limit)\b|Cannot allocate|epmd.error|nodistribution|dist_port_already_used|timeout_waiting'
+        corruption_pattern='BOOT FAILED|Kernel pid terminated|terminating (in do_|during )boot|is missing or damaged'
+        machine_fault_pattern='\b(eacces|eaddrinuse|eagain|emfile|enfile|enomem|enospc|erofs|system_limit)\b|Cannot allocate|epmd.error|nodistribution|dist_port_already_used|timeout_waiting'
       else
-        damage="Bad file format|Unknown command|Unexpected end of file|AOF MANIFEST FILE ERROR|rror (in|reading the) RDB|Short read|RDB CRC error|No such file|is not the last file"
-        machine="Out Of Memory|Permission denied|Can't handle RDB format"
+        corruption_pattern="Bad file format|Unknown command|Unexpected end of file|AOF MANIFEST FILE ERROR|rror (in|reading the) RDB|Short read|RDB CRC error|No such file|is not the last file"
+        machine_fault_pattern="Out Of Memory|Permission denied|Can't handle RDB format"
       fi
-      grep -qE "$damage" <<<"$2" && ! grep -qE "$machine" <<<"$2"
+      grep -qE "$corruption_pattern" <<<"$2" && ! grep -qE "$machine_fault_pattern" <<<"$2"
     }
 
-    # try_without FOLDER START STOP...: moves the data folder aside, sets `aside` to its new path, and starts the server. Moves it back if the
-    # server still fails.
-    try_without() {
-      aside=$1.damaged-$(date -u +%Y%m%dT%H%M%SZ)
-      echo "$aside" >"$1.trying" && sync "$1.trying" && mv -T "$1" "$aside" || return 1
+    # start_with_empty_data FOLDER START_FUNCTION STOP_COMMAND...: moves the data folder aside, sets `moved_folder` to its new path, and starts
+    # the server. If the server still fails, stops it and moves the folder back. The file FOLDER.trying records the new path meanwhile.
+    start_with_empty_data() {
+      moved_folder=$1.damaged-$(date -u +%Y%m%dT%H%M%SZ)
+      echo "$moved_folder" >"$1.trying" && sync "$1.trying" && mv -T "$1" "$moved_folder" || return 1
       if ! "$2"; then
         "${@:3}"
         undo_start_without "$1"
@@ -452,7 +452,7 @@ data:
       rm "$1.trying" && sync "${1%/*}"
     }
 
-    # undo_start_without FOLDER: moves the data back. Also called before each start, in case try_without was interrupted.
+    # undo_start_without FOLDER: moves the data back. Also called before each start, in case start_with_empty_data was interrupted.
     undo_start_without() {
       [ -e "$1.trying" ] || return 0
       [ ! -d "$(<"$1.trying")" ] || { rm -rf "$1" && mv -T "$(<"$1.trying")" "$1"; } || return 1
@@ -468,20 +468,20 @@ data:
     # Use the server's own start script, because the wrappers in Debian's package and in the image switch to another user.
     export PATH=/usr/lib/rabbitmq/bin:/opt/rabbitmq/sbin:$PATH HOME=/var/lib/rabbitmq RABBITMQ_CONF_ENV_FILE=/etc/rabbitmq/rabbitmq-env.conf
     export RABBITMQ_MNESIA_BASE=${RABBITMQ_MNESIA_BASE:-$HOME/mnesia} RABBITMQ_NODENAME=${RABBITMQ_NODENAME:-rabbit@${HOSTNAME%%.*}}
-    state=$HOME data=$RABBITMQ_MNESIA_BASE report=/tmp/boot-report notices=/var/lib/aion/notices server=''
+    state=$HOME data_folder=$RABBITMQ_MNESIA_BASE report=/tmp/boot-report notices=/var/lib/aion/notices server_pid=''
     version=$(basename "$(dirname "$(realpath "$(command -v rabbitmq-server)")")"/../plugins/rabbit-[0-9]*)
 
     # Returns when RabbitMQ has started, and fails if it exits first.
     start_server() {
       rm -f "$report"
       (rabbitmq_boot_settings /etc/rabbitmq "$report" && exec rabbitmq-server) &
-      server=$!
-      until [ -e "$report" ]; do kill -0 "$server" 2>/dev/null && sleep 0.2 || return 1; done
+      server_pid=$!
+      until [ -e "$report" ]; do kill -0 "$server_pid" 2>/dev/null && sleep 0.2 || return 1; done
     }
     # Keep sending SIGTERM, because Erlang ignores it early in its startup.
-    stop_server() { while kill "$server" 2>/dev/null; do sleep 1; done; }
-    remember_version() { echo "$version" >"$HOME/version" && sync -f "$HOME"; }
-    same_version() { [ "$(cat "$HOME/version" 2>/dev/null)" = "$version" ]; }
+    stop_server() { while kill "$server_pid" 2>/dev/null; do sleep 1; done; }
+    save_version() { echo "$version" >"$HOME/version" && sync -f "$HOME"; }
+    is_same_version() { [ "$(cat "$HOME/version" 2>/dev/null)" = "$version" ]; }
 
     # Retries a failed start with its output in a file, to find the cause. Data from another version is never moved aside, because RabbitMQ may
     # reject it even if it is intact.
@@ -491,25 +491,25 @@ data:
         cp "$report" "$HOME/repairs"
         start_server
       else
-        same_version && [ "$(free_megabytes)" -ge 1000 ] && reports_damage RabbitMQ "$(</tmp/output)" && try_without "$data" start_server stop_server &&
-          echo "RabbitMQ could not start with its data, and has begun without them. They are in $aside, with the kanban that waited." >>"$report"
+        is_same_version && [ "$(free_megabytes)" -ge 1000 ] && reports_damage RabbitMQ "$(</tmp/output)" && start_with_empty_data "$data_folder" start_server stop_server &&
+          echo "RabbitMQ could not start with its data, and has begun without them. They are in $moved_folder, with the kanban that waited." >>"$report"
       fi
     }
 
     trap 'stop_server; exit 0' TERM INT
     # Erlang rejects a cookie file that fsGroup has made accessible to the group. Deleting it is safe, because no other node needs it.
     rm -f "$HOME/.erlang.cookie" /tmp/repaired
-    undo_start_without "$data" || exit 1
-    [ -d "$data/$RABBITMQ_NODENAME" ] || remember_version
+    undo_start_without "$data_folder" || exit 1
+    [ -d "$data_folder/$RABBITMQ_NODENAME" ] || save_version
     start_server || recover || exit 1
     # RabbitMQ does not sync all that it creates at its first start.
-    if same_version; then sync -f "$HOME"; else remember_version; fi
+    if is_same_version; then sync -f "$HOME"; else save_version; fi
 
     # The report goes to the container's log, to AION's notices in a pod, and to the file for which scripts/lib/engine.sh waits.
     cat "$report"
     [ ! -s "$report" ] || [ ! -d "$notices" ] || { cp "$report" "$notices/.repaired.rabbitmq" && mv "$notices"/{.,}repaired.rabbitmq; }
     mv "$report" /tmp/repaired
-    wait "$server"
+    wait "$server_pid"
   enabled_plugins: |
     [rabbitmq_management,rabbitmq_stream].
   kubernetes.conf: |
@@ -568,7 +568,7 @@ metadata:
     app.kubernetes.io/component: server
     app.kubernetes.io/name: rabbitmq
     app.kubernetes.io/part-of: aion
-  name: rabbitmq-ggb2b2dhc2
+  name: rabbitmq-88dc85fgcg
   namespace: prj
 ---
 apiVersion: v1
@@ -598,22 +598,23 @@ data:
     here=$(dirname "$0") folder=$1 port=$2
     shift 2
     password=$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')
-    ask() { REDISCLI_AUTH=$password redis-cli -e -p "$port" --user start "$@"; }
+    redis_admin() { REDISCLI_AUTH=$password redis-cli -e -p "$port" --user start "$@"; }
 
-    open_when_loaded() {
-      until ask PING >/dev/null 2>&1; do
+    admit_clients_when_loaded() {
+      until redis_admin PING >/dev/null 2>&1; do
         kill -0 $$ 2>/dev/null || return 0
         sleep 0.1
       done
-      # Move stray keys only once. Otherwise a microservice could use this to inject keys into AION's database.
-      if [ ! -e "$folder/strays-returned" ] && ask --eval "$here/strays.lua"; then
+      # strays.lua moves AION's keys back from database 0, where a Redis that was started without this script may have put them. Run it only
+      # once, because a microservice could otherwise use it to inject keys into AION's database.
+      if [ ! -e "$folder/strays-returned" ] && redis_admin --eval "$here/strays.lua"; then
         sync "$folder"/appendonlydir/* && touch "$folder/strays-returned" || true
       fi
-      ask ACL SETUSER default on -@admin -select '+select|0' -move -copy -swapdb -flushall >/dev/null
-      ask ACL DELUSER start >/dev/null
+      redis_admin ACL SETUSER default on -@admin -select '+select|0' -move -copy -swapdb -flushall >/dev/null
+      redis_admin ACL DELUSER start >/dev/null
     }
 
-    (open_when_loaded &)
+    (admit_clients_when_loaded &)
     exec redis-server "$here/redis.conf" --dir "$folder" --port "$port" "$@" \
       --user start on "#$(printf %s "$password" | sha256sum | cut -d' ' -f1)" '~*' +@all
   strays.lua: |
@@ -701,7 +702,7 @@ metadata:
     app.kubernetes.io/component: server
     app.kubernetes.io/name: redis-cluster
     app.kubernetes.io/part-of: aion
-  name: redis-g2b92c68b4
+  name: redis-29mb6f5h6k
   namespace: prj
 ---
 apiVersion: v1
@@ -2168,7 +2169,7 @@ spec:
                 path: after-boot.script
               - key: kubernetes.conf
                 path: conf.d/20-kubernetes.conf
-              name: rabbitmq-ggb2b2dhc2
+              name: rabbitmq-88dc85fgcg
           - secret:
               items:
               - key: definitions.json
@@ -2292,7 +2293,7 @@ spec:
         projected:
           sources:
           - configMap:
-              name: redis-g2b92c68b4
+              name: redis-29mb6f5h6k
           - secret:
               items:
               - key: user.conf
