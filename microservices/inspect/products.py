@@ -99,7 +99,7 @@ class Product:
             self._files, self.good_count, self.size_bytes = (
                 files,
                 len(good),
-                sum(array.nbytes for bad_digest in self._features.values() for array in bad_digest),
+                sum(array.nbytes for features in self._features.values() for array in features),
             )
             # Don't warn about pictures taught by a kanban, because a user chose them deliberately.
             taught_digests = {digest for file, digest in self._digests.items() if file.path.is_relative_to(self._folders[-1])}

@@ -19,8 +19,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
  * <p>The filter runs after authentication, so it knows the user. It runs before {@link ApiGuard}, so it also records
  * the requests that the guard refuses. It never reads a request body, which may hold a password.
  */
-// The order places this filter just before ApiGuard, which has the lowest precedence.
-@Order(Ordered.LOWEST_PRECEDENCE - 5)
+@Order(Ordered.LOWEST_PRECEDENCE - 5) // just before ApiGuard, which has the lowest precedence
 public final class AuditFilter extends OncePerRequestFilter {
 
     private static final String SUBJECT_ATTRIBUTE = AuditFilter.class.getName() + ".subject";

@@ -312,7 +312,7 @@ final class SourceHold {
 
         @Override
         public Optional<PublishTarget> target(Envelope envelope) {
-            // The exchange is named after the source, as in "after.camera".
+            // The exchange is named after the source, as in after.camera.
             String sourceName = Names.unescape(
                     envelope.getExchange().substring(envelope.getExchange().indexOf('.') + 1));
             Microservice source = file.microservice(sourceName)
