@@ -52,7 +52,10 @@ class Choice:
 
 
 def plan(suites: Sequence[Suite], limits: TimeLimits, changed_files: Collection[str], rotation: int) -> list[Choice]:
-    """Returns a choice for each suite, in run order. `rotation` selects one suite, which runs regardless of what changed."""
+    """Returns a choice for each suite, in run order.
+
+    The suites without `always` take turns. `rotation` selects the one whose turn it is, which runs even if its paths have not changed.
+    """
     rotating = [suite for suite in suites if not suite.always]
     best_matches = {name for file in changed_files for name in most_specific_suites(file, suites)}
     # In order of priority. The first reason that applies to a suite is kept.
@@ -72,7 +75,7 @@ def plan(suites: Sequence[Suite], limits: TimeLimits, changed_files: Collection[
 def rotation_number(commit_times: Collection[int], span_seconds: int) -> int:
     """Returns the `rotation` for `plan`: the number of periods of `span_seconds` that are needed to cover all commits.
 
-    Commits that are made within one span advance the number by at most one, so the rotation never skips a suite.
+    A series of commits within `span_seconds` advances the number by at most one, so the rotation never skips a suite.
     """
     rotation = period_end = 0
     for time in sorted(commit_times):
@@ -84,4 +87,5 @@ def rotation_number(commit_times: Collection[int], span_seconds: int) -> int:
 def most_specific_suites(file: str, suites: Sequence[Suite]) -> list[str]:
     """Returns the names of the suites whose paths match this file most specifically."""
     best = max((suite.specificity(file) for suite in suites), default=0)
+    # A specificity of 0 means that the suite does not match the file.
     return [suite.name for suite in suites if 0 < suite.specificity(file) == best]
