@@ -34,6 +34,7 @@ is_connected() { [ -n "$(on_device edge-1 ss -Htn state established "dport = :$d
 # cpu_seconds PID...: prints the CPU seconds used by these processes and their finished children.
 cpu_seconds() {
   local pid
+  # After the command name, fields 12 to 15 of /proc/PID/stat are the user and system ticks of the process and of its children.
   for pid in "$@"; do sed 's/.*) //' "/proc/$pid/stat"; done |
     awk -v t="$(getconf CLK_TCK)" '{ s += $12 + $13 + $14 + $15 } END { printf "%.2f", s / t }'
 }

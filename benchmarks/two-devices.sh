@@ -11,7 +11,8 @@ receiver_address=192.0.2.2
 mapfile -t service_flags < <(grep '^-' "$project/config/java/service.options")
 
 namespace() { echo "aion-$1-$$"; }
-# set_device_prefix DEVICE: sets `within` to the command prefix that runs in the device's network and, with `one_core=yes`, on its own core.
+# set_device_prefix DEVICE: sets `within` to a command prefix that runs a command in the device's network. With `one_core=yes`, the prefix
+# also pins the command to the device's core.
 set_device_prefix() {
   within=(ip netns exec "$(namespace "$1")")
   [ "${one_core:-}" != yes ] || within+=(taskset -c "$((${1#edge-} - 1))")

@@ -9,6 +9,7 @@ import urllib.request
 from itertools import pairwise
 from typing import NamedTuple
 
+# Maps the name of each detecting microservice to its label in the table.
 DETECTORS = {"eyes": "`model`", "detector": "the example"}
 WARM_UP_FRAMES, START_TIMEOUT_SECONDS = 100, 300
 

@@ -62,6 +62,7 @@ def find_processes(service: str) -> list[Path]:
     found, required_variables = [], {f"AION_HOME={STATE}/home".encode(), f"SERVICE_NAME={service}".encode()}
     for process in Path("/proc").glob("[0-9]*"):
         with contextlib.suppress(OSError):
+            # Adds the process only if its environment has both variables.
             found += [process] * (required_variables <= set((process / "environ").read_bytes().split(b"\0")))
     return found
 
@@ -121,6 +122,7 @@ def main() -> None:
             parts = (
                 Part(int(match[1]), match[2], match[3], float(match[4])) for match in map(SIMULATOR_REPORT.match, simulator.stdout or ()) if match
             )
+            # Skip the parts until the first one passes, which shows that the line is running.
             next(part for part in parts if part.outcome == "passed")
             seconds = [part.seconds for part in itertools.islice(parts, BASELINE_PARTS)]
             peak_kib = max(int(re.findall(r"VmHWM:\s*(\d+)", (part / "status").read_text())[0]) for part in find_processes("inspect"))

@@ -10,7 +10,8 @@ from collections.abc import Mapping
 from pathlib import Path
 
 TAGS = [f"t{number:03}" for number in range(100)]
-# Offsets from the first port. Node-RED sends its alarms to ALARM_OFFSET over UDP. The ports of Node-RED's PLCs follow those of AION's.
+# Offsets from the first port. Node-RED sends its alarms over UDP to the port at ALARM_OFFSET. AION's PLCs start at FIRST_PLC_OFFSET, and
+# Node-RED's PLCs follow them.
 DATABASE_OFFSET, ALARM_OFFSET, NODE_RED_OFFSET, SILENT_PLC_OFFSET, FIRST_PLC_OFFSET = 100, 101, 102, 103, 200
 
 SERVICES_YML = """\

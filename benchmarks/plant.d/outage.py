@@ -72,13 +72,13 @@ class OutageRun:
     def seconds_to_alarm(self, kill: Callable[[], None]) -> float:
         start = time.monotonic()
         kill()
-        # One PLC must exceed its limit in every cycle, or the result would include the wait for that.
+        # Make some PLC exceed its limit in every polling cycle. Otherwise the result would include the wait for an excessive value.
         self.plant.alarm_every, self.plant.provokes_alarms = ALARM_EVERY, True
         with connect(self.disk.parent) as connection:
             for _, alarm, _ in connection.channel().consume(ALARM_QUEUE, auto_ack=True, inactivity_timeout=TIMEOUT_SECONDS):
                 if not alarm:
                     raise SystemExit(f"no alarm came for {TIMEOUT_SECONDS} s after a kill")
-                # The flow id is a UUIDv7 that starts with the time of the reading.
+                # The correlation id is a UUIDv7, whose top 48 bits are the time of the reading in epoch milliseconds.
                 if time.time() - (uuid.UUID(str(alarm.correlation_id)).int >> 80) / 1000 < MAX_ALARM_AGE_SECONDS:
                     break
         self.plant.provokes_alarms = False

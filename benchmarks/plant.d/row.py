@@ -31,10 +31,10 @@ from disk_cost import measure
 from files import ALARM_OFFSET, DATABASE_OFFSET, FIRST_PLC_OFFSET, SILENT_PLC_OFFSET, TAGS
 
 MAX_NODE_RED_PLCS = 100  # two cores can't run both systems with 500 PLCs
-ALARMING_PLCS, ALARM_EVERY, ALARM_SECONDS = 50, 5, 20  # 50 PLCs exceed a limit at every fifth reading for 20 s, which gives 200 alarms
+ALARMING_PLCS, ALARM_EVERY, ALARM_SECONDS = 50, 5, 20  # for 20 s, 50 PLCs exceed a limit at every fifth reading: 200 alarms
 RESPONSE_SECONDS = (0.002, 0.050)  # a PLC responds at the end of its scan
 TIMEOUT_SECONDS = 300
-WARM_UP_SECONDS = 300  # until the JIT compilers have settled, and data-sweeper has finished its check of the queues
+WARM_UP_SECONDS = 300  # long enough for the JIT compilers to settle, and for data-sweeper to finish checking the queues
 # The queue to which AION sends its alarms.
 ALARM_QUEUE = "before.staff.001"
 
@@ -86,6 +86,7 @@ class Plc(asyncio.Protocol):
 
     def _respond(self, request: bytes) -> None:
         if not self._transport.is_closing():
+            # A request holds the transaction and protocol ids, a length (skipped), the unit and function, and the range of registers.
             transaction, unit_and_function, first, count = struct.unpack_from(">4s2x2sHH", request)
             values = (value & 0xFFFF for value in self._plant.next_registers(self._number)[first : first + count])
             self._transport.write(struct.pack(f">4sH2sB{count}H", transaction, 2 * count + 3, unit_and_function, 2 * count, *values))

@@ -1,6 +1,7 @@
 """Starts, kills and queries the packaged AION as a simulated device, for benchmarks/recovery.
 
-This process is PID 1, and all others in its namespace belong to the device. The second argument is the folder of the unpacked package.
+This process is PID 1 of a PID namespace, whose other processes make up the device. The script's second command-line argument is the folder
+of the unpacked package.
 """
 
 import contextlib
@@ -84,6 +85,7 @@ def call_api(method: str, path: str, body: str, content_type: str) -> bool:
 
 
 def send(service: str, n: int, bar: int = 0) -> bool:
+    """Sends the service a kanban with the serial number `n` and the pressure `bar`, and returns whether AION accepted it."""
     return call_api("POST", f"/services/{service}/1/kanban", json.dumps({"metadata": {"n": n, "bar": bar}}), "application/json")
 
 

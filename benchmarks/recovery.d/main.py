@@ -61,7 +61,7 @@ def replace_worker(master: Master) -> None:
     run(PACKAGE / "bin/aion", "restore", PACKAGE / "backup", stdin="passphrase")
     start()
     wait_until("its alarm on the master", master.lists_alarm)
-    send_and_await_row("alarm", 0)  # a pressure of 0 clears the alarm that 200 raised, so a row proves that the alarm was restored
+    send_and_await_row("alarm", 0)  # a pressure of 0 clears the earlier alarm, so a new row proves that the alarm was restored
     print_duration("from a backup to a worker that has its master again, and clears its raised alarm", start_time)
 
 

@@ -1,4 +1,4 @@
-"""A second AION that acts as the device's master. It is not affected by power cuts."""
+"""A second AION that acts as the device's master, which means that it manages the device. It is not affected by power cuts."""
 
 import shutil
 import subprocess
@@ -25,7 +25,7 @@ def aionctl(*arguments: str, stdin: str = "") -> str:
 
 
 class Master:
-    """A master that assigns all microservices in `file`, the text of a services.yml, to its worker."""
+    """A master that deploys all microservices in `services_yml` to its worker, the device under test."""
 
     def __init__(self, services_yml: str) -> None:
         self._services_yml = "deviceName: office\n" + services_yml.replace("{readyMade:", "{targetNode: press-*, readyMade:")

@@ -33,9 +33,9 @@ EXT4_IOC_SHUTDOWN, NO_LOG_FLUSH = 0x8004587D, 2
 DISK_IMAGE = PACKAGE / "disk.img"
 # The device's activity at each cut, in rotation. "apply" changes services.yml, and "work" is normal operation.
 PHASES = ("first-start", "apply", "work", "start", "work")
-# A cut comes within this many seconds of the start of its phase. The other phases use the duration of the last restart.
+# The power is cut within this many seconds of the start of a phase. For phases not listed here, the limit is the last restart's duration.
 MAX_CUT_DELAY_SECONDS = {"apply": 3, "work": 10, "upgrade": 60}
-# Each reading has a serial number `n`. `window` lists the numbers of every 5 s, and `alarm` changes its state every 100 numbers.
+# Each reading has a serial number `n`. `window` lists the numbers that arrive in each 5 s, and `alarm` changes state every 100 numbers.
 SERVICES_YML = """microservices:
   reading: {readyMade: {compute: {set: {high: n % 200 >= 100}}}, nextService: {default: [{name: window}, {name: alarm}]}}
   window: {readyMade: {window: {every: 5s, fields: {n: [list]}}}, nextService: {default: [{name: windows}]}}
@@ -81,7 +81,7 @@ def numbers_in_windows() -> list[int]:
 
 
 def check_rules() -> None:
-    """Checks the rules' results. A reading left unconfirmed by the cut may count or not, but windows and alarms must agree on it."""
+    """Checks the stored windows and alarms. A reading that a cut left unconfirmed may be lost, but then both must lack it."""
     wait_until("a last reading", send_reading)
     wait_until("each confirmed kanban in a window", lambda: confirmed_numbers <= set(numbers_in_windows()))
     readings = numbers_in_windows()

@@ -1,6 +1,8 @@
-"""handler.py COUNT FILE: handles COUNT readings like the to-bar rule, and writes the rate per second to FILE.
+"""Measures the rate of a Python handler, for benchmarks/trial-log.
 
-handler.py COUNT: sends COUNT readings.
+`handler.py COUNT` sends COUNT readings.
+
+`handler.py COUNT FILE` converts COUNT readings from raw values to bar, and writes the rate per second to FILE.
 """
 
 import asyncio

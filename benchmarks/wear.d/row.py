@@ -55,7 +55,7 @@ def make_reading(number: int) -> tuple[str, pika.BasicProperties]:
 
 
 def send_bare(disk: Path, queue_types: list[str], send_times: list[float]) -> None:
-    """Publishes with confirms to one queue of each kind, indefinitely, and appends the send times to `send_times`."""
+    """Publishes with confirms to one queue of each of the `queue_types`, indefinitely, and appends the send times to `send_times`."""
     connection = connect(disk)
     channel = connection.channel()
     channel.confirm_delivery()
