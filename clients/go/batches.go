@@ -16,7 +16,8 @@ const (
 	// With this batch size, logging costs RabbitMQ only one message per hundred kanban.
 	maxBatchKanban = 100
 	maxBatchBytes  = 256 << 10
-	// The longest time that a log batch or a receipt waits for more in-memory kanban. A receipt logs a kanban that had no output.
+	// The longest time that a log batch or a receipt waits to gather more in-memory kanban. A receipt is a log entry that records that a
+	// kanban was handled without an output.
 	inMemoryGather = 100 * time.Millisecond
 	// An in-memory kanban is acknowledged together with its log batch, so prefetch a little more than two batches.
 	inMemoryPrefetch = 256
@@ -192,7 +193,7 @@ func appendTrail(buf []byte, key string, message *amqp.Publishing) []byte {
 	return append(buf, "}\n"...)
 }
 
-// close sends the last batch and waits up to limit for its confirm. No copies may be added afterwards.
+// close sends the last batch and waits up to timeout for its confirm. No copies may be added afterwards.
 func (b *logBatches) close(timeout time.Duration) {
 	close(b.closing)
 	select {

@@ -18,8 +18,8 @@ const (
 	maxKeptHeaders     = 50
 )
 
-// deadMessage is a kanban for the dead-letter queue: the original message plus the reason. If RabbitMQ rejects it, it is shrunk, so that it
-// does not block the kanban behind it.
+// deadMessage is a kanban for the dead-letter queue: the original message plus the reason for its failure. If RabbitMQ rejects the message,
+// shrink makes it smaller, so that it does not block the kanban behind it.
 type deadMessage struct {
 	env                        Environment
 	id                         string
@@ -30,6 +30,7 @@ type deadMessage struct {
 	headersTrimmed, bodyInFile bool
 }
 
+// newDeadMessage creates the dead letter for k, a received kanban that is not acknowledged yet.
 func newDeadMessage(env Environment, k *held, reason string, now time.Time) *deadMessage {
 	return &deadMessage{env: env, id: k.id, original: k.message, reason: reason, now: now}
 }
@@ -62,6 +63,7 @@ func (m *deadMessage) publishing() amqp.Publishing {
 // shrink makes the message smaller by moving its body to a file or by dropping large headers. It returns an error if neither is possible.
 func (m *deadMessage) shrink(rejection *BadKanban) error {
 	switch {
+	// Move the body first if RabbitMQ's reason is the message size. Otherwise try the headers first.
 	case !m.bodyInFile && (m.headersTrimmed || aboutSize(rejection.Reason)):
 		return m.moveBodyToFile(filepath.Join(m.env.DataPath(), "dead"))
 	case !m.headersTrimmed:
@@ -74,7 +76,7 @@ func (m *deadMessage) shrink(rejection *BadKanban) error {
 }
 
 func (m *deadMessage) moveBodyToFile(folder string) error {
-	// Derive the file name, because a third-party sender's id may contain any character.
+	// Name the file after a hash of the id, because a third-party sender's id may contain any character.
 	file := filepath.Join(folder, derivedID(m.id, "", 0, 0))
 	if err := os.MkdirAll(folder, 0o755); err != nil {
 		return err

@@ -13,11 +13,12 @@ type numberKey struct {
 	value float64
 }
 
-// asWritten records, in order, the original spelling of the received numbers that a float64 can't distinguish, such as 1.0 and 1. The
-// difference can matter to a microservice in another language, so a number that is forwarded under the same name keeps its spelling.
+// asWritten records the original spellings of received numbers, in order. It covers spellings that a float64 can't distinguish, such as 1.0
+// and 1. The difference can matter to a microservice in another language, so a number that is forwarded under the same name keeps its
+// spelling.
 type asWritten map[numberKey][]string
 
-// numbersOf collects the spellings to preserve from a body. Most bodies have none, and neither does a body that is not JSON.
+// numbersOf collects the spellings to preserve from a body. The result is empty for most bodies, and for a body that is not JSON.
 func numbersOf(body []byte) asWritten {
 	spellings, isAmbiguous := asWritten{}, map[numberKey]bool{}
 	if !mayHaveFractions(body) || !json.Valid(body) {

@@ -17,8 +17,10 @@ const (
 	compactionSlackBytes = 1 << 20
 )
 
-// record is one line of the journal; docs/clients/amqp.md specifies it. A nil value deletes an entry or a timer. Handled is the id of the
-// kanban that caused the changes. Sent is the id of an earlier Unsent whose outputs are now confirmed.
+// record is one line of the journal, as specified in docs/clients/amqp.md.
+//
+// State and Timers hold the changes by name, and a nil value is a deletion. Handled is the id of the kanban that caused the changes. Sent
+// is the id of an earlier Unsent whose outputs are now confirmed.
 type record struct {
 	State   map[string]*string `json:"state,omitempty"`
 	Timers  map[string]*string `json:"timers,omitempty"`
@@ -27,8 +29,8 @@ type record struct {
 	Sent    string             `json:"sent,omitempty"`
 }
 
-// unsent holds the outputs of a kanban that RabbitMQ has not confirmed yet. Without outputs, a receipt is sent instead, which logs the
-// kanban as handled. Entered and Left are when the handler started and returned, in epoch microseconds.
+// unsent holds the outputs of one handler call that RabbitMQ has not confirmed yet. If Outputs is empty, a receipt is sent instead: a log
+// entry that records that the input was handled. Entered and Left are when the handler started and returned, in epoch microseconds.
 type unsent struct {
 	ID          string         `json:"id"`
 	Flow        string         `json:"flow"`
@@ -48,8 +50,8 @@ func (r record) encode() []byte {
 	return append(text, '\n')
 }
 
-// journal is the append-only file that stores an instance's state. An appended record survives a process kill immediately, and a power cut
-// after one second. It is not safe for concurrent use.
+// journal is the append-only file that stores an instance's state. A record survives a process kill as soon as it is appended, and survives
+// a power cut from one second later. A journal is not safe for concurrent use.
 type journal struct {
 	path                string
 	log                 *Logger

@@ -40,7 +40,7 @@ func inMemoryKeys(value string) (keys map[string]bool, err error) {
 }
 
 func (o *outputSender) isInMemory(routingKey string) bool {
-	if o.batches == nil || strings.Count(routingKey, ".") > 1 { // a routing key with four words targets another device
+	if o.batches == nil || strings.Count(routingKey, ".") > 1 { // a routing key with more than two parts targets another device
 		return false
 	}
 	key, _, _ := strings.Cut(routingKey, ".")
@@ -64,8 +64,10 @@ func (o *outputSender) finish(k *held, key string, message func() amqp.Publishin
 	if !o.isInMemory(key) {
 		return o.begin(context.Background(), key, message, done)
 	}
+	// The confirm and the log's copy each call onEither once.
 	onEither := afterBoth(done)
-	// Send the batch immediately for a redelivered kanban. These arrive one at a time, so no other kanban would join the batch.
+	// k.repeated marks a redelivered kanban, and makes the log batch urgent. Redelivered kanban arrive one at a time, so no other kanban would
+	// join the batch.
 	return o.sendInMemory(context.Background(), key, message, onEither, onEither, k.repeated)
 }
 

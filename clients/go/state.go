@@ -102,6 +102,7 @@ func (s *State) Names() []string {
 }
 
 func (s *State) recordChange(changes map[string]*string, name string, value *string) error {
+	// work.over is set once the handler has returned.
 	if atomic.LoadUint32(&s.work.over) != 0 {
 		return fmt.Errorf("the state was used after the handler of kanban %s had returned; wait for what uses it", s.work.ID)
 	}

@@ -29,6 +29,7 @@ type storedState struct {
 
 	mu      sync.Mutex
 	journal *journal // nil if the state is only in memory
+	// The ids of the most recently handled kanban.
 	handled lastIDs
 	unsent  []*unsent // the oldest first
 }
@@ -72,7 +73,8 @@ func (s *storedState) commit(r record) error {
 	return nil
 }
 
-// note applies a record even if writing it to the journal fails. Any goroutine may call it if the record contains only Sent.
+// note applies a record and appends it to the journal. Unlike commit, it only logs a warning if the write fails. Any goroutine may call
+// note with a record that contains only Sent.
 func (s *storedState) note(r record) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -163,6 +165,7 @@ func (s *storedState) records() []record {
 	for i := range s.sortedTimers {
 		result[0].Timers[s.sortedTimers[i].name] = &s.sortedTimers[i].id
 	}
+	// The ids are in a ring buffer. Start at ring[next], which is the oldest.
 	for i := range s.handled.ring {
 		if id := s.handled.ring[(s.handled.next+i)%len(s.handled.ring)]; id != "" {
 			result = append(result, record{Handled: id})

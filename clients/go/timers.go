@@ -8,7 +8,7 @@ import (
 
 const (
 	timerHeader = "aion-timer"
-	// When the wall clock fires a timer, it does so this much later, to allow for kanban that are still in transit.
+	// The wall clock fires a timer this long after its due time, to allow for kanban that are still in transit.
 	timerGracePeriod = time.Second
 	// The interval at which the clock is checked.
 	timerPollInterval = 200 * time.Millisecond
@@ -17,12 +17,13 @@ const (
 // newLocalKanban creates an empty kanban that did not come from a queue. It represents a timer call, or the input of stored outputs.
 func (r *receiver) newLocalKanban(id, flow string, headers amqp.Table) *held {
 	d := amqp.Delivery{ContentType: jsonType, MessageId: id, CorrelationId: flow, AppId: r.env.Service, Headers: headers, Body: []byte("{}")}
-	// Treat it as redelivered until this process has committed something, because the next timer may be what crashed the previous process.
+	// Mark it as redelivered (repeated) until this process has committed a record, because the next timer may be what crashed the previous
+	// process.
 	return &held{trail: readTrail(d, r.settings.Now()), message: d, repeated: !r.stored.hasCommitted, local: true}
 }
 
-// commit stores the state changes together with the outputs, if the handler has used the state or was called by a timer. entered and left
-// are when the handler started and returned.
+// commit stores the state changes together with the outputs, if the handler has used the state or was called by a timer (k.local). The
+// times entered and left are when the handler started and returned.
 func (r *receiver) commit(k *held, work *Work, entered, left time.Time) error {
 	if work.state == nil && !k.local {
 		return nil
@@ -78,9 +79,10 @@ func (r *receiver) catchUp(until int64) bool {
 	return found
 }
 
+// pending reports whether there are stored outputs to resend, or timers.
 func (r *receiver) pending() bool { return len(r.unsent) > 0 || len(r.stored.sortedTimers) > 0 }
 
-// watchClock starts the goroutine that fires timers by the wall clock, if any work is pending.
+// watchClock starts the goroutine that fires timers by the wall clock, if any work is pending. A dry run (Trial) never uses it.
 func (r *receiver) watchClock() {
 	if r.watching || r.env.Trial || !r.pending() {
 		return
@@ -102,5 +104,6 @@ func (r *receiver) watchClock() {
 func (r *receiver) isIdle() bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	// r.sub is the queue's subscription, and r.window holds the unacknowledged kanban.
 	return r.sub != nil && len(r.window.all) == 0 && time.Since(r.lastActive) >= timerGracePeriod
 }

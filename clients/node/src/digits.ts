@@ -10,8 +10,8 @@ const NUMBER_MARKER = `${randomUUID()} `;
 const MARKED_NUMBER = new RegExp(`"${NUMBER_MARKER}([^"]*)"`, 'g');
 
 /**
- * Records, in order, the original spelling of the received numbers that JavaScript can't preserve: it rounds integers beyond 2^53, and
- * writes 1.0 as 1. A number that is forwarded under the same name keeps its spelling.
+ * Records the original spellings of received numbers, in order. JavaScript would otherwise round integers beyond 2^53, and write 1.0 as 1.
+ * A number that is forwarded under the same name keeps its spelling.
  */
 export class Digits {
   /** The spellings, keyed by value and JSON name. List elements use the name of their list. */

@@ -23,8 +23,8 @@ export interface JournalRecord {
 }
 
 /**
- * A kanban's outputs that RabbitMQ has not confirmed yet. Without outputs, a receipt is sent instead, which logs the kanban as handled.
- * `entered` and `left` are when the handler started and returned, in epoch microseconds.
+ * The outputs of one handler call that RabbitMQ has not confirmed yet. If `outputs` is empty, a receipt is sent instead: a log entry that
+ * records that the input was handled. `entered` and `left` are when the handler started and returned, in epoch microseconds.
  */
 export interface Unsent {
   readonly id: string;
@@ -35,7 +35,10 @@ export interface Unsent {
   readonly outputs: readonly { readonly key: string; readonly body: string }[];
 }
 
-/** The append-only file that stores an instance's state. A record survives a process kill immediately, and a power cut after one second. */
+/**
+ * The append-only file that stores an instance's state. A record survives a process kill as soon as it is appended, and survives a power
+ * cut from one second later.
+ */
 export class Journal {
   readonly #path: string;
   #size = 0;

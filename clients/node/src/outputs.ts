@@ -79,7 +79,10 @@ export class OutputSender {
   }
 }
 
-/** Encodes a kanban's two lines in a batch: its routing key and tracing data, and then its body. */
+/**
+ * Encodes a kanban's two lines in a batch: its routing key and tracing data, and then its body. `handled` holds the handler's start and end
+ * times.
+ */
 function encodeBatchEntry(key: string, { id, flow, parents, handled, traceparent }: Trail, sentMicros: number, body: Buffer): Buffer {
   const line = { key, id, flow, sent: sentMicros, parent: parents[0], ...handled, ...(traceparent ? { traceparent } : {}) };
   return Buffer.concat([Buffer.from(JSON.stringify(line)), LINE_END, body, LINE_END]);

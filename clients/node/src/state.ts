@@ -23,7 +23,7 @@ export interface State {
 
 /** Tracks the state changes of one handler call. Reads no clock and performs no I/O. */
 export class StateChanges implements State {
-  /** By timer name: the id of the future handler call, which encodes its due time, or null for a cancelled timer. */
+  /** Maps each changed timer's name to the id of its future handler call, or to null if it was cancelled. The id encodes the due time. */
   readonly timers = new Map<string, string | null>();
   /** The values that were read or set. Undefined marks a deleted entry. */
   readonly #values = new Map<string, Json | undefined>();

@@ -27,6 +27,7 @@ export class StoredState {
   /** The values as JSON. */
   readonly entries = new Map<string, string>();
   readonly timers = new Map<string, Timer>();
+  /** The ids of the most recently handled kanban. */
   readonly handled = new KnownIds(MAX_HANDLED_IDS);
   /** The outputs that RabbitMQ has not confirmed, keyed by the id of their input kanban, oldest first. */
   readonly unsent = new Map<string, Unsent>();

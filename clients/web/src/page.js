@@ -59,7 +59,7 @@ function callSafely(listener) {
 }
 
 /**
- * Like JSON.parse, but returns integers that would be rounded as strings.
+ * Like JSON.parse, but an integer that a number can't hold exactly is returned as a string.
  *
  * @param {string} json
  */

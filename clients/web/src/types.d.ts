@@ -77,8 +77,9 @@ export interface CurvePoint {
 /** Identifies one machine among those that a microservice reports on. */
 export interface MachineName {
   service: string;
-  /** `by` is the grouping field of the tiles or rows, and `thing` is one of its values. Both are empty for a single machine. */
+  /** The field by which the dashboard groups its tiles or rows. Empty for a single machine. */
   by: string;
+  /** The machine's value of the field `by`, such as its name. Empty for a single machine. */
   thing: string;
 }
 
@@ -99,10 +100,10 @@ export interface TrendQuestion extends MachineName {
   step?: number;
 }
 
-/** A page of alarm events: all that were logged from the time `reached` on, in no order. Times are on AION's clock. */
+/** A page of alarm events, in no particular order. It contains all events from the time `reached` on. Times are on AION's clock. */
 export interface AlarmHistory {
   events: AlarmEvent[];
-  /** Ask again with this time as `to` for older events. */
+  /** The start of the time range that this page covers. For older events, ask again with this time as `to`. */
   reached: number;
   /** The time of the oldest entry in the log. */
   oldest: number;
@@ -112,7 +113,9 @@ export interface AlarmHistory {
 
 /** A change of an alarm. The events of one alarm have the same `service`, `by` and `since`. */
 export interface AlarmEvent extends Pick<ShowAlarm, "id" | "service" | "by" | "since" | "text"> {
+  /** When the change happened. */
   at: number;
+  /** `seen` means acknowledged, and `shelved` means temporarily suppressed. */
   state: "raised" | "cleared" | "seen" | "shelved" | "unshelved";
   user: string;
   reason: string;
@@ -131,10 +134,14 @@ export interface TagFacts {
 export interface Trend extends Curve, TagFacts {
   /** Whether a value holds until the next one, because the source reports only changes. */
   held: boolean;
-  /** Later than `from` if the query stopped at its limit. Ask again with this time as `to` for the rest. */
+  /**
+   * The start of the range that was read. It is later than `from` if the query stopped at its limit. For the rest, ask again with this time
+   * as `to`.
+   */
   reached: number;
-  /** How far back the log reaches. */
+  /** The time of the oldest entry in the log. */
   oldest: number;
+  /** AION's current time. */
   now: number;
   events: { at: number; state: "raised" | "seen" | "cleared" }[];
 }
@@ -175,7 +182,7 @@ export interface Show {
   raised?: number;
   /** The alarms that are shelved or that cleared before being acknowledged, with the same order and limits as `alarms`. */
   inactive?: ShowAlarm[];
-  /** The number of alarms that appear neither in these lists nor in a thing. */
+  /** The number of alarms that are omitted from `alarms`, `inactive` and the things' own lists. */
   unlisted?: number;
   /** The rules that currently can't be evaluated. While there are any, an empty `alarms` does not mean that all is well. */
   blind?: { service: string; reason: string }[];
@@ -250,7 +257,7 @@ export interface ShowInput {
   /** The lower limit from the machine's `write` setting. `min` and `max` are empty if there are no limits. */
   min: string;
   max: string;
-  /** Whether the microservice is down or can't reach its machine. */
+  /** Whether the machine is unreachable, or the microservice is down. */
   away: boolean;
   write?: ShowWrite;
 }
@@ -260,7 +267,7 @@ export interface ShowButton {
   kind: "button";
   service: string;
   label: string;
-  /** Whether the microservice is down or can't reach its machine. */
+  /** Whether the machine is unreachable, or the microservice is down. */
   away: boolean;
   write?: ShowWrite;
 }
@@ -323,12 +330,11 @@ export interface ShowAlarm {
   seen?: { at: number; user: string };
   /** Whether the alarm cleared before it was acknowledged. */
   cleared: boolean;
-  /** `to` is the time at which the shelving ends. */
+  /** Set while the alarm is shelved (temporarily suppressed). `to` is the time at which the shelving ends. */
   shelved?: { to: number; user: string; reason: string };
-  /**
-   * The field that raised the alarm, such as `plcs.heat`. `value` is its value then, as JSON text. Set only if the page shows that field.
-   */
+  /** The field that raised the alarm, such as `plcs.heat`. Set only if the page shows that field. */
   field?: string;
+  /** The value of `field` when the alarm was raised, as JSON text. */
   value?: string;
   /** The query for the tag that raised the alarm, if the page may read that trend. `raised` is when it was measured, on AION's clock. */
   trend?: TrendQuestion & { raised: number };
@@ -431,10 +437,13 @@ export declare class PageError extends Error {
 /** Connects to the AION that served this page, and reconnects automatically. Redirects to the sign-in page if necessary. */
 export declare function connect(options?: ConnectOptions): Page;
 
-/** How many of a rule's limits receive valid values, and why the others don't. An entry without a `tag` covers several tags. */
+/** The coverage of an alarm rule: how many of its limits receive valid values, and why the others don't. */
 export interface ShowCoverage {
   service: string;
+  /** The total number of limits. */
   limits: number;
+  /** The number of limits that receive valid values. */
   checked: number;
+  /** The limits that receive no valid values. An entry with an empty `tag` covers several tags. */
   blind: { machine: string; tag: string; limits: number; cause: string; reason: string }[];
 }

@@ -41,7 +41,7 @@ func send(client *kanban.Client, count int) {
 	due := time.Now()
 	for i := 1; i < count; i++ {
 		due = due.Add(client.Environment().Cycle)
-		// On Linux, time.Sleep wakes up to a millisecond late.
+		// Use Nanosleep, because on Linux time.Sleep wakes up as much as a millisecond late.
 		for remaining := time.Until(due); remaining > 0; remaining = time.Until(due) {
 			pause := syscall.NsecToTimespec(int64(remaining))
 			_ = syscall.Nanosleep(&pause, nil) // if a signal interrupts the sleep, the loop continues it

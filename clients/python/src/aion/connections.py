@@ -1,4 +1,4 @@
-"""A minimal Redis connection pool. The overhead of redis-py's own client and pool doubles the cost of a frame's payload."""
+"""A minimal Redis connection pool. With redis-py's own client and pool, the overhead would double the cost of passing on a camera frame."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Builds the message with which a kanban is moved to the dead-letter queue."""
+"""Builds the message that moves a kanban to the dead-letter queue."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ MAX_KEPT_HEADERS = 50  # the number of such headers that are kept
 class DeadMessage:
     """The original body, properties and headers, plus headers that say why, where and when the kanban failed.
 
-    If RabbitMQ rejects the message, it is shrunk, so that it does not block the kanban behind it.
+    If RabbitMQ rejects the message, ``shrink`` makes it smaller, so that it does not block the kanban behind it.
     """
 
     def __init__(self, environment: Environment, now_micros: int, original: BasicProperties, body: bytes, id: str, reason: str) -> None:

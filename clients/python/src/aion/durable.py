@@ -14,7 +14,7 @@ from aion.kanban import Kanban
 from aion.stored import StoredState
 from aion.work import Output, Work, changes_of
 
-SLACK = 1.0  # seconds by which the wall clock fires a timer late, to allow for kanban that are still in transit
+SLACK = 1.0  # grace period in seconds: the wall clock fires a timer this long after its due time, to allow for kanban in transit
 TICK = 0.2  # seconds between checks of the clock
 
 
@@ -47,8 +47,9 @@ class DurableState:
         return bool(self.unsent or self.stored.timers)
 
     def due(self, until: int) -> Delivery | None:
-        """Returns the call of the earliest timer if it is due by ``until``, in epoch milliseconds."""
+        """Returns the delivery that calls the handler for the earliest timer, if that timer is due by ``until`` (epoch milliseconds)."""
         timer = self.stored.due(until)
+        # The last argument marks the call as redelivered, because after a restart the timer may be what crashed the previous process.
         return local(self._environment, timer.id, {TIMER: timer.name}, self.stored.restarted) if timer else None
 
     def commit(self, delivery: Delivery, work: Work, entered: int, left: int) -> None:

@@ -10,6 +10,7 @@ class InMemoryKeys:
         # In-memory kanban skip the output exchange and take the service's standard routes, so a custom exchange rules them out.
         uses_default_exchange = environment.exchange == f"after.{escape(environment.service)}"
         self._in_memory_by_key = {escape(key): in_memory and uses_default_exchange for key, in_memory in environment.in_memory}
+        # Whether any key is sent in memory.
         self.any = any(self._in_memory_by_key.values())
 
     def covers(self, routing_key: str) -> bool:

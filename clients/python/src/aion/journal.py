@@ -19,7 +19,10 @@ log = logging.getLogger("aion")
 
 
 class Journal:
-    """An appended record survives a process kill immediately, and a power cut after one second. Not thread-safe."""
+    """The journal file of one instance. Not thread-safe.
+
+    A record survives a process kill as soon as it is appended, and survives a power cut from one second later.
+    """
 
     def __init__(self, folder: Path) -> None:
         self._path = folder / "journal"
@@ -28,8 +31,9 @@ class Journal:
         self._sync_timer: threading.Timer | None = None
 
     def read(self) -> Iterator[Record]:
-        """Yields all records up to the first incomplete one, and moves the rest to journal.damaged. After a read error, ``append`` fails
-        too.
+        """Yields all records up to the first incomplete one, and moves the rest to journal.damaged.
+
+        If the file can't be read, all later calls of ``append`` fail.
         """
         if not os.path.exists(self._path):
             return

@@ -1,10 +1,10 @@
 """Sends output kanban durably or in memory, depending on their connection key.
 
-A durable kanban reaches its queues and the kanban log, AION's history, in one message. An in-memory kanban goes only to its queues, and
-its copy for the log follows in a batch. The connection key selects the next services in services.yml.
+A durable kanban reaches its queues and the kanban log, AION's history, in one message. An in-memory kanban goes only to its queues, and its
+copy for the log follows in a batch. The connection key selects the next services in services.yml.
 
-A kanban's trail is its tracing data. If the trail names parents, the kanban is a handler's output for those inputs. Any other kanban
-starts a new flow, a chain of kanban.
+A kanban's trail is its tracing data. The trail of a handler's output lists the handler's inputs as its parents. A kanban without parents
+starts a new flow.
 """
 
 from __future__ import annotations
@@ -63,8 +63,8 @@ class OutputSender:
     async def send(self, key: str, body: bytes, trail: Trail, urgent: bool = False) -> SentOutput:
         """Publishes a kanban, and waits if RabbitMQ applies backpressure. With ``urgent``, its log batch is sent immediately."""
         if self._batches is None or not self._in_memory.covers(key):
-            # Corking combines the writes of one event loop turn. Don't delay a handler's output that way, because the next handler may
-            # block the loop.
+            # Corking combines the writes of one event loop turn into one. Don't cork a handler's output, because the next handler call may
+            # block the loop and so delay the write.
             if not trail.parents:
                 self.sender.cork()
             message = await self.sender.send(Message(self._exchange, key, body, trail))
@@ -149,7 +149,7 @@ class LogBatches:
 
     async def _send_all(self) -> None:
         while batch := self._pending:
-            # Wait in steps, because a handler's output may join the batch and make it urgent.
+            # Recheck every LINGER_SECONDS, because a handler's output may join the batch and make it urgent.
             for step in range(1, round(LONG_LINGER_SECONDS / LINGER_SECONDS) + 1):
                 with contextlib.suppress(TimeoutError):
                     async with asyncio.timeout_at(self._last_sent + step * LINGER_SECONDS):

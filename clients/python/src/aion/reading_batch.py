@@ -3,7 +3,8 @@
 The body has two lines per kanban: a JSON header, and the kanban itself.
 
 The id of each kanban is a UUID with three parts: its own timestamp, random digits that the whole batch shares, and two hex digits for its
-position, from 0. To detect duplicates, a receiver therefore stores only the shared digits and a mask with one bit per position.
+position in the batch, which starts at 0. To detect duplicates, a receiver therefore stores only the shared digits and a mask with one bit
+per position.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ from aion.sender import Trail, properties_of
 
 CONTENT_TYPE = f"{BATCH_CONTENT_TYPE}+gzip"
 CONSUMER_TAG = "aion-batches"  # tells the service broker that this consumer unpacks batches
-MOST = 64  # kanban per batch
+MOST = 64  # the maximum number of kanban per batch
 MAX_BYTES = 1 << 20  # uncompressed
 _SHARED_DIGITS = slice(14, 34)
 _BIT_BY_POSITION = {f"{position:02x}": 1 << position for position in range(MOST)}

@@ -22,7 +22,7 @@ PREFETCH = 64  # enough to hide the round trip to RabbitMQ; more would only add 
 
 
 class Received(NamedTuple):
-    """One kanban, and the tag of the message that brought it."""
+    """One received kanban. ``tag`` identifies the RabbitMQ message that carried it, and ``batched`` tells whether that was a batch."""
 
     tag: Tag
     properties: BasicProperties
@@ -36,12 +36,13 @@ class Received(NamedTuple):
 class Subscription:
     """Consumes the queue, and passes each kanban to ``on_message``.
 
-    The caller settles each kanban by passing its tag to ``acknowledge`` once it is done with that kanban.
+    When the caller is done with a kanban, it settles the kanban by passing its tag to ``acknowledge``.
 
-    A message holds one kanban or a compressed batch of them. It is acknowledged when all its kanban are settled. RabbitMQ's prefetch
-    counts only messages, so this class applies the same limit to unsettled kanban, and keeps further messages packed.
+    A message holds one kanban or a compressed batch of them. It is acknowledged when all its kanban are settled. RabbitMQ's prefetch counts
+    only messages, so this class applies the same limit to unsettled kanban, and keeps further messages packed.
 
-    It uses the full prefetch from the start. If it fetched only some redelivered kanban, a restart would reorder them.
+    The full prefetch applies from the start. With a smaller one, the consumer would hold only some of the redelivered kanban, and another
+    restart would reorder them.
     """
 
     def __init__(self, environment: Environment, concurrency: int, freeing: Freeing, on_message: Callable[[Received], None]) -> None:
@@ -90,7 +91,7 @@ class Subscription:
             if batched := len(kanban) > 1:
                 self._batch_ids[tag.number] = [str(member_properties.message_id) for member_properties, _ in kanban]
                 self._unsettled_counts[tag.number] = len(kanban)
-            # An earlier process unpacked at most the prefetch plus one batch, so later batches can't have crashed it.
+            # An earlier process can have unpacked only `_prefetch` kanban plus one batch, so kanban in later batches can't have crashed it.
             suspect = deliver.redelivered and (not batched or self._passed_count < self._prefetch + reading_batch.MOST)
             self._passed_count += len(kanban)
             for member_properties, content in kanban:
@@ -107,7 +108,10 @@ class Subscription:
             self.acknowledge([])
 
     def acknowledge(self, tags: list[Tag], freed: Sequence[PayloadReference] = ()) -> None:
-        """Settles one kanban per tag, acknowledges the completed messages, and frees the payloads. Ignores the tags of earlier channels."""
+        """Settles one kanban per tag, acknowledges the completed messages, and deletes the payloads in ``freed``.
+
+        Ignores the tags of earlier channels.
+        """
         channel = self.channel
         if channel is None:
             return
