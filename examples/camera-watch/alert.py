@@ -1,4 +1,4 @@
-"""The last microservice of camera-watch: logs each changed count or camera state, and saves the annotated frame of a changed count."""
+"""The last microservice of camera-watch: logs each change of a count or of a camera's state, and saves the frame of a changed count."""
 
 from __future__ import annotations
 
@@ -12,14 +12,16 @@ from aion.receiver import ATTEMPTS
 from watch import frames, settings
 
 MAX_PICTURES = 200  # the oldest are deleted first
-WORKING = "there"  # the state of a camera that sends pictures
+WORKING = "there"  # the value of "state" for a camera that sends pictures
 
 
 class Alert:
     """Reports changed counts and camera states. A camera outage is reported once when it starts and once when it ends."""
 
     def __init__(self, folder: Path) -> None:
-        """Stores each camera's state in ``folder``, and the pictures in its subfolder ``alerts``, where they expire after some days."""
+        """Stores each camera's state in ``folder``, and the pictures in its subfolder ``alerts``. AION deletes old pictures after some
+        days.
+        """
         self._folder, self._picture_folder = folder, folder / "alerts"
         # Each camera's state and the id of the kanban that reported it. Also kept in memory, because the disk may be full.
         self._camera_states: dict[str, tuple[str, str]] = {}

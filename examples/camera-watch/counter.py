@@ -22,7 +22,7 @@ log = logging.getLogger("counter")
 
 
 class Counter:
-    """Counts objects in the frames of one camera: the camera with the same instance number."""
+    """Counts the objects in the frames of one camera. Each counter instance serves the camera with the same instance number."""
 
     def __init__(self, object_counter: ObjectCounter, blurrer: PersonBlurrer, page: Page, zone: Sequence[Point]) -> None:
         """``zone`` is the area or line to draw on the frames."""
@@ -39,7 +39,7 @@ class Counter:
         boxes, regions = from_metadata(frame["boxes"]), frame.get("parts", ())
         result = self._object_counter.update(boxes, frame["clock"], regions)
         boxes_to_blur = self._blurrer.update(boxes, frame["clock"], regions, from_metadata(frame.get("cut", ())))
-        # The result lists the labels that the model produces, if none of them is in the setting COUNT.
+        # If the setting COUNT matches none of the labels that the model produces, `unmatched_labels` lists those labels once.
         if result.unmatched_labels:
             log.warning("nothing of COUNT was seen so far; the model names: %s", ", ".join(result.unmatched_labels))
         fully_examined = includes_full_frame(regions)

@@ -38,8 +38,8 @@ def main(arguments: list[str]) -> int:
             return {"aion": pipeline.measure_costs, "alerts": pipeline.measure_alerts, "payloads": payloads.measure_payloads}[command](
                 *seconds or [DEFAULT_SECONDS]
             )
-        # Internal subcommands, which the measurements above start. `*-beside` measures a running AION from another process, `within*` runs
-        # a program and records its CPU time, and `sender` and `taker` are the microservices of `payloads`.
+        # Internal subcommands, which the measurements above start. `*-beside` measures a running AION from another process. `within*` runs
+        # a program and records its CPU time. `sender` and `taker` are the sending and receiving microservices of `payloads`.
         case ["costs-beside" | "alerts-beside" | "payloads-beside" as command, seconds]:
             from measures import payloads, pipeline
 

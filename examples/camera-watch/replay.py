@@ -29,7 +29,8 @@ from watch.counting import OTHER_LABEL
 HERE = Path(__file__).resolve().parent
 DETECTOR_SETTINGS = "MODEL", "CLOSER_LOOKS", "LEAST_SCORE", "THREADS"
 SETTINGS = (*DETECTOR_SETTINGS, "COUNT", "AREA", "LINE", "MOMENT_SECONDS", "SURE_SCORE", "BLUR", "FRAMES_PER_SECOND")
-# Shown instead of a rule for boxes that are counted. UNSETTLED means that the count has changed too recently to cause an alert.
+# The table's `rule` column names the rule that dropped a box. For a box that is counted, it shows one of these texts. UNSETTLED means that
+# the count has changed too recently to cause an alert.
 COUNTED, UNSETTLED = "counts", "counts, not settled yet"
 # The table's common label for all classes that COUNT does not list. Their boxes are dropped by the rule OTHER_LABEL.
 OTHER_LABELS = "others"
@@ -68,11 +69,13 @@ class ClipRun:
         forwarded = from_metadata(to_metadata(box for box in detections if not box.drop_reason))
         result = self.object_counter.update(forwarded, timestamp, regions)
         self.changes += [f"{timestamp:.1f} s: {label} {before} -> {now}" for label, (before, now) in result.changes.items()]
-        # Map each box that the counter dropped to its copy that names the rule. `drop("")` restores the original box.
+        # The counter returns each dropped box as a copy that names the rule. Look those copies up by the original, which `drop("")`
+        # restores.
         dropped_copies = {box.drop(""): box for box in result.dropped}
         marked_boxes = [
             dropped_copies.get(box, box.drop(UNSETTLED) if self.object_counter.label_of(box) in result.unsettled_labels else box) for box in forwarded
         ]
+        # Add the boxes that the detector itself has dropped.
         marked_boxes += [
             box if self.object_counter.label_of(box) in result.counts else box.drop(OTHER_LABEL) for box in detections if box.drop_reason
         ]
@@ -130,7 +133,7 @@ def boxes_to_draw(marked_boxes: Iterable[Box]) -> list[Box]:
     """Returns the boxes to draw. The best come last, so that they appear on top."""
     boxes = [box for box in marked_boxes if box.drop_reason not in (DUPLICATE, OTHER_LABEL)]
     boxes.sort(key=lambda box: (box.drop_reason in ("", UNSETTLED), box.drop_reason != LOW_SCORE, box.score))
-    # An unsettled box counts, so it must not get the colour of dropped boxes.
+    # An UNSETTLED box is counted, so clear its drop reason. Otherwise it would be drawn in the colour of dropped boxes.
     return [replace(box, label=f"{box.label}, not settled yet,", drop_reason="") if box.drop_reason == UNSETTLED else box for box in boxes]
 
 

@@ -38,8 +38,8 @@ class GatewayError(Exception):
 class EntitySet:
     key: list[str]
     types: dict[str, str]
-    """The type of each property: a key of COMMON_LITERALS or V2_LITERALS, or the name of a related entity set. In V4, DateTime stands for
-    DateTimeOffset.
+    """Maps each property to its type: a key of COMMON_LITERALS or V2_LITERALS, or the name of a related entity set. In V4, DateTime stands
+    for DateTimeOffset.
     """
     rows: list[Row] = field(default_factory=list)
     on_create: Callable[[Row], None] = lambda row: None
@@ -178,12 +178,13 @@ class Gateway(ThreadingHTTPServer):
         return parsers.get(type_name, str)(match[1].replace("''", "'"))
 
     def _from_json(self, entities: EntitySet, fields: Row) -> Row:
-        """Converts request JSON to a row. A decimal must be a string with at most three places (`repr` quotes only strings)."""
+        """Converts request JSON to a row. A decimal must be a string with at most three decimal places."""
         row: Row = {}
         for name, value in fields.items():
             type_name = entities.types.get(name)
             if type_name in self.sets and isinstance(value, list):
                 row[name] = [self._from_json(self.sets[type_name], item) for item in value]
+            # `repr` quotes only strings, so the quotes in the pattern reject a JSON number.
             elif type_name == "Decimal" and re.fullmatch(r"'-?\d+(\.\d{1,3})?'", repr(value)):
                 row[name] = Decimal(value)
             elif type_name == "DateTime" and (match := re.fullmatch(V4_LITERALS[type_name] if self.v4 else r"/Date\((\d+)\)/", str(value))):

@@ -1,7 +1,7 @@
-"""Stores each guest as a file, plus a static kanban (one that AION retains under a topic until it is deleted) that refers to the file.
+"""Stores each guest as a file, plus a static kanban that refers to the file. AION retains a static kanban until it is deleted.
 
-The static kanban lets `aionctl erase person` find the file, even after the consent has expired from the log. Nothing is cached in
-memory, so recognition stops as soon as the file is deleted.
+The static kanban lets `aionctl erase person` find the file, even after the guest's consent has expired from the kanban log. Nothing is
+cached in memory, so recognition stops as soon as the file is deleted.
 """
 
 import contextlib

@@ -20,7 +20,7 @@ def handle(work: aion.Work) -> None:
         work.finish(person, key="message")
     else:
         publish("visit", {})
-    # Each call of finish adds one output. This one is empty, and has the default key.
+    # Each call of `finish` adds one output. This empty output, with the default key, is the reply to the page.
     work.finish()
 
 

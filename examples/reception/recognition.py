@@ -48,7 +48,7 @@ class Greeting:
         self._last_seen_at = self._last_notified_at = 0.0
 
     def update(self, name: str | None, clock: float) -> bool:
-        """Records the name recognised in the frame at `clock` seconds, and returns whether the page must be notified."""
+        """Records the name recognised in a frame, and returns whether the page must be notified. `clock` is the frame's time in seconds."""
         shown_name = self.name
         if name and name in (self._previous_name, shown_name):
             self.name, self._last_seen_at = name, clock

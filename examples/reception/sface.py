@@ -32,8 +32,8 @@ class SFace:
     """Implements FaceModel. The constructor downloads missing model files into the folder, and raises OSError on failure."""
 
     name = SFACE.name
-    # The maximum distance between two embeddings of one person. It is stricter than OpenCV's 1.128, which is meant for one pair of faces:
-    # the reception desk compares a visitor with every guest, and a wrong name is worse than none.
+    # The maximum distance between two embeddings of one person. OpenCV suggests 1.128 for comparing one pair of faces. This limit is
+    # stricter, because the desk compares a visitor with every guest, and a wrong name is worse than none.
     limit = 1.0
 
     def __init__(self, folder: Path) -> None:

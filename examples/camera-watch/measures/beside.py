@@ -1,4 +1,4 @@
-"""Compares the number of people that the example's model finds with a reference model from Hugging Face."""
+"""Compares how many people the example's model finds with how many a reference model from Hugging Face finds."""
 
 from __future__ import annotations
 
@@ -17,8 +17,8 @@ from measures import HERE, MODEL, PEOPLE_VIDEO
 from measures.models import COUNTER_MIN_SCORE, DETECTOR_MIN_SCORE
 
 SAMPLE_COUNT = 20
-# At FAST_FPS, the detector alternates between the full frame and crops. At SLOW_FPS, it examines both in each frame. The table calls these
-# modes "by turns" and "at once".
+# Two frame rates. At FAST_FPS, the detector alternates between the full frame and crops, which the table calls "by turns". At SLOW_FPS, it
+# examines both in each frame, which the table calls "at once".
 FAST_FPS, SLOW_FPS = 5, 1
 # The values of CLOSER_LOOKS to compare: the number of crops that the model examines per frame.
 CROP_COUNTS = range(3)
@@ -124,7 +124,7 @@ def jpeg_round_trip(picture: np.ndarray, model: CroppingModel) -> np.ndarray:
 
 
 def count_matches(boxes: Sequence[Box], others: Sequence[Box]) -> int:
-    """Returns the number of boxes that have a matching box in the other list."""
+    """Returns the number of boxes that match one of ``others``, which means that their overlap exceeds the threshold SAME."""
     unmatched, matches = list(others), 0
     for box in boxes:
         best = max(unmatched, key=lambda other: overlap(box, other), default=None)

@@ -81,8 +81,9 @@ class Device:
 
 
 def _read_usage(file: Path) -> ProcessUsage:
-    """Reads the usage of the process in a pid file. After the name in /proc/PID/stat, fields 11 and 12 are user and system time."""
+    """Reads the usage of the process that a pid file names."""
     pid = file.read_text().split()[0]
+    # After the command name, fields 11 and 12 (counted from 0) are the user and system time in ticks.
     fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
     memory = re.search(r"VmRSS:\s+(\d+)", Path(f"/proc/{pid}/status").read_text())
     return ProcessUsage((int(fields[11]) + int(fields[12])) / TICKS_PER_SECOND, int(memory[1]) // 1024 if memory else 0)

@@ -16,7 +16,7 @@ import aion
 
 from measures import HERE
 
-FIGURES_FILE = "used.json"  # in the instance's folder
+FIGURES_FILE = "used.json"  # the recorded CPU times and frame count, in the instance's data folder
 SENDING_FLAG = "sending"  # a file in AION's home: frames are sent while it exists
 # The steps to which CPU time is attributed: encoding and decoding pictures, and the program's own work, such as detecting or counting.
 JPEG_STEP, OWN_WORK_STEP = "JPEG", "own"

@@ -73,7 +73,7 @@ def is_inside(box: Box, region: Region) -> bool:
 
 
 def best_boxes(candidates: Candidates, labels: Sequence[str], min_score: float) -> list[Box]:
-    """Returns up to MOST boxes with a score of at least ``min_score``. Duplicates come last, and are marked as dropped."""
+    """Returns the best boxes with a score of at least ``min_score``, up to the limit MOST. Duplicates come last, marked as dropped."""
     kept_rows, duplicate_rows = best_rows(candidates, min_score)
     rows = (kept_rows + duplicate_rows)[:MOST]
     sides = np.clip(candidates.corners[rows], 0, 1).tolist()
@@ -88,6 +88,7 @@ def drop_duplicates(boxes: Iterable[Box]) -> list[Box]:
     for box in sorted(boxes, key=lambda box: -box.score):
         if box.drop_reason:
             dropped.append(box)
+        # SAME is the overlap above which two boxes show the same object.
         elif any(survivor.label == box.label and overlap(survivor, box) > SAME for survivor in survivors):
             dropped.append(box.drop(DUPLICATE))
         else:
@@ -101,7 +102,7 @@ def without_dropped(boxes: Iterable[Box]) -> list[Box]:
 
 
 def to_metadata(boxes: Iterable[Box]) -> list[dict[str, Any]]:
-    """Converts boxes to kanban metadata."""
+    """Converts boxes to kanban metadata, in which the key "small" stands for ``only_in_crop``."""
     return [
         {"label": box.label, "score": round(box.score, 3), "box": [round(side, 4) for side in (box.left, box.top, box.right, box.bottom)]}
         | ({"small": True} if box.only_in_crop else {})

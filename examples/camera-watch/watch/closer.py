@@ -3,7 +3,7 @@
 A model scales its input down to 300 or 640 pixels, which makes distant people too small to detect in the full frame.
 
 A `Region` is given as left, top, width and height, in fractions of the picture. A box is one detection. A dropped box stays in the result,
-marked with the reason.
+marked with the reason. To find motion, the picture is divided into a grid of cells.
 """
 
 from __future__ import annotations
@@ -29,7 +29,8 @@ MAX_WAIT_ROUNDS = 30  # a cell's priority stops growing after it was skipped thi
 # REVISIT_MIN_SCORE is the minimum score at which a box is examined in a crop again. SAME_OBJECT_OVERLAP is the overlap above which two
 # boxes show the same object.
 REVISIT_MIN_SCORE, SAME_OBJECT_OVERLAP = 0.4, 0.2
-# The model runs with this fraction of the minimum score. Such a weak box in the full frame still confirms an object found in a crop.
+# The model runs with this fraction of the minimum score, and so also finds weak boxes. A weak box in the full frame is kept if a crop has
+# shown the same object.
 WEAK_SCORE_FACTOR = 0.6
 SMALL_OBJECT_WEIGHT = 20  # weight of a cell with an object that only crops reveal; a cell with motion weighs 1
 
@@ -70,6 +71,7 @@ class CroppingModel(InspectableModel):
         self._is_crops_turn = is_fast and not self._is_crops_turn
         crops = [] if is_fast and not self._is_crops_turn else self._choose_crops(picture)
         crops_only = is_fast and bool(crops)
+        # The regions are the crops, preceded by WHOLE_FRAME if both the crops and the full frame were examined.
         return self._examine(picture, not crops_only, crops, min_score), crops if crops_only or not crops else [WHOLE_FRAME, *crops]
 
     def _examine(self, picture: np.ndarray, include_full_frame: bool, crops: list[Region], min_score: float) -> list[Box]:

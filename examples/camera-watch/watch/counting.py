@@ -1,8 +1,8 @@
 """Counts people and cars, and reports lasting changes of their number.
 
-A box is one detection by the model, and a track follows one object across frames. The model may examine only some regions of a frame. A
-track is unseen if it has no box in this frame. It is also missed if the model has examined its position since its last box. `Box.drop`
-marks a box with a reason, which is shown to the user.
+A box is one detection by the model, and a track follows one object across frames. A track is "unseen" if it has no box in this frame. The
+model may examine only some regions of a frame, so an unseen track is "missed" only if the model has examined its position. `Box.drop` marks
+a box with the reason why it does not count, which is shown to the user.
 """
 
 from __future__ import annotations
@@ -41,7 +41,7 @@ class CountResult:
     unsettled_labels: Sequence[str] = ()
     """The labels whose count has changed too recently to be reported."""
     unmatched_labels: Sequence[str] = ()
-    """The labels that the model produces, if none of its first LABEL_CHECK_BOXES boxes had a label in COUNT. Reported only once."""
+    """Warns of a wrong COUNT: the model's labels if none of its first LABEL_CHECK_BOXES boxes is in COUNT. Reported only once."""
     boxes_to_draw: Sequence[Box] = ()
     """All tracked objects, including briefly missed ones, which still count. Missed objects and those outside the area are marked."""
 
@@ -58,7 +58,8 @@ class ObjectCounter:
         """
         # A line crossing is final, so it is reported at once, with the frame that shows it.
         self._debounced = {label.casefold(): DebouncedCount(0 if line else debounce_seconds) for label in labels}
-        # COUNT may give a class by number, because some models have no class names. If it lists "class 0", map "person" to that.
+        # COUNT may give a class by number, because some models have no class names. If COUNT lists "class 0", count the label "person" as
+        # that class.
         numbered_labels = {name: f"class {number}" for number, name in enumerate(COCO)}
         self._label_aliases = {name: alias for name, alias in numbered_labels.items() if alias in self._debounced and name not in self._debounced}
         self._area, self._line = area, line

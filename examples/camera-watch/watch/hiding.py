@@ -15,7 +15,7 @@ BLUR_MODES = "faces", "people", "none"
 HEAD_HEIGHT_FRACTION = 0.25  # height of the head with a margin, as a fraction of the height of a person's box
 MIN_HEAD_TO_WIDTH = 0.7  # minimum height of the head as a fraction of the box's width, for people visible only from the chest up
 MARGIN_FRACTION = 0.1  # margin around a blurred region, because boxes jitter and some start below the hair
-MOSAIC_CELLS = 4  # the number across the shorter side; a head is about two cells wide, so no face is recognisable
+MOSAIC_CELLS = 4  # cells across a blurred region's shorter side; a head is about two cells wide, so no face is recognisable
 SAME_PERSON_COVERAGE = 0.5  # a cut-off box belongs to a known person if that person's box covers more than this fraction of it
 
 
@@ -43,8 +43,8 @@ class PersonBlurrer:
             self._last_timestamp = timestamp
             self._tracker.update(people, timestamp, regions)
         known_people = {*people, *self._tracker.predicted_boxes(timestamp)}
-        # Find the cut-off boxes that belong to no known person. The labels must match, or the box of a forklift (if NON_PERSON_LABELS lacks
-        # that label) would be taken for its partly visible driver.
+        # Find the cut-off boxes that belong to no known person. A box belongs to a person only if their labels match. Otherwise a partly
+        # visible driver could be mistaken for the forklift, which is treated as a person if NON_PERSON_LABELS lacks its label.
         unknown_fragments = [
             fragment
             for fragment in fragments

@@ -29,6 +29,7 @@ def decode(data: bytes, min_side: float = 0) -> np.ndarray | None:
     A large JPEG may be reduced, as long as its shorter side keeps at least ``min_side`` pixels. 0 keeps the full size.
     """
     shorter = shorter_side(data) if min_side else 0
+    # Use the strongest reduction that keeps `min_side` pixels, or else decode at full size.
     flag = next((flag for divisor, flag in REDUCED_DECODE_FLAGS if shorter >= divisor * min_side > 0), cv2.IMREAD_COLOR)
     try:
         return cv2.imdecode(np.frombuffer(data, np.uint8), flag)

@@ -10,6 +10,7 @@ from zones import Point
 def crosses(path: tuple[Point, Point], line: Sequence[Point]) -> bool:
     """Returns whether the movement between the two points of ``path`` crosses the line."""
     (before, now), (start, end) = path, line
+    # The segments cross if the two ends of each lie on different sides of the other.
     return (_side(start, end, before) > 0) != (_side(start, end, now) > 0) and (_side(before, now, start) > 0) != (_side(before, now, end) > 0)
 
 

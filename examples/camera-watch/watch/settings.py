@@ -40,7 +40,10 @@ def choice(name: str, values: Sequence[str]) -> str:
 
 
 def path(name: str) -> Path:
-    """Returns the variable as a path, relative to services.yml or else to the programs. Raises ValueError if it is not set."""
+    """Returns the variable as a path. Raises ValueError if it is not set.
+
+    A relative path starts at the folder of services.yml, unless the file exists only in the folder of the programs.
+    """
     if not text(name):
         raise ValueError(f"{name} is not set; docs/guides/camera.md says what it takes")
     beside_services = Path(os.environ.get("AION_SERVICES_DIR", "."), text(name))

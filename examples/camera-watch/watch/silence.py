@@ -12,10 +12,10 @@ class SilenceDetector:
         self._reported_state = ""
 
     def update(self, has_frame: bool, now: float) -> str:
-        """Returns the new state if it has changed, and otherwise an empty string. The state is "there" while frames arrive, or else
-        "silent".
+        """Returns the new state if it has changed, and otherwise an empty string.
 
-        The first frame counts as a change, because the previous process may have reported "silent".
+        The state is "there" while frames arrive, and "silent" after the timeout. The first frame counts as a change, because the previous
+        process may have reported "silent".
         """
         if has_frame:
             self._last_frame_at = now

@@ -18,9 +18,9 @@ from zones import Point
 from watch.boxes import WHOLE_FRAME, Box, Region, is_inside, overlap
 from watch.labels import NON_PERSON_LABELS
 
-MIN_OVERLAP, MIN_WEAK_OVERLAP = 0.2, 0.4  # a box must overlap the predicted box this much; the second value is for weak boxes
-# How far a new track without a velocity may move, per second and in total, in multiples of its size. This covers a runner, or a car at 60
-# km/h.
+MIN_OVERLAP, MIN_WEAK_OVERLAP = 0.2, 0.4  # the overlap with a track's predicted box that a box needs; MIN_WEAK_OVERLAP is for low scores
+# How far a new track, which has no velocity yet, may move: MAX_SPEED per second, and MAX_DISTANCE in total. Both are multiples of the size
+# of its box, and are enough for a runner or a car at 60 km/h.
 MAX_SPEED, MAX_DISTANCE = 4.0, 2.0
 MAX_SIZE_FACTOR = 2.0  # a box's size may change by this factor between frames
 # A track counts after it was detected in CONFIRM_FRAMES frames. A track that has not moved also needs that many high scores among its last
@@ -31,7 +31,7 @@ MAX_MISSED_FRAMES = 2  # consecutive frames in which the model may miss an objec
 MAX_UNSEEN_FRAMES = 12  # consecutive frames for which a small object still counts although no crop has covered it
 OCCLUSION_SECONDS = 2.0  # how long an occluded object keeps its track
 STATIONARY_FRACTION = 0.25  # an object is stationary if it moves less than this fraction of its size
-# How long a stationary object still counts while it is undetected. It must have stood for at least MIN_STANDING_SECONDS, and then counts
+# A stationary object still counts for a while when it is no longer detected, if it has stood for at least MIN_STANDING_SECONDS. It counts
 # for as long as it has stood, up to PERSON_MEMORY_SECONDS. An object other than a person counts for half its standing time if that is
 # longer, up to OBJECT_MEMORY_SECONDS, because dusk or a lorry can hide a parked car for minutes.
 #
@@ -139,7 +139,7 @@ class Tracker:
         predictions = {track: track.predicted_box(timestamp) for track in self._tracks}
         for track in self._tracks:
             track.unseen_frames += 1
-            # Count a miss only if the model could have seen the object. `update` resets the counters of matched tracks.
+            # Count a miss only if the model could have seen the object. `Track.update` resets the counters of matched tracks.
             track.missed_frames += has_full_frame and not track.only_in_crops or any(is_inside(predictions[track], region) for region in crops)
 
         def predicted_overlap(track: Track, box: Box) -> float:
@@ -180,6 +180,7 @@ class Tracker:
     ) -> list[Box]:
         """Assigns boxes to tracks, best match first, and returns the unmatched boxes."""
         pairs = [
+            # The negated number makes the older track win a tie.
             (similarity(track, box), -track.number, index, track)
             for track in tracks
             for index, box in enumerate(boxes)

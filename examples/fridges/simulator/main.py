@@ -34,6 +34,7 @@ async def main() -> None:
     await broker.start(PORT)
     for second in itertools.count(step=INTERVAL_SECONDS):
         for row in csv.DictReader(LIMITS_FILE.read_text(encoding="utf-8-sig").splitlines()):
+            # The column "most" is the fridge's maximum temperature.
             for sensor, value in readings(row["fridge"], float(row["most"] or 0), second / 60 % 60).items():
                 broker.publish(f"shop/{row['fridge']}/{sensor}", json.dumps(value))
         await asyncio.sleep(INTERVAL_SECONDS)

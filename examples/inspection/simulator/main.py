@@ -11,13 +11,14 @@ import modbus_server
 import plates
 from surroundings import ADDRESS, SERVICES_DIR
 
+# The number of the product on the line, which names the folder of its good pictures.
 PRODUCT = 1
 DEFECT_RATE = 0.25
 READY_SECONDS, LATE_VERDICT_SECONDS, PART_CHANGE_SECONDS = (
     3.0,
     3.0,
     1.0,
-)  # the times to request a verdict, to wait for a late one, and to bring the next part
+)  # the times for which the PLC requests a verdict, waits for a late one, and brings the next part
 VERDICT_ADDRESS, JUDGED_PART_ADDRESS = 10, 11  # AION writes both
 
 

@@ -22,7 +22,10 @@ def png(number: int, flaw: str = "") -> bytes:
     cos, sin, rows = math.cos(angle), math.sin(angle), bytearray()
 
     def shade(x: float, y: float) -> float:
-        """Returns the grey level at a point, in pixels from the plate's centre. The belt is 45. Holes have radius 13, at (±58, ±33)."""
+        """Returns the grey level at (x, y), in pixels from the plate's centre.
+
+        The belt has level 45. The holes have radius 13, and are at (±58, ±33).
+        """
         edge_distance = min(90 - abs(x), 62 - abs(y))  # in pixels; negative outside the plate
         if flaw != "missing hole" or x < 0 or y < 0:
             edge_distance = min(edge_distance, math.hypot(abs(x) - 58, abs(y) - 33) - 13)

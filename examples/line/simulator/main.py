@@ -18,7 +18,7 @@ PRODUCTS = {"oats-500": (502, 60), "muesli-750": (753, 40)}  # grams per pack, a
 
 @dataclass
 class Packer:
-    """A packing machine. `stop_seconds` and `overfill_seconds` are the seconds of each period in which it has that fault."""
+    """A packing machine. `stop_seconds` and `overfill_seconds` are the ranges within each period in which it has that fault."""
 
     name: str
     order: str

@@ -12,6 +12,7 @@ import time
 import modbus_server
 from surroundings import SERVICES_DIR
 
+# The start time of the simulation.
 BEGAN = time.monotonic()
 # Maps PLC and register to the range of minutes in which the value is too high. The tags are temperature1, pressure1 and level3.
 FAULTS = {(7, 0): (0, 6), (23, 20): (0.5, 3), (41, 82): (2, 8)}

@@ -61,7 +61,7 @@ function markUnanswered() {
   showVisit();
 }
 
-/** Starts or ends a visit. The screen follows the resulting static kanban, so it survives a reload and matches other tabs. */
+/** Starts or ends a visit. The screen shows the visit that AION stores as a static kanban, so a reload and other tabs show the same. */
 const updateVisit = (metadata) => ask("reception", metadata);
 
 /** Sends a request, and resolves with the reply's metadata. On failure, shows the error and resolves with undefined. */
