@@ -40,7 +40,8 @@ fill_package() { # FOLDER: copies the package's files into FOLDER, which already
   find "$root" -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} +
 }
 
-# example_files: lists the files of all examples except host-watch, without tests. Asking Git excludes models and databases left by a run.
+# example_files: lists the files of all examples except host-watch, without tests. It uses Git's list if possible, which excludes the models
+# and databases that a run leaves behind.
 example_files() (
   cd "$project" || exit
   { git ls-files -z --error-unmatch examples 2>/dev/null || find examples ! -type d -print0; } |
