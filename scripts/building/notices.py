@@ -119,7 +119,10 @@ def format_sbom(libraries: list[Library]) -> str:
 
 
 def module_bom(bom: Path, module: str, dependency_list: str) -> str:
-    """Returns one module's BOM, filtered by its dependency:collect output. The aggregate BOM's graph mixes the modules' exclusions."""
+    """Returns one module's BOM: the libraries of the aggregate ``bom`` that the module's dependency:collect output lists.
+
+    The aggregate's own dependency graph can't be used for this, because it mixes the exclusions of all modules.
+    """
     aggregate = json.loads(bom.read_bytes(), object_hook=lambda part: {key: value for key, value in part.items() if key != "text"})
     jars = set(re.findall(r"(\S+?):(\S+?):jar:(?:\S+:)?(\S+):(?:compile|runtime)", dependency_list))
     components = [component for component in aggregate["components"] if (component["group"], component["name"], component["version"]) in jars]

@@ -5,8 +5,8 @@
 
 image_python=3.13
 
-# ready_made_names: lists the connectors to include. A connector with large packages has a file named `heavy`, and is included only if
-# $ready_made names it. That choice is remembered, so that a later build without names does not remove `model` from a node.
+# ready_made_names: lists the connectors to include. A connector with large packages, such as `model`, has a file named `heavy`, and is
+# included only if $ready_made names it. That choice is saved, so that a later build without names does not remove the connector.
 ready_made_names() {
   local file name requested
   mkdir -p "$folder"

@@ -25,8 +25,8 @@ case $(uname -s)-$(uname -m)-$(getconf LONG_BIT 2>/dev/null || echo 64) in
   *) jdk_url='' jdk_hash='' ;;
 esac
 
-# maven_program: prints the downloaded Maven, or else the system's if it is new enough. The protobuf plugin needs 3.8, and Ubuntu 22.04 has
-# 3.6.
+# maven_program: prints the path of the downloaded Maven, or else that of the system's Maven if it is new enough. The protobuf plugin needs
+# Maven 3.8, and Ubuntu 22.04 has only 3.6.
 maven_program() {
   [ ! -x "$tools/maven/bin/mvn" ] || { echo "$tools/maven/bin/mvn" && return; }
   [[ ! $(mvn --version 2>/dev/null) =~ Apache\ Maven\ 3\.[0-7]\. ]] && command -v mvn
@@ -63,8 +63,7 @@ need_tools() {
 # Debian's Python has the venv module, but can't install pip into an environment without the python3-venv package.
 has_venv() { python3 -c 'import ensurepip' 2>/dev/null; }
 
-# offer_venv: offers to install python3-venv when starting without a build. If that is declined, a microservice that needs it reports the
-# error.
+# offer_venv: offers to install python3-venv if it is missing. If the user declines, a microservice that needs it reports the error later.
 offer_venv() {
   local why=''
   has_venv || install_packages python3-venv || say "  $why"

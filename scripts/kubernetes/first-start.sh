@@ -1,6 +1,6 @@
 # shellcheck shell=bash
-# Implements k8s/aion-start.sh for a cluster without AION. It performs the steps of the quick start, because the original AION's script of
-# that name also set everything up. Sourced by scripts/k8s.
+# Implements k8s/aion-start.sh for a cluster without AION. It performs the steps of the quick start, because the script of that name in the
+# original AION (Latona's aion-core) also sets everything up. Sourced by scripts/k8s.
 
 start_all() {
   local existing_workloads
@@ -9,7 +9,8 @@ start_all() {
   if [ -z "$existing_workloads" ]; then first_start; else start all; fi
 }
 
-# first_start: applies the master manifest if that was built last. Otherwise applies single mode, and builds it first if necessary.
+# first_start: applies the manifest for a master if that was built last. Otherwise applies the manifest for a single device, and builds it
+# first if necessary.
 first_start() {
   local mode=single sudo=()
   case $namespace in prj | default) ;; *) fail "There is no AION in namespace $namespace." \

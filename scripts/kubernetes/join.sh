@@ -39,7 +39,7 @@ join_steps() {
   fi
   reach "$master_namespace" || return
   set_device_name "$namespace" "$host" || return
-  # Ignore a failure: if the master's ConfigMap does not exist yet, it keeps its default name.
+  # Ignore a failure: if the master's ConfigMap does not exist yet, the master keeps its default name.
   set_device_name "$master_namespace" master >/dev/null || true
   ask_aion "$master_namespace" POST /api/trust/invitations application/json "{\"address\": \"aion-sendanything.$master_namespace:11012\"}" || return
   ask_aion "$namespace" POST /api/trust application/json "{\"code\": \"$(json_string code)\", \"manage\": true}" ||
@@ -54,6 +54,7 @@ join_steps() {
 }
 
 has_joined() { ask_aion "$namespace" GET /api/trust && [ "$answer" != '[]' ]; }
+# Succeeds if the worker is connected to the master, in which case `masterFault`, the connection error, is empty.
 reports_to_master() { ask_aion "$namespace" GET /api/trust && [[ $answer == *'"masterFault":""'* ]]; }
 
 # set_device_name NAMESPACE NAME: if this AION has no services.yml, creates one that only sets the device name.

@@ -75,7 +75,7 @@ is_ignored() (
   git check-ignore -q -- "${1##*/}" || { [ "${1##*/}" = .env ] && [ -z "$(git ls-files .env)" ]; }
 ) 2>/dev/null
 
-# Flux excludes these files from a checkout by default, but only if no .sourceignore in the repository has a pattern.
+# Flux excludes these files from a checkout by default. The defaults apply only if no .sourceignore in the repository has a pattern.
 flux_exclusions=('*.'{jpg,jpeg,gif,png,wmv,flv,tar.gz,zip} .github/ .circleci/ {.travis,.gitlab-ci,appveyor,.drone,codeship-services,codeship-steps,.goreleaser}.yml
   {cloudbuild,.sops,.flux}.yaml)
 
@@ -85,7 +85,7 @@ keep_for_flux() {
   files=$(cat)
   repository_root=$(git -C "$into" rev-parse --show-toplevel 2>/dev/null) || repository_root=$into
   if ! grep -qs '^[^!#]' {"$repository_root","$into"}/.sourceignore; then
-    # Remove the file, which earlier versions wrote even when it was not needed.
+    # The defaults apply. Remove the folder's .sourceignore, which earlier versions of this script wrote even when it was not needed.
     rm -f "$into/.sourceignore"
     grep -qFf <(printf '%s\n' "${flux_exclusions[@]#\*}") <<<"$files" || return 0
     lines=$(cat "$repository_root/.sourceignore" 2>/dev/null) || true

@@ -14,7 +14,7 @@ pin_images() {
   [ -n "$names" ] || return 1
   for name in $names; do "${ctr[@]}" label "$name" "$pin_label=pinned" >/dev/null || return; done
   for name in $("${ctr[@]}" list -q); do
-    # Unpin an image of AION or of its example if the archives hold the same image, but only under other tags.
+    # Unpin an older version of an image of AION or of its example: one whose name is in the archives, but with a different tag.
     if [[ ${name##*/} =~ ^aion-|^(host-sensor|load-watch|recorder|alert-report):.*-[0-9a-f]{12}$ && $names == *"${name%:*}:"* ]] && ! grep -qxF "$name" <<<"$names"; then
       "${ctr[@]}" label "$name" "$pin_label=" >/dev/null || return
     fi

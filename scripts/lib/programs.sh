@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Locates AION's programs: next to the scripts in a package, or in Maven's output folders in a clone. Source it after common.sh.
 
-# `control` is the aionctl command that hints show. `other_ports` and `other_folder` are the commands that hints suggest for a second AION.
+# These variables hold commands for use in messages: `control` runs aionctl, and `other_ports` and `other_folder` start a second AION.
 # shellcheck disable=SC2034 # for the caller
 if [ -f "$project/pom.xml" ]; then
   packaged=no control=scripts/aionctl other_ports='make run PORTS=12000' other_folder='make run PORTS=12000 STATE=.run/second' state_folder=$project/.run
@@ -15,13 +15,15 @@ else
   aionctl_program=$project/lib/aionctl.jar
 fi
 
-# A command prefix for all-in-one. It unsets these variables, so that the server addresses written by scripts/servers take effect.
+# A command prefix for all-in-one. It unsets these variables, so that all-in-one reads the server addresses from the file that
+# scripts/servers writes.
 # shellcheck disable=SC2034
 servers_by_file=(env -u AION_RABBITMQ_URL -u AION_RABBITMQ_MANAGEMENT_URL -u AION_REDIS_URL -u AION_MONGODB_URL)
 
-# up_within SECONDS: succeeds if all of AION's services are ready within that time. Needs the Actuator port in `actuator`. If external
-# servers are unreachable, it is enough that AION has started, because it keeps retrying and does what it can without them. With
-# `patient=yes` (an unattended start), the same applies if those servers reject AION.
+# up_within SECONDS: succeeds if all of AION's services are ready within that time. Needs the Actuator port in `actuator`.
+#
+# If external servers are unreachable, AION only needs to have started, because it keeps retrying and works as far as it can without them.
+# In an unattended start (`patient=yes`), having started is also enough if the external servers reject AION.
 up_within() {
   local health_group=readiness
   if [ -e "$state/run/unreachable" ]; then
@@ -42,7 +44,7 @@ is_ready_or_exited() { { ready && was_ready=yes; } || ! running "$state/run/all-
 # shellcheck disable=SC2154 # of the caller
 ready() { http_get "$actuator" "/actuator/health/$health_group" >/dev/null 2>&1; }
 
-# unpack_all_in_one JAVA: extracts Maven's nested jar, which starts a quarter more slowly than the extracted jars.
+# unpack_all_in_one JAVA: extracts the nested jar that Maven builds, because that jar takes a quarter longer to start than extracted jars.
 unpack_all_in_one() {
   local jar=$project/all-in-one/target/all-in-one.jar folder
   folder=$(dirname "$all_in_one")

@@ -1,12 +1,13 @@
 # shellcheck shell=bash
-# Recovers RabbitMQ and Redis from the distribution's packages after a power cut. The repairs of RabbitMQ's files are in
+# Recovers the RabbitMQ and Redis of the distribution's packages after a power cut. The repairs of RabbitMQ's files are in
 # config/rabbitmq/before-boot.script. Sourced by packages.sh.
 
 # Runs before each start of RabbitMQ.
 rabbitmq_prepare_folder() {
   # Move the data back if start_without (below) was interrupted.
   undo_start_without "$state/rabbitmq/data"
-  # `kept` reads values that are saved after a successful start. Data without them and without queues is from an interrupted first start.
+  # `kept` reads values that are saved after a successful start. If those values are missing and the data has no queues, the first start was
+  # interrupted.
   if [ -z "$(kept servers)$(kept rabbitmq)" ] && [ -d "$state/rabbitmq/data" ] && ! rabbitmq_has_queues; then
     rm -rf "$state/rabbitmq"/{data,spare}
     say "  RabbitMQ's first start was cut short. It has no queues yet, so it begins anew."
@@ -18,8 +19,8 @@ rabbitmq_has_queues() {
   [ -n "$(cd "$state/rabbitmq/data" && find . \( -path '*/quorum/*/*/*' -o -path '*/stream/*' -o -path '*/queues/*' \) -print -quit)" ]
 }
 
-# Rebuilds an empty Redis manifest, which only lists the latest base file and the incremental files. After a restore, the base is
-# appendonly.aof.
+# Rebuilds Redis's manifest if it is empty. The manifest only lists the latest base file and the incremental files. After a restore, the
+# base file is appendonly.aof.
 redis_mend_manifest() (
   cd "$state/redis/appendonlydir" 2>/dev/null && [ -e appendonly.aof.manifest ] && [ ! -s appendonly.aof.manifest ] || exit 0
   {
@@ -29,8 +30,8 @@ redis_mend_manifest() (
   notice repaired.redis "Redis's list of its files was empty, as after a power cut, and was made again."
 )
 
-# start_without SERVER FOLDER CONTENT START: the last resort for a server that fails to start. Its data is moved aside only if it fails
-# again, reports corruption, and then starts without the data. A kill, a full disk or a wrong setting therefore moves nothing.
+# start_without SERVER FOLDER CONTENT START: the last resort for a server that fails to start. Starts the server without its data, but only
+# if another attempt fails and reports corruption. A kill, a full disk or a wrong setting therefore never moves the data aside.
 #
 # SERVER is RabbitMQ or Redis. FOLDER holds the data, and CONTENT describes that data for the operator. START is the function that starts
 # the server.

@@ -2,14 +2,14 @@
 # Detects hung servers and a hung all-in-one. Source it after state.sh, with all-in-one's Actuator port in `actuator`.
 
 hang_timeout_seconds=120 # the time without an answer
-# A process that is running or waiting for the CPU or disk may just be slow, so it gets this many times as long.
+# A process that is running or waiting for the CPU or disk may just be slow, so its timeout is multiplied by this factor.
 busy_timeout_factor=5
 # By process name: `unanswered_time` is the weighted time without an answer, in which a busy second counts 1 and an idle second counts
 # busy_timeout_factor. `last_probe_at` is the machine's uptime at the last failed probe.
 declare -gA unanswered_time=() last_probe_at=()
 
-# kill_if_hung NAME: probes the process once, and kills it if it has been unresponsive for too long. A hung process would ignore SIGTERM.
-# Succeeds only if the process was hung.
+# kill_if_hung NAME: probes the process once, and kills it if it has been unresponsive for too long. Uses SIGKILL, because a hung process
+# would ignore SIGTERM. Succeeds only if the process was hung.
 kill_if_hung() {
   local pid_file=$state/run/$1.pid uptime elapsed
   if [ ! -e "$pid_file" ] || is_responsive "$1" 2>/dev/null; then
@@ -48,8 +48,8 @@ gets_response() {
   [ "$(within 5 bash -c 'exec 3<>"/dev/tcp/127.0.0.1/$0" && printf "$1" >&3 && exec dd bs=4096 count=1 status=none <&3' "$1" "$2" | wc -c)" -gt 0 ]
 }
 
-# is_busy PID: succeeds if a thread of the process or of a child is runnable or waiting for the disk. RabbitMQ's VM is the child of a
-# script.
+# is_busy PID: succeeds if a thread of the process or of a child is runnable or waiting for the disk. Children count, because RabbitMQ's VM
+# is the child of a script.
 is_busy() {
   local pid children=()
   read -r -a children 2>/dev/null <"/proc/$1/task/$1/children" || true
