@@ -54,7 +54,7 @@ class Choice:
 def plan(suites: Sequence[Suite], limits: TimeLimits, changed_files: Collection[str], rotation: int) -> list[Choice]:
     """Returns a choice for each suite, in run order.
 
-    The suites without `always` take turns. `rotation` selects the one whose turn it is, which runs even if its paths have not changed.
+    The suites without `always` take turns. `rotation` selects the one whose turn it is, which runs if it fits the budget, changed or not.
     """
     rotating = [suite for suite in suites if not suite.always]
     best_matches = {name for file in changed_files for name in most_specific_suites(file, suites)}
