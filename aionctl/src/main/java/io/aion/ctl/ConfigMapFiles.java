@@ -21,7 +21,9 @@ import java.util.stream.Stream;
 public final class ConfigMapFiles {
 
     /**
-     * Matches the paths that can be encoded as a ConfigMap key. A key can't contain a slash, so {@code ..} replaces it.
+     * Matches the paths that can be encoded as a ConfigMap key. A key can't contain a slash, so each slash is encoded
+     * as two dots. A path therefore must not have a dot before another dot or a slash, which would make the key
+     * ambiguous.
      */
     private static final Pattern VALID_KEY_PATH = Pattern.compile("(?!.*\\.[./])[\\w./-]{1,200}");
 

@@ -52,8 +52,8 @@ public final class BackupFolder {
     }
 
     /**
-     * Writes the content. Starts over if a new services.yml was applied during the backup, which the content reports as
-     * {@link ExitCode#REFUSED}.
+     * Writes the content. Starts over if the content fails with {@link ExitCode#REFUSED}, as it does when a new
+     * services.yml is applied during the backup. Makes at most {@link #MAX_ATTEMPTS} attempts.
      */
     private static String writeWithRetry(Path file, BackupContent content) throws IOException {
         for (int attempt = 1; ; attempt++) {
@@ -74,8 +74,8 @@ public final class BackupFolder {
     }
 
     /**
-     * Deletes partial files, and old backups until {@code keepCount} remain. Always keeps {@code latestBackup}, even if a wrong
-     * clock makes it look old.
+     * Deletes this device's partial files, and its oldest backups until {@code keepCount} remain. Always keeps
+     * {@code latestBackup}, even if a wrong clock makes it look old.
      */
     public void prune(int keepCount, Path latestBackup) throws IOException {
         // Start at 1 to count the latest backup.

@@ -30,7 +30,8 @@ import javax.crypto.spec.PBEKeySpec;
 final class BackupFormat {
 
     /**
-     * The first line of the file. Increase its number when the format changes so that an older AION can't restore it.
+     * The first line of the file. Increase its number whenever a format change makes new backups unreadable for earlier
+     * versions of AION.
      */
     private static final byte[] VERSION_LINE = "AION backup 1\n".getBytes(UTF_8);
 

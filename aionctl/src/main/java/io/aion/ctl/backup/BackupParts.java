@@ -24,8 +24,9 @@ final class BackupParts {
     static final String REPLACED_MARKER = ".before-restore-";
 
     /**
-     * The entries of AION's home folder that are not backed up as a whole. All other entries, except hidden ones, are
-     * backed up. Folders that later versions of AION add are therefore included automatically.
+     * The entries of AION's home folder that are not backed up as a whole. Other entries are backed up by default, so
+     * folders that later versions of AION add are included automatically. {@link #partsInHome} has the exceptions, such
+     * as hidden entries.
      */
     private static final Set<String> SKIPPED_ENTRIES = Set.of(
             "Data",
@@ -49,7 +50,8 @@ final class BackupParts {
         Set<Path> parts = new TreeSet<>(partsInHome(device.home()));
         if (!device.servicesDir().equals(device.home())) {
             for (Path entry : DeviceFolders.listSorted(device.servicesDir())) {
-                // Skip hidden entries other than Python's .venv, and the folder that contains the home.
+                // Skip the folder that contains the home. Also skip excluded and hidden entries, but keep Python's
+                // .venv.
                 if ((!isHidden(entry) || entry.endsWith(".venv"))
                         && !device.home().startsWith(entry)
                         && !isExcluded(entry)) {
@@ -63,6 +65,10 @@ final class BackupParts {
                 .toList();
     }
 
+    /**
+     * Returns the existing parts inside the home. These include two subfolders of skipped entries: the Python packages
+     * for built-in connectors, and the data-sweeper's state.
+     */
     static List<Path> partsInHome(Path home) throws IOException {
         List<Path> parts = new ArrayList<>(List.of(home.resolve("ready-made/wheels"), home.resolve("Data/.sweeper")));
         for (Path entry : DeviceFolders.listSorted(home)) {
@@ -85,6 +91,10 @@ final class BackupParts {
         return parts;
     }
 
+    /**
+     * Returns whether a file is never backed up: a file that a restore replaced, a backup, Python's bytecode cache, or
+     * an auxiliary file of SQLite.
+     */
     static boolean isExcluded(Path file) {
         String name = file.getFileName().toString();
         return name.contains(REPLACED_MARKER)

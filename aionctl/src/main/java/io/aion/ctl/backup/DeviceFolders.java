@@ -127,7 +127,7 @@ public record DeviceFolders(
                 || Stream.of(name.split("/", -1)).anyMatch(Set.of("", ".", "..")::contains)) {
             throw new IOException("'" + name + "' is not the name of a file in a backup");
         }
-        // Pods use neither files outside the home nor the embedded log store, so set those aside.
+        // Pods use neither the "elsewhere" entries nor the embedded log store, so set both aside.
         boolean isUnused =
                 cluster.isPresent() && (name.startsWith("elsewhere/") || name.startsWith(Backup.LOG_STORE_PART));
         return isUnused ? home.resolve(UNUSED_FILES_FOLDER, name) : root.resolve(segments[1]);

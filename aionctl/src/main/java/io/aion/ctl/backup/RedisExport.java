@@ -17,7 +17,8 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Exports the content of Redis as commands. Every Redis version can load them as {@code appendonly.aof}, whereas an
- * older version can't load a newer RDB dump. Reads in small pages, because each command blocks other clients.
+ * older version can't load a newer RDB dump. Reads in small pages where possible, because each command blocks other
+ * clients.
  */
 final class RedisExport {
 

@@ -70,7 +70,8 @@ public record BackupPod(Kubectl kubectl) {
      * @throws CommandFailedException if AION is running, or the restore fails
      */
     public String restore(String passphrase, Path file, OutputStream out) throws IOException {
-        // Refuse while any pod runs: AION's own pods have the first label, and the microservices' pods the second.
+        // Refuse while AION or a microservice runs. AION's own pods have the label part-of, and the microservices' pods
+        // have the label managed-by.
         for (String label : List.of("part-of", "managed-by")) {
             if (!kubectl.run(
                             "",

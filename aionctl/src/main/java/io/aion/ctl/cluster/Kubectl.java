@@ -34,7 +34,7 @@ public record Kubectl(Env env, String namespace) {
     }
 
     /**
-     * Forwards a free local port to AION until aionctl exits.
+     * Forwards a free local port to AION's web server, {@code aion-avis}, until aionctl exits.
      *
      * @return the local URL
      * @throws CommandFailedException with kubectl's error message

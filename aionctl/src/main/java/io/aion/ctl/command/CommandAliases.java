@@ -38,7 +38,10 @@ public final class CommandAliases {
             "container",
             "containers");
 
-    /** Maps singular forms and kubectl's resource kinds to the subcommands of {@code get}. */
+    /**
+     * Maps singular forms and kubectl's resource kinds to the subcommands of {@code get}. The subcommand {@code picks}
+     * lists important log lines.
+     */
     private static final Map<String, String> GET_SUBCOMMANDS = Map.of(
             "all", "services",
             "queue", "queues",
@@ -190,7 +193,8 @@ public final class CommandAliases {
     /**
      * Returns the microservice's name from {@code NAME} or {@code service/NAME}.
      *
-     * @throws CommandFailedException for any other prefix, because the server would reject the slash without an explanation
+     * @throws CommandFailedException if the name is empty or has any other prefix, because the server would reject the
+     *     slash without an explanation
      */
     public static String serviceName(String word) {
         String name = withoutKind(word);

@@ -15,8 +15,9 @@ import java.util.stream.Stream;
 /**
  * The responses of a master and all its workers to one request. The master queries the workers in parallel.
  *
- * @param responses the responses, each with the fields {@code device}, {@code status} and {@code body}. The master's
- *     response comes first. Empty if there are no workers
+ * @param responses the responses, each with the fields {@code device}, {@code status} and {@code body}. A failed
+ *     response describes its error in the field {@code problem}. The master's response comes first. Empty if there are
+ *     no workers
  * @param failureReason the reason why the workers could not be queried at all, or an empty string
  */
 public record FleetResponses(List<Json> responses, String failureReason) {
@@ -29,7 +30,8 @@ public record FleetResponses(List<Json> responses, String failureReason) {
     /**
      * Sends a GET request to the master and all workers.
      *
-     * @throws CommandFailedException only if AION is unreachable
+     * @throws CommandFailedException if the master is unreachable, or its response is too large or not JSON. An error
+     *     status causes no exception
      */
     public static FleetResponses query(AionApi api, String path) {
         ApiResponse response;
@@ -109,7 +111,10 @@ public record FleetResponses(List<Json> responses, String failureReason) {
                 : CommandFailedException.refused(Table.printable(masterProblem) + " (on the master and all workers)");
     }
 
-    /** Returns a warning line for each device that did not respond, with its last known status. */
+    /**
+     * Returns a warning line for each device that gave no usable response, with its last known status. If the workers
+     * could not be queried at all, returns one line with the reason.
+     */
     public String warning() {
         if (!failureReason.isEmpty()) {
             return Table.printable("aionctl: the workers are not shown: " + failureReason);

@@ -92,7 +92,8 @@ public abstract class ShowCommand extends AionCommand {
     }
 
     /**
-     * Refreshes the output in watch mode. Tolerates an unreachable AION: the command fails only if no request succeeds.
+     * Refreshes the output in watch mode. An unreachable AION is reported, but fails the command only if no request has
+     * succeeded by the end of the watch. Any other failure ends the command at once.
      */
     private void refresh(AionApi api) {
         try {

@@ -13,7 +13,10 @@ final class ClientLibraryBuild {
 
     private ClientLibraryBuild() {}
 
-    /** Returns whether a build is possible, which requires the folder to be {@code clients/dist} in a clone. */
+    /**
+     * Returns whether a build is possible, which requires the script {@code scripts/clients}. The script is found if
+     * {@code clientsDir} is {@code clients/dist} in a clone.
+     */
     static boolean isPossible(String clientsDir) {
         return !clientsDir.isEmpty() && Files.isExecutable(scriptPath(Path.of(clientsDir)));
     }

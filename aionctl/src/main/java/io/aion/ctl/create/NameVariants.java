@@ -9,8 +9,9 @@ final class NameVariants {
     private NameVariants() {}
 
     /**
-     * Returns the identifiers by placeholder. For {@code 3d.scan-A} these are {@code ms_3d_scan_a} for modules,
-     * {@code Ms3dScanA} for classes, and {@code 3d.scan-a} for npm.
+     * Returns the value of each template placeholder for the name. For {@code 3d.scan-A}, {@code snake} is
+     * {@code ms_3d_scan_a} (for modules), {@code Camel} is {@code Ms3dScanA} (for classes), and {@code lower} is
+     * {@code 3d.scan-a} (for npm). The placeholder {@code name} is the unchanged name.
      */
     static Map<String, String> byPlaceholder(String name) {
         String[] parts = name.split("[^A-Za-z0-9]+");

@@ -13,7 +13,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Implements {@code --from}, which copies a built-in connector (a ready-made) as the user's own code. */
+/**
+ * Implements {@code aionctl new service --from}, which copies a ready-made (a built-in connector) as the user's own
+ * code.
+ */
 final class ReadyMadeCopy {
 
     /** The folder of all ready-mades, in a clone of AION and in its package. */
@@ -21,7 +24,7 @@ final class ReadyMadeCopy {
 
     private ReadyMadeCopy() {}
 
-    /** Validates the connector's name and the other options, and returns the errors. */
+    /** Validates the ready-made's name and the other options, and returns the errors. */
     static List<String> validate(String readyMade, String language, String template) {
         List<String> names = ReadyMadeCatalog.programNames();
         if (ReadyMadeCatalog.hasTrait(readyMade, Trait.RULE)) {
@@ -39,14 +42,14 @@ final class ReadyMadeCopy {
                         + "' is a whole program in python; leave --lang and --template out");
     }
 
-    /** Returns the content of each file by path: a Python microservice with the connector's code. */
+    /** Returns the content of each file by path: a Python microservice with the ready-made's code. */
     static Map<String, String> renderFiles(Path aionDir, String readyMade, Map<String, String> placeholders)
             throws IOException {
         Map<String, String> values = new HashMap<>(placeholders);
         values.put("from", readyMade);
         Map<String, String> files = TemplateRenderer.render("ready-made", aionDir, values);
         addSources(aionDir.resolve(READY_MADE_FOLDER).resolve(readyMade), "", files);
-        // The folder "readymade" holds the Python code that all connectors share.
+        // The folder "readymade" holds the Python code that all ready-mades share.
         addSources(aionDir.resolve(READY_MADE_FOLDER).resolve("readymade"), "readymade/", files);
         files.put(placeholders.get("snake") + "_service.py", files.remove("main.py"));
         return files;
@@ -70,8 +73,8 @@ final class ReadyMadeCopy {
         try (DirectoryStream<Path> sources = Files.newDirectoryStream(folder, "*.{py,json,txt,html,js}")) {
             for (Path source : sources) {
                 String name = source.getFileName().toString();
-                // Skip the tests, which need AION's test servers, and lock files, which would not follow the user's
-                // changes.
+                // Skip the tests, which need AION's test servers. Also skip the lock files, which would be outdated
+                // once the user changes the requirements.
                 if (!name.startsWith("test") && !name.endsWith(".lock.txt")) {
                     // Merge the optional packages into the one requirements.txt.
                     String path = name.equals("optional-requirements.txt") ? "requirements.txt" : prefix + name;

@@ -26,7 +26,8 @@ public final class ServiceGenerator {
      * @param folder the microservice's folder
      * @param file the services.yml next to that folder
      * @param linesToAdd the lines that the user must still add to the file, if any
-     * @param isAlreadyListed whether the file already lists the microservice, so that {@code linesToAdd} extends its existing entry
+     * @param isAlreadyListed whether the file already lists the microservice. If so, {@code linesToAdd} extends its
+     *     existing entry
      */
     public record GeneratedService(Path folder, Path file, List<String> linesToAdd, boolean isAlreadyListed) {}
 
@@ -78,7 +79,7 @@ public final class ServiceGenerator {
 
     /**
      * Generates a microservice by copying a built-in connector. If services.yml already uses that connector under this
-     * name, its settings are kept.
+     * name, the existing entry and its settings are kept.
      *
      * @param readyMade the connector's name; for the other parameters, see {@link #generate}
      * @throws CommandFailedException with all validation errors, before anything is created
@@ -153,7 +154,7 @@ public final class ServiceGenerator {
         Map<String, String> values = new HashMap<>(NameVariants.byPlaceholder(name));
         values.put("version", client.version());
         values.put("preparation", setupLines);
-        // Escaped for a single-quoted shell string.
+        // The path of the JDK that runs aionctl, escaped for a single-quoted shell string.
         values.put("jdk", System.getProperty("java.home").replace("'", "'\\''"));
         return values;
     }

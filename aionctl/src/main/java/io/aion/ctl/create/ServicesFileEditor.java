@@ -20,7 +20,7 @@ final class ServicesFileEditor {
 
     /**
      * The services.yml line that starts a microservice together with AION. Without the line, the microservice's first
-     * kanban would wait minutes for the first-time setup.
+     * kanban would wait minutes, while the generated {@code run} script does its first-time setup.
      */
     static final String STARTUP_LINE = "  startup: yes";
 

@@ -26,8 +26,8 @@ enum StarterTemplate {
             "  # Who receives each frame with its boxes: [{name: counter}]. An empty list ends the flow.",
             "  default: []"),
     /**
-     * A source that sends a kanban at a fixed interval. It uses the Java client, which keeps kanban in order without
-     * waiting for each publisher confirm.
+     * A microservice that sends a kanban at a fixed interval. The template uses the Java client, which keeps kanban in
+     * order without waiting for RabbitMQ to confirm each one.
      */
     CYCLE(
             Language.JAVA,

@@ -13,8 +13,8 @@ import java.util.Map;
  * Renders the files of a new microservice.
  *
  * <p>The resource folder {@code new} has a subfolder for each template. Each subfolder has an index file named
- * {@code files}, with a source path and a target path on each line. A source path is relative to the subfolder, or to
- * AION's installation folder.
+ * {@code files}, with a source path and a target path on each line. A source path that starts with {@code examples/} or
+ * {@code microservices/} is relative to AION's installation folder. Any other source path is relative to the subfolder.
  */
 final class TemplateRenderer {
 

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An immutable JSON value. A missing field reads as {@link Null}, so that responses from older and newer versions of
- * AION remain usable.
+ * An immutable JSON value. A missing field reads as {@link Null}, so that aionctl can also use responses from an AION
+ * version other than its own.
  */
 public sealed interface Json {
 
@@ -36,8 +36,8 @@ public sealed interface Json {
     record Num(BigDecimal value) implements Json {
 
         /**
-         * Creates a number that was written with a decimal point or an exponent. If the value has no decimal places,
-         * adds one, so that {@code 1.2E1} becomes 12.0 and stays distinct from the integer 12.
+         * Creates a number that was written with a decimal point or an exponent. A scale of 0 marks an integer, so such
+         * a scale is raised to 1. For example, {@code 1.2E1} becomes 12.0 and stays distinct from the integer 12.
          */
         static Num decimal(BigDecimal value) {
             return new Num(value.scale() == 0 ? value.setScale(1) : value);

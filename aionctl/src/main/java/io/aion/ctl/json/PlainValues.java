@@ -59,7 +59,10 @@ public final class PlainValues {
         };
     }
 
-    /** Narrows an integer to a {@link Long} if it fits, as in kanban metadata. */
+    /**
+     * Returns the integer as a {@link Long} if it fits, and otherwise unchanged. Kanban metadata represents integers
+     * the same way.
+     */
     public static Number narrow(BigInteger number) {
         return number.bitLength() < Long.SIZE ? (Number) number.longValue() : number;
     }

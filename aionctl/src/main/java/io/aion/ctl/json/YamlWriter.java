@@ -7,7 +7,9 @@ import java.util.regex.Pattern;
 /** Serializes {@link Json} as YAML. Ambiguous strings get JSON quoting, which is also valid YAML. */
 public final class YamlWriter {
 
-    /** Matches the strings that need no quotes in YAML 1.1 and 1.2, unless they also match {@link #KEYWORD}. */
+    /**
+     * Matches strings that are safe without quotes in both YAML 1.1 and 1.2, unless they also match {@link #KEYWORD}.
+     */
     private static final Pattern PLAIN_SCALAR = Pattern.compile("[A-Za-z_/][A-Za-z0-9_./ -]*(?<! )");
 
     private static final Pattern KEYWORD = Pattern.compile("(?i)y|n|yes|no|on|off|true|false|null|inf|nan");

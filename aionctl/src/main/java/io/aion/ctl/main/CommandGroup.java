@@ -18,7 +18,7 @@ final class CommandGroup implements Runnable {
     /**
      * Creates a group.
      *
-     * @param aliases extra subcommand names for the error message. They are not registered, because
+     * @param aliases extra subcommand names that the error message lists. They are not registered with picocli, because
      *     {@code CommandAliases} translates them
      */
     static CommandSpec of(String description, String... aliases) {

@@ -167,8 +167,8 @@ public final class CommandTree {
     }
 
     /**
-     * Builds only the part of the command tree that the arguments need. picocli inspects each command class by
-     * reflection, which would otherwise take most of the run time.
+     * Builds only the part of the command tree that the arguments need. Building the whole tree would take most of the
+     * run time, because picocli inspects each command class by reflection.
      */
     public static CommandLine build(Env env, String... args) {
         if (args.length == 0 || !TOP_LEVEL_COMMANDS.contains(args[0])) {

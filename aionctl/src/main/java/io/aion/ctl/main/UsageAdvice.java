@@ -20,7 +20,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
 final class UsageAdvice {
 
     /**
-     * Destructive commands and options. They are never suggested, because users paste suggestions without reading them.
+     * Destructive commands, subcommands and options. They are never offered as spelling corrections, because users
+     * paste suggestions without reading them.
      */
     private static final Set<String> NEVER_SUGGESTED = Set.of(
             "apply",
@@ -141,7 +142,10 @@ final class UsageAdvice {
                 .orElse(List.of("aionctl: " + problem, fallback));
     }
 
-    /** Returns the word that the user has probably misspelt, or abbreviated to at least three letters. */
+    /**
+     * Returns the word that the user has probably misspelt, or abbreviated to at least three letters. Returns empty if
+     * there is no such word, or if it is in {@link #NEVER_SUGGESTED}.
+     */
     private static Optional<String> nearest(String input, Collection<String> words) {
         return Spelling.nearest(input, words)
                 .or(() -> words.stream()

@@ -4,7 +4,10 @@ import io.aion.ctl.json.Json;
 import java.util.List;
 import java.util.Locale;
 
-/** Formats the queues that services.yml names in {@code env} as routes from their writers to their readers. */
+/**
+ * Formats named queues, which are the queues that services.yml names in {@code env}. Each is shown as a route from its
+ * writers to its readers.
+ */
 public final class NamedQueueText {
 
     private static final String NOBODY = "nobody";

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Formats a text table. To fit a width, it truncates the last column first and then the widest ones. Control characters
- * in cells are replaced, so that data can't control the terminal.
+ * Formats a text table. To fit a width, it first truncates the last column, unless that column is right-aligned. It
+ * then truncates the widest columns. Control characters in cells are replaced, so that data can't control the terminal.
  */
 public final class Table {
 
@@ -49,7 +49,10 @@ public final class Table {
         return rows.isEmpty() ? List.of(emptyText) : lines(width);
     }
 
-    /** Returns the header and the rows, fitted to the width. */
+    /**
+     * Returns the header and the rows, fitted to the width if possible. Fixed columns keep their width, and no column
+     * shrinks below {@link #MIN_COLUMN_WIDTH}.
+     */
     public List<String> lines(int width) {
         int[] widths = fitColumnWidths(width);
         List<String> lines = new ArrayList<>();

@@ -1,6 +1,8 @@
 package io.aion.ctl.output;
 
-/** Measures the width of text in a terminal. Chinese, Japanese and Korean characters and emoji take two columns. */
+/**
+ * Measures the width of text in a terminal. Chinese, Japanese and Korean characters and most emoji take two columns.
+ */
 final class TextWidth {
 
     /** The first and last code point of each range of characters that take two columns. */

@@ -102,9 +102,9 @@ public final class BoardView {
     /**
      * Lays out the totals, the table, the footer and the problems, from top to bottom.
      *
-     * <p>The height is shared out in this order. The problems get up to 5 lines, but must leave 6 for the totals and
-     * the table. The footer must leave 8 lines. The table's rows get the rest, except for 3 lines: the totals, the
-     * header and "… and N more".
+     * <p>The height is shared out in this order. The warning gets one line if the height exceeds 5. The instances'
+     * problems get up to 5 more lines, but must leave 6 for the totals and the table. The footer must leave 8 lines for
+     * the same two parts. The table's rows get the rest, except for 3 lines: the totals, the header and "… and N more".
      */
     private List<String> render(Terminal.Size size) {
         List<Json> rows = board.items("services");
@@ -225,7 +225,10 @@ public final class BoardView {
                         .map(text -> row.text("service") + "-" + row.text("number") + " " + text));
     }
 
-    /** Returns a line for each cycle that misses its goal or, if {@code belowGoal} is false, for each that meets it. */
+    /**
+     * Returns a line for each cycle that misses its goal. If {@code belowGoal} is false, returns a line for each of the
+     * other cycles, including those not measured yet.
+     */
     private Stream<String> cycleLines(boolean belowGoal) {
         return board.items("cycles").stream()
                 .filter(cycle -> CycleText.isBelowGoal(cycle) == belowGoal)

@@ -24,8 +24,9 @@ public final class StartingInstances {
     private StartingInstances() {}
 
     /**
-     * Returns the last output line of each running instance that has queued kanban, but has handled none. If the
-     * pipeline has had no kanban yet, all running instances qualify. Returns at most {@link #MAX_SHOWN} lines.
+     * Returns the last output line of each running instance that has queued kanban, but has neither handled nor sent
+     * any. If the pipeline has had no kanban yet, all running instances qualify. Returns at most {@link #MAX_SHOWN}
+     * lines.
      *
      * @param board the live status from status-kanban
      * @param services the instances from the service broker, or {@link Json#NULL} if unavailable

@@ -24,7 +24,10 @@ public final class GetAlarmsCommand extends ShowCommand {
 
     private static final String ALARMS_PATH = "/api/board/alarms?all=true";
     private static final String COVERAGE_PATH = "/api/board/coverage";
-    /** Sorts by state, then unacknowledged ("seen" is null) before acknowledged, then by priority and age. */
+    /**
+     * Sorts by state, then unacknowledged ("seen" is null) before acknowledged, then by priority and age. A shelved
+     * alarm is one that an operator has suppressed for a time.
+     */
     private static final Comparator<Json> URGENT_FIRST = comparingField("state", "raised", "cleared", "shelved")
             .thenComparing(alarm -> !alarm.at("seen").isNull())
             .thenComparing(comparingField("priority", "high", "normal", "low"))
@@ -36,8 +39,8 @@ public final class GetAlarmsCommand extends ShowCommand {
     /** The latest responses of a master and its workers. Empty if only one device was queried. */
     private FleetResponses fleetResponses = FleetResponses.NONE;
     /**
-     * For each alarm rule: how many of its limits it checks, and which it can't check for lack of valid readings. The
-     * API calls those limits "blind".
+     * For each alarm rule: how many of its limits it checks, and which limits it can't check for lack of valid
+     * readings. The API calls the unchecked limits "blind".
      */
     private List<Json> coverage = List.of();
 

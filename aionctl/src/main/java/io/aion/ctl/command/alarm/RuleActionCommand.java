@@ -12,7 +12,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Sends an operator's action to a rule. The subcommand's name is the last segment of the request path. */
+/**
+ * Sends an operator's action to a rule, which is a built-in microservice such as an alarm. The subcommand's name is the
+ * last segment of the request path.
+ */
 @Command
 public abstract class RuleActionCommand extends AionCommand {
 
@@ -37,6 +40,7 @@ public abstract class RuleActionCommand extends AionCommand {
     @Override
     protected ExitCode run(AionApi api) {
         String action = spec.name();
+        // "service" is the rule's name. "value" selects one of the items that the rule monitors, such as a machine.
         Json request = new Json.Obj(Map.of("service", Json.of(rule)))
                 .with("value", value == null ? Json.NULL : Json.of(value));
         deviceOption.targetApi(api).send("POST", "/api/board/alarms/" + action, withActionFields(request));

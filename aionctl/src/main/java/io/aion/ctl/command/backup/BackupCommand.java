@@ -70,7 +70,7 @@ public final class BackupCommand extends Subcommand {
     }
 
     private void writeToStdout(BackupSource source, Instant now) throws IOException {
-        // A passphrase on standard input takes precedence over the stored one.
+        // The argument true lets a passphrase on standard input take precedence over the stored one.
         String note = source.prepareContent(now, true).writeTo(env().out());
         if (env().out().checkError()) {
             throw new IOException("standard output did not take the whole backup");
@@ -105,12 +105,13 @@ public final class BackupCommand extends Subcommand {
         }
     }
 
+    /** Returns whether AION runs on this machine, and is not reached through kubectl. */
     private boolean isLocal() {
         return Kubectl.of(env()).isEmpty();
     }
 
     /**
-     * Writes a notice for AION if a scheduled local backup has failed. A backup counts as scheduled if it has
+     * Writes a notice for AION if the failed backup was local and scheduled. A backup counts as scheduled if it has
      * {@code --keep}. Returns the failure, for the caller to throw.
      */
     private RuntimeException reportFailure(RuntimeException failure) {

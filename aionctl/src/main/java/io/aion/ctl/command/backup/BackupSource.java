@@ -27,7 +27,8 @@ import java.util.UUID;
 record BackupSource(Env env, boolean withLog) {
 
     /**
-     * Returns the device's name for backup files. It includes an id, because cloned devices often share a host name.
+     * Returns the device's name for backup files. The name includes an id, because cloned devices often share a host
+     * name.
      */
     String deviceName() throws IOException {
         Optional<Kubectl> kubectl = Kubectl.of(env);
@@ -42,8 +43,8 @@ record BackupSource(Env env, boolean withLog) {
         }
         Path idFile = folders.serversDir().resolve("id");
         String id = Files.readString(idFile).strip();
-        // The id becomes part of a file name that other users can see. If this runs as root and the id file is a link
-        // to a private file, that name would reveal the file's content. So accept only a valid id.
+        // The id becomes part of a file name that other users can see. If aionctl runs as root and the id file is a
+        // link to a private file, that name would reveal the private file's content. So accept only a valid id.
         if (!id.matches("\\w{1,16}")) {
             throw new IOException(idFile + " holds no id");
         }
@@ -66,7 +67,7 @@ record BackupSource(Env env, boolean withLog) {
         // An empty string means that the stored passphrase is used.
         String typedPassphrase =
                 preferStdin || folders.cluster().isPresent() || !Files.exists(passphraseFile()) ? readPassphrase() : "";
-        // Under sudo, run the backup as the user who owns the home.
+        // Under sudo, run the backup as the user who owns AION_HOME.
         if (System.getProperty("user.name").equals("root") && (int) Files.getAttribute(home(), "unix:uid") != 0) {
             return out -> SubprocessResult.run(
                             commandAsOwner(arguments), new ByteArrayInputStream(typedPassphrase.getBytes(UTF_8)), out)
@@ -77,9 +78,9 @@ record BackupSource(Env env, boolean withLog) {
     }
 
     /**
-     * Builds a command that runs aionctl as the home's owner instead of root. The owner controls the links in the home,
-     * the paths in services.yml and the passphrase. If root made the backup, the owner could get any file included, and
-     * then decrypt it.
+     * Builds a command that runs aionctl as the owner of {@code AION_HOME} instead of root. The owner controls the
+     * links in the home, the paths in services.yml and the passphrase. If root made the backup, the owner could get any
+     * file included, and then decrypt it.
      */
     private ProcessBuilder commandAsOwner(List<String> arguments) throws IOException {
         ProcessBuilder aionctl = new ProcessBuilder(
@@ -131,8 +132,8 @@ record BackupSource(Env env, boolean withLog) {
     }
 
     /**
-     * Returns the namespace plus a short hash of the token. The namespace alone is not unique, because most clusters
-     * use the default, {@code prj}. The hash does not reveal the token.
+     * Returns the namespace plus a short hash of AION's API token. The namespace alone is not unique, because most
+     * clusters use the default, {@code prj}. The hash does not reveal the token.
      */
     private static String clusterDeviceName(String namespace, String token) {
         return namespace + "-"

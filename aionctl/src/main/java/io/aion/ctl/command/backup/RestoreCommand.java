@@ -100,7 +100,8 @@ public final class RestoreCommand extends Subcommand {
                             "Pods don't use the package's settings, its log, or files outside its home. These are in AION's folder, in "
                                     + DeviceFolders.UNUSED_FILES_FOLDER);
         }
-        // The home is inside the servers' state folder only under `aion run`.
+        // serversDir() is the state folder of AION's servers, such as RabbitMQ. It contains the home only under `aion
+        // run` or `make run`.
         if (folders.home().startsWith(folders.serversDir())) {
             Path servicesDir = Files.exists(folders.servicesDir())
                     ? folders.servicesDir()

@@ -58,7 +58,10 @@ abstract class AbstractEraseCommand extends AionCommand {
         return api.send("POST", "/api/erasures", selection.with("dryRun", new Json.Bool(dryRun)));
     }
 
-    /** Formats the amounts of erased data ({@code gone}), and the reasons why some data remains ({@code waits}). */
+    /**
+     * Formats the amounts of data that are or would be erased ({@code gone}), and the reasons why some data remains
+     * ({@code waits}).
+     */
     private static List<String> formatErasure(String prefix, Json erasure) {
         return Stream.concat(
                         Stream.of(prefix + ErasureSummary.format(erasure.at("gone"))),

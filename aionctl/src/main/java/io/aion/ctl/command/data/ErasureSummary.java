@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Formats the amounts of data that an erasure has deleted. */
+/** Formats the amounts of data that an erasure has deleted or, in a dry run, would delete. */
 final class ErasureSummary {
 
     private ErasureSummary() {}
@@ -16,6 +16,7 @@ final class ErasureSummary {
         Map<String, String> labels = new LinkedHashMap<>();
         labels.put("files", "files (" + Sizes.format(counts.at("bytes").number(0)) + ")");
         labels.put("kanban", "log entries");
+        // Parked kanban are those in the dead-letter and unrouted queues.
         labels.put("parked", "parked kanban");
         labels.put("statics", "static kanban");
         labels.put("states", "entries in the state of rules");

@@ -33,7 +33,7 @@ public final class GetErasuresCommand extends ShowCommand {
                     ErasureSummary.format(erasure.at("gone")),
                     pendingReasons(erasure));
         }
-        // "terms" lists the retention periods of services.yml. AION erases their expired data continuously.
+        // "terms" lists the retention periods that services.yml sets. AION continuously erases the data that is older.
         for (Json retention : response.items("terms")) {
             String period = TimeText.duration(
                     Duration.ofSeconds((long) retention.at("keepSeconds").number(0)));

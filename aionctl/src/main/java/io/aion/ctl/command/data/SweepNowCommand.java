@@ -28,6 +28,7 @@ public final class SweepNowCommand extends AionCommand {
                 width -> List.of("deleted " + sweep.text("files") + " files with "
                         + Sizes.format(sweep.at("bytes").number(0)) + " in "
                         + sweep.text("millis") + " ms"));
+        // "troubles" has the messages of the first few failures.
         sweep.items("troubles").forEach(trouble -> env().printErr(trouble.text()));
         return sweep.at("failed").number(0) > 0 ? ExitCode.REFUSED : ExitCode.OK;
     }

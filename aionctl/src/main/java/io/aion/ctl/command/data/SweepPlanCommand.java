@@ -50,6 +50,7 @@ public final class SweepPlanCommand extends ShowCommand {
 
     @Override
     public String note(Json response) {
+        // "faults" has the errors and warnings of data-sweeper.yml. "troubles" names the folders that can't be swept.
         return Stream.of(response.at("faults").texts(), response.at("troubles").texts(), List.of(response.text("note")))
                 .flatMap(List::stream)
                 .filter(text -> !text.isEmpty())

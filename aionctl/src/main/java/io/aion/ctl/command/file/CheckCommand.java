@@ -33,6 +33,7 @@ public final class CheckCommand extends Subcommand {
         int serviceCount = services.microservices().size();
         env().println(Table.printable(InputFile.displayName(file.path().toString())) + " has no errors: " + serviceCount
                 + (serviceCount == 1 ? " microservice" : " microservices"));
+        // A ready-made is a built-in microservice. It needs no installed program, unless it has its own command.
         List<String> servicesWithProgram = services.microservices().values().stream()
                 .filter(service ->
                         service.readyMade().isEmpty() || !service.command().isEmpty())
@@ -43,7 +44,8 @@ public final class CheckCommand extends Subcommand {
                 "whether these workers have joined, or are nodes of a cluster",
                 file.parsed().targetNodes());
         printUnchecked("whether the programs of these are installed", servicesWithProgram);
-        // Alarm blockers are microservices whose full queue would stall the kanban that an alarm rule needs.
+        // Alarm blockers are microservices on a branch parallel to an alarm rule. If their queue is full, their sender
+        // blocks, and the rule gets no kanban either.
         List<String> alarmBlockers = new Backpressure(services).alarmBlockers();
         if (!alarmBlockers.isEmpty()) {
             env().println("alarms stop if one of these is down until its disk buffer is full: "

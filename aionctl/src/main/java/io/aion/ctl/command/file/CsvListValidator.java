@@ -81,7 +81,10 @@ final class CsvListValidator {
         }
     }
 
-    /** Parses a list. Returns empty for another kind of file, such as a model. */
+    /**
+     * Parses a file that a built-in microservice (a ready-made) refers to. Returns empty if the file is not a CSV list
+     * but, for example, a model.
+     */
     private static Optional<ListFile> parseList(Path folder, String name, Microservice service, ServicesFile file)
             throws IOException {
         ReadyMade readyMade = service.readyMade().orElseThrow();
@@ -107,8 +110,8 @@ final class CsvListValidator {
      * Returns the machine and tag names that may reach an alarm rule, to detect misspelt names in its limits. The
      * result is a superset: it has the senders' names, their setting keys and units, and every cell of their lists.
      *
-     * <p>Returns empty if the names can't be determined, because a sender is not a machine connector, or its list is
-     * missing.
+     * <p>Returns empty if the names can't be determined: the rule has no sender, a sender is not a machine connector,
+     * or a sender's list can't be read.
      */
     private static Optional<Set<String>> namesSentTo(Microservice alarm, ServicesFile file, Path folder) {
         Set<String> names = new HashSet<>();

@@ -24,8 +24,8 @@ import java.util.Optional;
 final class CycleGoalWarnings {
 
     /**
-     * Below this cycle length, the warning suggests {@code inMemory}, because a small device spends too much of each
-     * cycle writing to the queue and the log.
+     * Below this cycle length, the warning for a receiver suggests {@code inMemory}, because a small device spends too
+     * much of each cycle writing to the queue and the log.
      */
     private static final long IN_MEMORY_THRESHOLD_MICROS = 5_000;
 
@@ -64,8 +64,8 @@ final class CycleGoalWarnings {
     }
 
     /**
-     * Returns a warning unless the device has met the goal with an equal or shorter cycle, in the same role: as a
-     * source, which only sends, or as a receiver.
+     * Returns a warning unless the device has met the goal with an equal or shorter cycle, in the same role. The role
+     * is receiver if a microservice on this device sends to the microservice, and source otherwise.
      */
     private static Optional<String> warning(Cycle cycle, boolean isSource, List<Json> bestResults) {
         Optional<Json> best = bestResults.stream()

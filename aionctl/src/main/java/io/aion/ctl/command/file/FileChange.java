@@ -70,7 +70,8 @@ public final class FileChange {
                 .orElse("");
         ApiResponse httpResponse =
                 api.withWaitNote(WAIT_NOTE).exchange(method, path + query, "application/yaml", yamlText);
-        // A file with errors gets the status 422, with the errors in the body. That is a result, not a failure.
+        // A file with errors gets the status 422. The body lists the errors and warnings as "faults". That is a result,
+        // not a failure.
         return new FileResponse(
                 httpResponse.status() == HTTP_UNPROCESSABLE && hasFaults(httpResponse)
                         ? JsonReader.read(httpResponse.body())

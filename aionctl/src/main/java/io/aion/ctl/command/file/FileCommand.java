@@ -29,8 +29,10 @@ abstract class FileCommand extends AionCommand {
     private final OutputOption output = new OutputOption();
 
     /**
-     * Reads the services.yml, and tells AION which local files it refers to, without uploading them yet. If the text
-     * contains {@code machines}, the setting that lists the machines to connect to, first validates the CSV lists.
+     * Reads the services.yml, and tells AION which local files it refers to, without uploading them yet.
+     *
+     * <p>First validates the CSV lists of machines, tags and alarm limits, but only if the file was read from disk and
+     * contains the word {@code machines}. That setting lists the machines to connect to.
      */
     FileChange prepareChange(AionApi api) {
         String text = InputFile.read(env(), file, ExitCode.WRONG_FILE);

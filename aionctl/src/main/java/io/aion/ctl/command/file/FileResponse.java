@@ -60,8 +60,8 @@ public final class FileResponse {
     }
 
     /**
-     * Like {@link #folderWarning}, but only for the files that a {@code command} of services.yml needs and that AION's
-     * folder lacks.
+     * Returns a warning like {@link #folderWarning}, but only for the files that a {@code command} in services.yml
+     * needs and that AION's folder lacks.
      */
     Optional<String> missingProgramsWarning(Path localFolder) {
         return folderMismatch("missing", localFolder);

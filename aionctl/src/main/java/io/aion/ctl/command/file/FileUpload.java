@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 /**
  * Uploads the files that a services.yml refers to.
  *
- * @param manifestId the id of the manifest that lists the files
+ * @param manifestId the id of the manifest, which lists each file's path, size and hash
  * @param missingFiles the files whose content AION does not have yet
  */
 record FileUpload(Path folder, String manifestId, List<ProgramFile> missingFiles) {
@@ -39,7 +39,7 @@ record FileUpload(Path folder, String manifestId, List<ProgramFile> missingFiles
      */
     private static final int CHUNK_BYTES = 768 << 10;
 
-    /** Matches the keys of services.yml that can refer to files. A file without such a key needs no upload. */
+    /** Matches the keys of services.yml that can refer to files. Without such a key, there is nothing to upload. */
     private static final Pattern FILE_REFERENCE_KEYS = Pattern.compile("command|env|readyMade|pages");
 
     /**
@@ -59,7 +59,7 @@ record FileUpload(Path folder, String manifestId, List<ProgramFile> missingFiles
         if (FileResponse.isSameFile(folder, Path.of(references.text("folder")))) {
             return Optional.empty();
         }
-        // Upload only paths that the user's file mentions, whatever the server asks for.
+        // Whatever the server asks for, upload a path only if each of its segments occurs in the user's services.yml.
         ProgramManifest manifest = new ProgramManifest(references.items("paths").stream()
                 .map(Json::text)
                 .flatMap(NamedFiles::normalize)

@@ -47,10 +47,11 @@ public final class RollbackCommand extends AionCommand {
     }
 
     /**
-     * Returns the revision that was in effect before an active or rolled-back roll-out, or empty if there is none.
+     * Returns the revision that was in effect before an active or rolled-back roll-out, or empty if there is none. A
+     * roll-out applies a change to the workers in stages.
      *
-     * <p>For a rolled-back roll-out, that is the newest revision, because the rollback restored it. The usual default,
-     * the second newest revision, would apply the faulty change again.
+     * <p>For a rolled-back roll-out, the result is the newest revision, because reverting the roll-out restored it. The
+     * usual default, the second newest revision, would apply the faulty change again.
      */
     private static Optional<String> revisionBeforeRollout(AionApi api, List<String> ids) {
         Json rollout = RolloutStatusCommand.fetch(api);

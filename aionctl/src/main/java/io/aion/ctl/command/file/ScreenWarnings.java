@@ -61,8 +61,8 @@ record ScreenWarnings(Path folder, ServicesFile file) {
     }
 
     /**
-     * Returns the number of machines whose readings a microservice sends. For a rule, counts the machines of the
-     * connectors that feed it.
+     * Returns the number of machines whose readings a microservice sends. For a rule (a built-in microservice that
+     * processes kanban), counts the machines of the connectors that feed it.
      */
     private int machineCount(String name) {
         Wiring wiring = new Wiring(file, Set.of());

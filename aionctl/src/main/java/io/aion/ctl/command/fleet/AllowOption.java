@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Option;
 
-/** The option {@code --allow}, which lists the local microservices that another device may send to. */
+/**
+ * The option {@code --allow}, which lists the local microservices that another device may send to. Also formats a
+ * device's permissions for the commands that change them.
+ */
 final class AllowOption {
 
     @Option(
@@ -40,7 +43,7 @@ final class AllowOption {
         return services.isEmpty();
     }
 
-    /** Prints the result of {@code --manage} or {@code --no-manage}. */
+    /** Prints whether the other device manages this one, after {@code --manage} or {@code --no-manage}. */
     static void printManagePermission(Env env, Json device) {
         String name = device.text("name");
         if (device.at("manages").isNull()) {
@@ -51,6 +54,7 @@ final class AllowOption {
                         ? name
                                 + " manages this device: it replaces services.yml here as soon as a targetNode there names this device"
                         : name + " does not manage this device; services.yml here stays as it is"));
+        // "masterFault" is the reason why this worker is not connected to its master.
         if (device.at("manages").isTrue() && !device.text("masterFault").isEmpty()) {
             env.printErr(Table.printable("Not connected to " + name + " yet: " + device.text("masterFault")));
         }

@@ -63,7 +63,10 @@ public final class GetDevicesCommand extends ShowCommand {
                 "get devices");
     }
 
-    /** Queries send-anything. Returns empty if it is unavailable, so that the configured devices are still shown. */
+    /**
+     * Queries send-anything. Returns empty if that service is unavailable or lacks the endpoint, so that the configured
+     * devices are still shown.
+     */
     private Optional<Json> querySendAnything(AionApi api, String path) {
         ApiResponse response = api.getResponse(path);
         if (GATEWAY_ERRORS.contains(response.status())) {
@@ -191,7 +194,7 @@ public final class GetDevicesCommand extends ShowCommand {
 
     /**
      * Returns the notes on a device: its health alert, the reason why it lacks its configuration, and whether it is the
-     * master of the local device.
+     * master of the local device. For that master, "masterFault" is the reason why it is not connected.
      */
     private static Stream<String> notes(Json device) {
         String name = device.text("name");

@@ -18,8 +18,10 @@ import picocli.CommandLine.Parameters;
 
 /**
  * Base class for commands that resend or delete dead letters. Prints a line for each dead letter, so that the progress
- * is visible after a failure. With explicit ids, the first rejection ends the command. With {@code --all}, the command
- * continues with the next dead letter.
+ * is visible after a failure.
+ *
+ * <p>With explicit ids, the first refusal ends the command. With {@code --all}, the command continues with the next
+ * dead letter, unless authorization has failed.
  */
 @Command
 abstract class DeadChangeCommand extends AionCommand {

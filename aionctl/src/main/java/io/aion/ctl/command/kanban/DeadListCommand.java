@@ -43,7 +43,8 @@ public final class DeadListCommand extends ShowCommand {
 
     @Override
     public List<String> formatLines(Json response, int width) {
-        // In a header, ">" right-aligns the column, and "!" prevents truncation.
+        // In a header, ">" right-aligns the column, and "!" prevents truncation. HOST is RabbitMQ's virtual host, and
+        // NO is the instance number.
         Table table = new Table("DEVICE", "ID!", "HOST", "QUEUE", "SERVICE", "NO>", "AT", "FLOW!", "REASON");
         for (Json deadLetter : response.items()) {
             table.addRow(
@@ -57,7 +58,7 @@ public final class DeadListCommand extends ShowCommand {
                     deadLetter.text("trail", "flow"),
                     deadLetter.text("reason"));
         }
-        // A narrow table omits details but keeps the id, which `dead show` needs to display them.
+        // A narrow table omits some columns but keeps the id, so that the user can get the details with `dead show`.
         return table.keepColumnsIf(width >= WIDE_TERMINAL_WIDTH, "HOST", "NO>", "AT", "FLOW!")
                 .keepColumnsIf(!fleetResponses.isEmpty(), "DEVICE")
                 .linesOr("none", width);

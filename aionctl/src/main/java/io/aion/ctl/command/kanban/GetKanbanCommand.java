@@ -99,6 +99,7 @@ public final class GetKanbanCommand extends ShowCommand {
         return LogLagNote.queryLog(deviceOption.targetApi(api), "/api/kanban?" + queryString(query));
     }
 
+    /** Exports all matching kanban to a file, which is called a recording. */
     private void saveRecording(AionApi api, Path file) {
         // Omit the time range, because the reader takes it as separate arguments.
         Map<String, String> query = filterParameters(null, null);
@@ -168,7 +169,8 @@ public final class GetKanbanCommand extends ShowCommand {
 
     @Override
     public List<String> formatLines(Json response, int width) {
-        // In a header, ">" right-aligns the column, and "!" prevents truncation.
+        // In a header, ">" right-aligns the column, and "!" prevents truncation. NO is the instance number, and KEY is
+        // the connection key.
         Table table = new Table("AGE>", "SENT", "SERVICE", "NO>", "KEY", "WORK MS>", "FLOW!", "ID!", "METADATA");
         for (Json kanban : response.items("kanban")) {
             table.addRow(
@@ -197,7 +199,7 @@ public final class GetKanbanCommand extends ShowCommand {
         return kanban.text(kanban.at("sent").isNull() ? "at" : "sent");
     }
 
-    /** Returns the metadata or, for an invalid message, the error in the JSON field "bad". */
+    /** Returns the metadata or, for an invalid kanban, the error in the JSON field "bad". */
     private static String metadataOrError(Json kanban) {
         String error = kanban.text("bad");
         return error.isEmpty() ? kanban.text("metadata") : error;

@@ -21,7 +21,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Shows every hop of one flow. A flow is a kanban (message) and all kanban that result from it. */
+/**
+ * Shows every hop of one flow. A flow is a kanban and all kanban that result from it. Each of those kanban is a hop.
+ */
 @Command(
         name = "trace",
         description = "Shows every hop of a flow with its times, and which of its kanban went to the dead-letter queue."
@@ -67,8 +69,8 @@ public final class TraceCommand extends ShowCommand {
     }
 
     /**
-     * Returns the flow's dead and unrouted kanban, which the API calls "parked". They come from the queues, because the
-     * log does not record that status.
+     * Returns the flow's dead and unrouted kanban, which the API calls "parked". Reads them from the queues, because
+     * the log does not record which kanban are parked. Returns {@code Json.NULL} if a request fails.
      */
     private Json fetchDeadLetters(AionApi api, Json trace) {
         Set<String> ids =
@@ -100,7 +102,8 @@ public final class TraceCommand extends ShowCommand {
     @Override
     public List<String> formatLines(Json response, int width) {
         boolean isWide = width >= WIDE_TERMINAL_WIDTH;
-        // In a header, ">" right-aligns the column, and "!" prevents truncation.
+        // In a header, ">" right-aligns the column, and "!" prevents truncation. NO is the instance number, and KEY is
+        // the connection key.
         Table table = new Table("DEVICE", "SERVICE", "NO>", "KEY", "SENT", "HOP MS>", "WORK MS>", "ID!", "METADATA");
         Map<String, Integer> depths = new HashMap<>();
         for (Json hop : response.items("hops")) {

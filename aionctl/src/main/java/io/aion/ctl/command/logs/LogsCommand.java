@@ -26,8 +26,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Prints the output of a microservice. Normally streams it from the device that runs the microservice. Reads AION's
- * stored logs instead for {@code --since}, and for worker devices, whose output can't be streamed through the master.
+ * Prints the output of a microservice. Normally streams the output from the device that runs the microservice.
+ *
+ * <p>Reads AION's stored logs instead for {@code --since}, and for a microservice on workers, because the master can't
+ * relay a live stream. With {@code --device} and without {@code --follow} or {@code --since}, reads that device's
+ * output directly.
  */
 @Command(
         name = "logs",
@@ -134,8 +137,9 @@ public final class LogsCommand extends AionCommand {
         Set<String> workerServices =
                 WorkerLogs.serviceNames(fleet.responses().stream().skip(1));
         Matcher nameMatcher = INSTANCE_NAME.matcher(serviceName);
-        // The stored logs are needed in three cases: --device is combined with --follow, the name is an instance on a
-        // worker, or the name is a microservice on a worker. The last branch handles all other cases.
+        // The stored logs are needed in three cases: --device is combined with --follow (first branch), the name is an
+        // instance on a worker (second branch), or the name is a microservice on a worker (no branch is taken). In all
+        // other cases, the last branch returns false.
         if (deviceOption.name().isPresent() && follow) {
             // Checks that the device has the microservice, and splits an instance name into name and number.
             resolveInstanceNumbers(deviceOption.targetApi(master));

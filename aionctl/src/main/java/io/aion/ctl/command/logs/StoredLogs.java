@@ -25,7 +25,7 @@ final class StoredLogs {
     private StoredLogs() {}
 
     /**
-     * Returns a limited number of the newest lines since a time, oldest first.
+     * Returns the newest lines since a time, at most {@code limit}, oldest first.
      *
      * @param instanceNumber the instance number, or 0 for all instances
      * @param from the time, in a format that {@code GET /api/logs} accepts

@@ -34,7 +34,10 @@ final class WorkerLogs {
      */
     private static final String POLL_LOOKBACK = "30s";
 
-    /** The maximum lines per device and poll. This fits the master's memory budget even with a hundred workers. */
+    /**
+     * The maximum number of lines per device and poll when all workers are polled. Even a hundred such responses fit
+     * into the master's memory budget.
+     */
     private static final int LINES_PER_POLL = 200;
 
     private final Env env;
@@ -70,7 +73,7 @@ final class WorkerLogs {
     }
 
     /**
-     * Prints the last lines of each device.
+     * Prints the last {@code maxLines} lines of each device, but at most {@link StoredLogs#PAGE_SIZE}.
      *
      * @param from the earliest time, or an empty string for no limit
      */
@@ -126,7 +129,10 @@ final class WorkerLogs {
         return lines;
     }
 
-    /** Returns one response per device. Wraps the response of a single device in the format of a fleet's responses. */
+    /**
+     * Returns one response per device. If only one device is queried, wraps its response in the format that the master
+     * uses for all workers.
+     */
     private List<Json> fetch(String path) {
         if (deviceOption.name().isPresent()) {
             Json body = deviceOption.targetApi(api).get(path);

@@ -7,7 +7,10 @@ import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Table;
 import picocli.CommandLine.Command;
 
-/** Controls a roll-out, and prints its new status. The subcommand's name is the last segment of the request path. */
+/**
+ * Controls a roll-out, the stepwise delivery of a changed services.yml to the workers, and prints its new status. The
+ * subcommand's name is the last segment of the request path.
+ */
 @Command
 public abstract class RolloutControlCommand extends AionCommand {
 

@@ -24,9 +24,10 @@ import picocli.CommandLine.Parameters;
         description = "Shows everything about one microservice: instances, next services, queues and kanban.")
 public final class DescribeCommand extends ShowCommand {
 
-    /** The terminal width from which the last flow id fits into the table. */
+    /** The minimum terminal width at which the traffic table has room for the last flow id. */
     private static final int WIDE_TERMINAL_WIDTH = 125;
 
+    /** The maximum number of lines for "kept fields", the values that a rule remembers between kanban. */
     private static final int MAX_KEPT_FIELD_LINES = 50;
 
     @Parameters(
@@ -60,6 +61,10 @@ public final class DescribeCommand extends ShowCommand {
         return CommandAliases.serviceName(name);
     }
 
+    /**
+     * Returns the queues that the microservice names in its {@code env} in services.yml. A failure only causes a
+     * warning.
+     */
     private Json fetchNamedQueues(AionApi api, String name) {
         try {
             return new Json.Arr(NamedQueueText.filter(api.get("/api/queues"), name));
@@ -149,8 +154,8 @@ public final class DescribeCommand extends ShowCommand {
     }
 
     /**
-     * Adds the "kept fields": the values that a rule remembers between kanban. A rule may group kanban by a field, such
-     * as the machine. Each group then gets one line.
+     * Adds the "kept fields": the values that a rule (a built-in microservice such as {@code alarm}) remembers between
+     * kanban. A rule may group kanban by the field in {@code by}, such as a machine's name. Each group gets one line.
      */
     private void addKeptFields(List<Json> groups, List<String> lines) {
         if (!groups.isEmpty()) {
@@ -170,7 +175,7 @@ public final class DescribeCommand extends ShowCommand {
         }
     }
 
-    /** Formats the receivers of one connection key, such as {@code recorder, uploader on edge-2}. */
+    /** Formats the receivers of one key under {@code nextService}, such as {@code recorder, uploader on edge-2}. */
     private static String formatTargets(Json targets) {
         return targets.items().isEmpty()
                 ? "nothing: its kanban end here"
@@ -216,8 +221,8 @@ public final class DescribeCommand extends ShowCommand {
     }
 
     /**
-     * Adds the traffic table. In a narrow terminal the last flow id gets its own line, because {@code trace} needs it
-     * in full.
+     * Adds the traffic table. In a narrow terminal, the last flow id gets its own line, because {@code aionctl trace}
+     * needs the whole id.
      */
     private static void addTraffic(List<Json> rows, int width, List<String> lines) {
         boolean isWide = width >= WIDE_TERMINAL_WIDTH;

@@ -18,7 +18,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Empties the queues of a removed microservice. Repeats the request as long as it makes progress. */
+/**
+ * Empties the queues of a removed microservice or of removed instances. After an error, repeats the request while
+ * kanban still move or instances are stopping.
+ */
 @Command(
         name = "drain",
         description = "Empties the queues of a microservice or of instances that were removed from services.yml. Stops"
@@ -65,8 +68,9 @@ public final class DrainCommand extends AionCommand {
                     .filter(stoppingInstances::add)
                     .forEach(instance -> env().printErr("ending " + instance));
             env().err().flush();
-            // Only a round with errors is repeated. If it moved kanban, repeat it at once. Otherwise, if instances had
-            // to stop, poll until the deadline, because RabbitMQ needs a moment to notice that they are gone.
+            // Only a round with errors is repeated. If the round moved kanban, repeat it at once. Otherwise, if
+            // instances had to stop, retry until the deadline, because RabbitMQ needs a moment to notice that the
+            // instances are gone.
             shouldRetry = !errors.isEmpty()
                     && (movedThisRound > 0
                             || (!stoppingInstances.isEmpty() && PollDelay.sleep(deadlineNanos, POLL_INTERVAL)));

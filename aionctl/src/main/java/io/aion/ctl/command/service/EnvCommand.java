@@ -39,7 +39,8 @@ public final class EnvCommand extends AionCommand {
         env().out().flush();
         response.items("withheld")
                 .forEach(key -> env().printErr("aionctl: set " + key.text() + " yourself: it is confidential"));
-        // Warn if AION also runs this instance, because that process competes with the user's for the kanban.
+        // Warn if AION also runs this instance, because AION's process would compete for the kanban with the one that
+        // the user starts.
         if (api.get(path).items("instances").stream()
                 .anyMatch(instance -> instance.at("number").number(0) == instanceNumber
                         && !instance.text("state").equals("no-command"))) {

@@ -39,8 +39,9 @@ public final class ExplainCommand extends ShowCommand {
     protected Json fetch(AionApi api) {
         Json response = fetchExplanations(api);
         try {
-            // Select the health alerts (troubles) about this microservice, and the device-wide ones, which may be the
-            // cause. A device-wide alert names no worker, and has either no subject or the code "unknown".
+            // Select the health alerts (troubles) about this microservice. Also select the device-wide alerts, which
+            // may be the cause. A device-wide alert names no worker, and has either no subject or the code "unknown" (a
+            // part of AION does not answer).
             List<Json> alerts = deviceOption.targetApi(api).get("/api/health").items("troubles").stream()
                     .filter(alert -> alert.at("subject").equals(response.at("name"))
                             || (alert.text("worker").isEmpty()
@@ -55,8 +56,8 @@ public final class ExplainCommand extends ShowCommand {
     }
 
     /**
-     * Fetches the explanation for each instance. In a fleet, merges all devices, and lists the instances with a problem
-     * first.
+     * Fetches the explanation for each instance. On a master with workers (a fleet), merges the responses of all
+     * devices, and lists the instances with a problem first.
      */
     private Json fetchExplanations(AionApi api) {
         String path = "/api/services/" + AionApi.urlEncode(CommandAliases.serviceName(name)) + "/explain";
@@ -121,6 +122,7 @@ public final class ExplainCommand extends ShowCommand {
                 lines.add("  " + Table.printable(cause.text("what")));
                 lines.add("  To do" + Table.printable(deviceSuffix) + ": " + Table.printable(cause.text("todo")));
             }
+            // A cycle is the period within which the instance must send or handle each kanban.
             CycleText.details(instance.at("cycle")).forEach(line -> lines.add("  " + line));
             response.items("board").stream()
                     .filter(row -> row.at("number").equals(instance.at("number")))
@@ -129,8 +131,8 @@ public final class ExplainCommand extends ShowCommand {
         }
         for (Json alert : response.items("troubles")) {
             List<String> alertLines = HealthText.alertLines(alert);
-            // An alert with a cause is about an instance. Its cause and fix were printed above, so print only its
-            // headline.
+            // An alert with a cause is about an instance. The cause and the fix were printed above, so print only the
+            // alert's headline.
             lines.addAll(alert.text("cause").isEmpty() ? alertLines : alertLines.subList(0, 1));
         }
         return lines;

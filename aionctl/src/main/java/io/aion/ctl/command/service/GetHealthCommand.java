@@ -40,7 +40,7 @@ public final class GetHealthCommand extends ShowCommand {
 
     @Override
     public String note(Json response) {
-        // The reason why a notification or the heartbeat can't be sent, or an empty string.
+        // The reason why AION can't send an alert notification or call its heartbeat URL, or an empty string.
         return response.text("callFailure");
     }
 

@@ -10,7 +10,7 @@ import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Lists the queues that services.yml names in {@code env}. */
+/** Lists the RabbitMQ queues that microservices name in their environment variables ({@code env} in services.yml). */
 @Command(
         name = "queues",
         description = "Lists the queues that services.yml names in env: writers, readers, waiting messages and state.")

@@ -6,7 +6,8 @@ import io.aion.ctl.json.Json;
 import java.util.List;
 
 /**
- * Merges the cycle statistics from status-kanban into the service broker's description of a microservice.
+ * Adds cycle statistics to a microservice's description. Two of AION's own services supply the data: status-kanban the
+ * statistics, and the service broker the description.
  *
  * <p>A cycle is the period within which an instance must send or handle each kanban. The statistics say how often the
  * instance was on time.
@@ -24,7 +25,7 @@ final class InstanceCycles {
         return new InstanceCycles(api.getOrNull("/api/board/cycles").items());
     }
 
-    /** Selects one device's statistics from the fleet's responses to {@code GET /api/board/cycles}. */
+    /** Selects one device's statistics from the responses of all devices to {@code GET /api/board/cycles}. */
     static InstanceCycles of(FleetResponses responses, Json device) {
         return new InstanceCycles(responses
                 .successful()

@@ -37,8 +37,8 @@ public final class TopCommand extends AionCommand {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     /**
-     * The number of polls between two reads of the instances' states and the terminal's size. States rarely change, and
-     * reading the size starts a process.
+     * The number of polls between two reads of the instances' states and the terminal's size. Both are read less often
+     * than the traffic, because states rarely change, and reading the size starts a process.
      */
     private static final int POLLS_PER_STATE_READ = 4;
     /** The number of polls between two printed lines if there is no terminal. Ten polls take 5 s. */
@@ -72,7 +72,7 @@ public final class TopCommand extends AionCommand {
     private Json queues = Json.NULL;
     /** The lines that describe the instances that are still starting. */
     private List<String> startingLines = List.of();
-    /** A warning that RabbitMQ blocks publishers or that the log lags, or an empty string. */
+    /** A warning that RabbitMQ blocks publishers or that the kanban log lags behind, or an empty string. */
     private String warning = "";
     /** The terminal's size, or null until it is first read. */
     private Terminal.@Nullable Size terminalSize;
@@ -220,7 +220,10 @@ public final class TopCommand extends AionCommand {
         }
     }
 
-    /** Prints a connection error once and continues, because AION may be starting. Rethrows other failures. */
+    /**
+     * Prints a connection error unless it repeats the previous one. Polling continues, because AION may be starting.
+     * Rethrows other failures.
+     */
     private void reportError(CommandFailedException e) {
         if (e.exitCode() != ExitCode.UNREACHABLE) {
             throw e;
@@ -250,7 +253,10 @@ public final class TopCommand extends AionCommand {
         }
     }
 
-    /** Shows the cursor again, and prints the summary. Only the first call has an effect. */
+    /**
+     * Prints the summary, if AION has ever responded. Shows the cursor again if {@code drawnLineCount} is above 0. Only
+     * the first call has an effect.
+     */
     private synchronized void finish() {
         if (isFinished.compareAndSet(false, true)) {
             if (drawnLineCount > 0) {

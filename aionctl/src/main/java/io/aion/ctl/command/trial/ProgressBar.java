@@ -4,7 +4,9 @@ import io.aion.ctl.Env;
 import io.aion.ctl.trial.compare.FindingsCollector;
 import io.aion.ctl.trial.recording.Recording;
 
-/** Shows how much of a recording has been read, as a bar in a terminal or as JSON Lines. */
+/**
+ * Shows how much of a recording (a sequence of logged kanban) has been read, as a bar in a terminal or as JSON Lines.
+ */
 final class ProgressBar implements AutoCloseable {
 
     private static final int BAR_WIDTH = 30;

@@ -34,9 +34,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Reprocesses logged kanban, and delivers the results to live microservices, the targets. aionctl runs its own copies
- * of the rules and programs that lead to the targets. The time windows and alarms of the live rules are therefore not
- * affected.
+ * Reprocesses logged kanban, and delivers the results to live microservices, the targets.
+ *
+ * <p>The microservices that lead to the targets are rules (built-in microservices such as {@code alarm}) or the user's
+ * programs. aionctl runs its own copies of both, so the time windows and alarms of the live rules are not affected.
  */
 @Command(
         name = "replay",
@@ -77,7 +78,8 @@ public final class ReplayCommand extends AionCommand {
         Instant from = timeRange.from(env());
         Instant to = timeRange.endInLog(env(), api);
         // The lookback is the period that the rules' time windows cover. Start two lookbacks early. One lookback fills
-        // the first window. The other supplies the previous value that a counter needs for that window.
+        // the first window. The other supplies the earlier reading from which a rule computes a counter's increase in
+        // that window.
         Duration lookback = targets.stream()
                 .map(name -> wiring.lookback(name, servicesToRun))
                 .max(Duration::compareTo)
@@ -171,7 +173,8 @@ public final class ReplayCommand extends AionCommand {
 
         @Override
         public void onReceived(Instance receiver, OutputKanban kanban) {
-            // Skip kanban between two targets, because the live sender will produce them again.
+            // Skip a kanban that one target sent to another, because the live sending target will produce it again.
+            // Also skip the kanban before `from`, which only prepare the rules' state.
             boolean isFromTarget = targets.contains(kanban.sender().service());
             if (!targets.contains(receiver.service())
                     || isFromTarget
@@ -197,7 +200,7 @@ public final class ReplayCommand extends AionCommand {
         /** Counts a kanban that a microservice has dead-lettered. */
         @Override
         public void onParked(String service, OutputKanban kanban, String reason) {
-            // Stop distinguishing reasons at 20 lines, to keep the summary short.
+            // Once the summary has 20 lines, omit the reason, to keep the summary short.
             count("given up by " + service + (outcomeCounts.size() < 20 ? ": " + reason : ""));
         }
 

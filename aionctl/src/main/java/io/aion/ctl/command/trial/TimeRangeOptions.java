@@ -38,7 +38,10 @@ final class TimeRangeOptions {
                 : TimeArguments.parse("--until", until, env.clock().instant());
     }
 
-    /** Returns the end of the range, limited to what the log has stored so far. Requires {@code --since}. */
+    /**
+     * Returns the end of the range, but no later than the time up to which the kanban log is stored. Warns if the log
+     * lags behind. Requires {@code --since}.
+     */
     Instant endInLog(Env env, AionApi api) {
         if (since == null) {
             throw CommandFailedException.usage("--since is missing, as in: --since 1h");

@@ -16,8 +16,8 @@ import java.time.Instant;
 /**
  * The result that {@code aionctl try} prints.
  *
- * @param kanbanCount the number of recorded kanban that reached a microservice in the dry run. If no microservice ran, the
- *     number that the affected microservices would have received
+ * @param kanbanCount the number of recorded kanban that reached a microservice in the dry run. If no microservice ran,
+ *     this is the number that the affected microservices would have received
  * @param skippedCount the number of kanban that were skipped because their files or payloads are gone
  * @param from the event time of the first recorded kanban
  * @param to the time up to which the recording is complete

@@ -31,7 +31,10 @@ final class TrialSupport {
         return api.getText("/api/file", true);
     }
 
-    /** Parses the services.yml in effect, and returns the pipeline of one device. */
+    /**
+     * Parses the text of a services.yml that AION has accepted. Returns the pipeline of the given worker, or of this
+     * device if no worker is given.
+     */
     static Wiring parseCurrent(String yamlText, Optional<String> device) {
         Set<String> workers = device.map(Set::of).orElse(Set.of());
         return wiringOf(
@@ -62,8 +65,8 @@ final class TrialSupport {
     }
 
     /**
-     * Looks up the saved state from which the rules start, such as raised alarms. Warns if a rule keeps state, but no
-     * saved state is available.
+     * Looks up the saved state, such as raised alarms, from which the rules (built-in microservices) start. Warns if a
+     * rule keeps state, but no saved state is available.
      *
      * @param servicesToRun the names of the microservices that aionctl will run
      * @param leadTime how long before {@code from} the rules must start

@@ -193,10 +193,11 @@ public final class TryCommand extends AionCommand {
 
     /**
      * Selects the microservices that run in the dry run, and the observed ones. The scope covers the microservices that
-     * changed in services.yml, and two more groups. Forced microservices are included although they are unchanged.
-     * Edited microservices have program files that are newer than the recording.
+     * changed in services.yml, and two more groups. Forced microservices are included even if they are unchanged.
+     * Edited microservices have program files that were modified after the recording file or, without such a file,
+     * after {@code --since}.
      *
-     * <p>In a terminal, asks for confirmation before it includes the user's programs.
+     * <p>In a terminal, asks for confirmation before including the user's programs, unless {@code --yes} is given.
      */
     private TrialScope selectScope(Optional<Wiring> oldWiring, Wiring newWiring, Path folder) {
         Instant recordedAt = recordingFile == null
@@ -206,8 +207,8 @@ public final class TryCommand extends AionCommand {
         Set<String> editedServices = new HashSet<>();
         newWiring.services().forEach((name, service) -> {
             boolean hasInput = service.hasQueue() && !newWiring.senders(name).isEmpty();
-            // --all and --recording both force every rule. They also force a connector if it has input and its settings
-            // refer to kanban fields. A user's program with input is forced only by --all.
+            // --all and --recording both force every rule. Both also force a built-in connector if it has input and its
+            // settings refer to kanban fields. A user's program with input is forced by --all, but not by --recording.
             if (service.isRule()
                             || (hasInput
                                     && !Placeholders.of(newWiring, name)
@@ -217,8 +218,8 @@ public final class TryCommand extends AionCommand {
                     : runAll && hasInput && newWiring.isProgram(name)) {
                 forcedServices.add(name);
             }
-            // Always run a rule that has a limits file. The limits may have changed, and aionctl can't tell, because
-            // only the device has the old file.
+            // Always run a rule that reads its alarm limits from a file. The limits may have changed, and aionctl can't
+            // tell, because only the device has the old file.
             LimitsFile.configuredPath(service).ifPresent(_ -> forcedServices.add(name));
             if (hasInput
                     && !service.isRule()
@@ -254,8 +255,9 @@ public final class TryCommand extends AionCommand {
             if (collector.firstTime().isEmpty() && playback.skippedCount() == 0) {
                 throw TimeRangeOptions.noKanbanFailure();
             }
-            // A live rule's timers fire one second late, so the log lacks the output of timers that were due in its
-            // last second. Stop one second early, so that this output is not reported as a difference.
+            // A live rule's timers fire one second late, so the log lacks the output of timers that were due in the
+            // last second before `end`. When reading the log, stop one second early, so that this output is not
+            // reported as a difference.
             pipeline.finish(recordingFile == null ? end.minusSeconds(1) : end);
         }
         Findings findings = collector.finish(end, playback.unknownSenders());

@@ -20,14 +20,15 @@ public final class WebCommand extends AionCommand {
         if (code.isEmpty()) {
             throw CommandFailedException.failed("AION's answer has no code");
         }
-        // Show "localhost", which is more familiar than its address.
+        // Show "localhost", which is more familiar than 127.0.0.1.
         String pageUrl = api.baseUrl().replaceFirst("^http://127\\.0\\.0\\.1(?=[:/]|$)", "http://localhost");
         env().println(pageUrl + "/#code=" + code);
         if (Kubectl.of(env()).isPresent()) {
             env().out().flush();
             env().printErr("The address works until you end this command with Ctrl-C.");
             env().err().flush();
-            // Keep the port forwarding alive: wait for kubectl, the only child process.
+            // On Kubernetes, the link uses a port that kubectl forwards until aionctl exits. So wait for kubectl, the
+            // only child process.
             ProcessHandle.current()
                     .children()
                     .forEach(kubectl -> kubectl.onExit().join());

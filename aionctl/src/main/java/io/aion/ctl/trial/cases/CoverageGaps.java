@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Detects parts of the pipeline that a test did not exercise. If such a gap makes an expectation always true, the test
- * fails. Other gaps cause a warning.
+ * Detects parts of the pipeline that a test did not exercise. Such a gap fails the test if it makes an expectation
+ * meaningless, or is probably due to a typo. Other gaps cause a warning.
  *
  * <p>Gaps arise because a test runs only the microservices in {@code servicesToRun}. For example, connectors with side
  * effects never run. A test can replace them with stubs, which it lists under {@code answers}.
@@ -74,9 +74,9 @@ final class CoverageGaps {
         if (senders.isEmpty() && test.given().stream().anyMatch(TestCase.Play.class::isInstance)) {
             failures.add("no kanban of the recording reached a microservice");
         }
-        // Find the upstream microservices that received kanban but did not run. They send nothing, so an expectation of
-        // "no kanban" downstream is always true and proves nothing. That fails the test, unless the upstream
-        // microservice is a source. Any other expectation only gets a warning.
+        // Find the upstream microservices that received kanban, but neither ran nor were simulated. They send nothing,
+        // so expecting "no kanban" downstream proves nothing, and fails the test. The gap is only a warning if the test
+        // expects some kanban, or if the upstream microservice is a source, whose output need not depend on its input.
         test.expect()
                 .forEach((name, expectedKanban) -> wiring.upstream(Set.of(name), servicesToRun::contains).stream()
                         .filter(sender -> idleReceivers.contains(sender) && !senders.contains(sender))

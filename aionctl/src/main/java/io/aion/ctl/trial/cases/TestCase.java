@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param line the line number of the test's name, starting at 1
  * @param start the start of the simulated time
  * @param given the steps that produce the test's input
- * @param answers the stubs, by microservice name. A stubbed microservice does not run, and returns this output for each
- *     kanban
+ * @param answers the stubs, by microservice name. A stubbed microservice does not run, and its stub sends each input
+ *     on, with the answer's connection key and with the answer's metadata merged in
  * @param expect all kanban that each microservice must receive, by microservice name
  * @param dead all kanban that each microservice must dead-letter, by microservice name. Unlisted microservices must not
  *     dead-letter any
@@ -56,15 +56,18 @@ public record TestCase(
     public record Play(Path recording) implements Step {}
 
     /**
-     * A kanban as a test specifies it.
+     * A kanban as a test specifies it: an input, a stub's answer or an expectation.
      *
-     * @param from the sender, or empty to match any
-     * @param key the connection key, or empty to match any
-     * @param files absolute paths
+     * @param from the sender; in an expectation, empty matches any sender
+     * @param key the connection key; in an expectation, empty matches any key
+     * @param files the absolute paths of the files that an input carries
      */
     public record KanbanSpec(String from, String key, Map<String, @Nullable Object> metadata, List<String> files) {
 
-        /** Returns whether a kanban matches. It may have extra fields, but lists must have the same length. */
+        /**
+         * Returns whether an actual kanban matches this expectation. The actual kanban may have extra fields, but its
+         * lists must have the expected length.
+         */
         boolean matches(OutputKanban kanban) {
             return (from.isEmpty() || from.equals(kanban.sender().service()))
                     && (key.isEmpty() || key.equals(kanban.connectionKey()))

@@ -33,7 +33,10 @@ import org.yaml.snakeyaml.nodes.Node;
  */
 public final class TestFile {
 
-    /** The default start time. It is midnight in UTC, so that the first window is complete. */
+    /**
+     * The default start of the simulated time. It is midnight in UTC, so that a microservice that groups kanban into
+     * time windows begins with a complete window.
+     */
     private static final Instant DEFAULT_START = Instant.parse("2026-01-01T00:00:00Z");
 
     private static final long MAX_KANBAN_PER_STEP = 100_000_000;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Generates a regression test from a short recording. The test expects the pipeline's current output.
  *
- * @param ignoredFields the paths of the fields to omit from the expectations
+ * @param ignoredFields the dot-separated paths of the metadata fields to omit from the expectations
  */
 public record TestGenerator(Wiring wiring, ProgramManager programs, List<String> ignoredFields) {
 

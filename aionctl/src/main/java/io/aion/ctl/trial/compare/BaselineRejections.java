@@ -9,9 +9,9 @@ import java.time.Instant;
 import java.util.Set;
 
 /**
- * Counts the kanban that a rule (a built-in microservice) rejects under the old services.yml. A dry run of the changed
- * file uses this count as its baseline. The log does not record rejections, so this class runs the old rule again.
- * Kanban from before {@code from} are processed but not counted.
+ * Counts the kanban that a rule (a built-in microservice) rejects under the old services.yml, and its outputs that
+ * match no route. A dry run of the changed file uses this count as its baseline. The log does not record rejections, so
+ * this class runs the old rule again. Kanban from before {@code from} are processed but not counted.
  */
 final class BaselineRejections implements Pipeline.Observer {
 

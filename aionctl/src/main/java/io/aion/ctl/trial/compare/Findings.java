@@ -50,7 +50,8 @@ public record Findings(List<ExecutedService> executed, List<ObservedService> obs
     /**
      * Compares a microservice's simulated outputs (those of the dry run) with its recorded outputs.
      *
-     * @param countChangeByKey the simulated count minus the recorded count, for each connection key whose counts differ
+     * @param countChangeByKey the simulated count minus the recorded count, for each connection key whose counts
+     *     differ; empty if all outputs have the default key
      * @param deadLetters the kanban that would be dead-lettered, grouped by reason
      * @param skippedCount the number of outputs that were skipped at the start and end of the time range
      * @param recordedMeanTime the recorded processing time per kanban, or zero if unknown
@@ -119,7 +120,7 @@ public record Findings(List<ExecutedService> executed, List<ObservedService> obs
         }
     }
 
-    /** Returns the event time of the first output that differs. */
+    /** Returns the event time of the first difference in the outputs or dead letters of the microservices that ran. */
     public Optional<Instant> firstDifferenceTime() {
         return executed.stream()
                 .flatMap(ExecutedService::differences)

@@ -66,7 +66,9 @@ public final class FindingsCollector implements Pipeline.Observer {
      * Creates an empty collector.
      *
      * @param baseline the pipeline that processed the recorded kanban, if known
-     * @param rangeStart the start of the time range; earlier kanban only rebuild the state of the rules
+     * @param start the saved state with which the rules start, if known
+     * @param rangeStart the start of the time range. If the saved state is known, earlier kanban only bring that state
+     *     up to date
      */
     public FindingsCollector(
             Optional<Wiring> baseline,
@@ -261,7 +263,7 @@ public final class FindingsCollector implements Pipeline.Observer {
                 : Optional.empty();
     }
 
-    /** Returns the event time of the first recorded kanban, if there was one. */
+    /** Returns the event time of the first recorded kanban that was compared, if there was one. */
     public Optional<Instant> firstTime() {
         return Optional.ofNullable(firstTime);
     }

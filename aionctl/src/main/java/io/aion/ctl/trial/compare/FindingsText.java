@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Formats the {@link Findings} of a dry run as readable text. A dry run feeds recorded kanban (messages) through a
- * changed pipeline, and compares the outputs with the recorded ones. In the text, to "finish" a kanban means to output
- * it, and to "give up" means to move it to the dead-letter queue.
+ * Formats the {@link Findings} of a dry run as readable text. A dry run feeds recorded kanban through a changed
+ * pipeline, and compares the outputs with the recorded ones. In the text, to "finish" a kanban means to output it, and
+ * to "give up" means to move it to the dead-letter queue.
  */
 public final class FindingsText {
 

@@ -14,7 +14,8 @@ import java.util.function.Predicate;
  * kanban through the changed pipeline. Affected rules, such as alarms, are built in and always run. Users' programs may
  * have side effects, so they run only if allowed.
  *
- * @param executed the microservices that run in the dry run: changed or requested ones, and the rules downstream of them
+ * @param executed the microservices that run in the dry run: every affected or requested rule, and the changed or
+ *     requested programs that can and may run
  * @param observed the microservices that do not run, but have changed or may receive different kanban
  * @param blocked the observed programs that would run if the user allowed it
  * @param changed the microservices whose settings or program have changed

@@ -5,10 +5,14 @@ public record UntriedService(String name, UntriedReason reason) {
 
     /** Why the result is inconclusive. The web page has its own text for each reason. */
     public enum UntriedReason {
+        /** A changed built-in connector. A dry run (trial) does not run it. */
         READY_MADE("it has changed, and no trial runs this ready-made"),
+        /** A changed source: a microservice that gets its data from outside the pipeline. */
         SOURCE("it has changed, and the log does not have what a source reads"),
+        /** A changed program that the user did not allow to run. */
         PROGRAM("it has changed, and was not allowed to run"),
         NO_KANBAN("no kanban of this span reached it"),
+        /** The span, which is the dry run's time range, is too short. */
         SHORT_SPAN("its outputs depend on kanban outside the span; try a longer one"),
         UNKNOWN_SENDER("the recording has kanban of it, but the file has no such microservice");
 

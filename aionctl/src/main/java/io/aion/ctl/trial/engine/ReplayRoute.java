@@ -39,9 +39,9 @@ public record ReplayRoute(List<String> sources, List<String> intermediates) {
     }
 
     /**
-     * Throws {@link CommandFailedException} if a rule on the route emits a kanban for each input, and remembers field
-     * values from earlier inputs. Such values may be older than the log, so only a snapshot of the rule's state can
-     * restore them.
+     * Throws {@link CommandFailedException} if an intermediate rule emits a kanban for each input, and remembers field
+     * values from earlier inputs. Call this method when no snapshot of the rules' state is usable. The remembered
+     * values may be older than the log, so only a snapshot can restore them.
      */
     public void requireNoRememberedFields(Wiring wiring) {
         for (String name : intermediates) {

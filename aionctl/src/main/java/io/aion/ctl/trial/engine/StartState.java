@@ -19,7 +19,9 @@ public record StartState(Instant takenAt, Map<Instance, RuleInstanceState> rules
     /**
      * The state of one rule instance.
      *
-     * @param lastSentAtBySender for each sender ({@code service.number}), the send time of the last kanban that the state includes
+     * @param kind the name of the built-in rule that the instance runs
+     * @param lastSentAtBySender for each sender ({@code service.number}), the send time of the last kanban that the
+     *     state includes
      */
     public record RuleInstanceState(
             String kind, Map<String, StateEntry> entries, Map<String, Instant> lastSentAtBySender) {}

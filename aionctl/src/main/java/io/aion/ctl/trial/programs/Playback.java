@@ -110,7 +110,7 @@ public final class Playback {
         });
     }
 
-    /** Returns the number of recorded kanban that reached a running microservice. */
+    /** Returns the number of recorded kanban that reached a running microservice, from {@code countFrom} on. */
     public long deliveredCount() {
         return deliveredCount;
     }
@@ -120,7 +120,10 @@ public final class Playback {
         return unknownSenders;
     }
 
-    /** Returns the number of kanban that were skipped, because a program needs files or payloads that are gone. */
+    /**
+     * Returns the number of kanban, from {@code countFrom} on, that were skipped because a program may need their files
+     * or payloads. Files may be gone, and payloads are never recorded.
+     */
     public long skippedCount() {
         return skippedCount;
     }

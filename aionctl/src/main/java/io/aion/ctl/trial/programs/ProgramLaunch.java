@@ -21,8 +21,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Starts one instance of a program in a {@link Sandbox}. Its environment resembles a device's, but points only to the
- * sandbox's servers.
+ * Starts one instance of a program in a {@link Sandbox}. The program's environment resembles a device's, but the
+ * variables for AION's home, RabbitMQ and Redis point to the sandbox. Other addresses in services.yml, and the secrets,
+ * are the real ones.
  */
 record ProgramLaunch(Env env, ServicesFile servicesFile, Path servicesDir, Microservice service, int instanceNumber) {
 

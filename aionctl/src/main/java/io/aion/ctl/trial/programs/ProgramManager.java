@@ -89,7 +89,7 @@ public final class ProgramManager implements AutoCloseable {
         }
     }
 
-    /** Deletes the copied files, except those of the latest kanban, which may not be processed yet. */
+    /** Deletes the copied files. Keeps the most recent copies, because their kanban may not be processed yet. */
     public void deleteCopies() {
         if (copyCount == 0) {
             return;

@@ -150,7 +150,8 @@ final class CsvReader {
 
     /**
      * Guesses the decimal separator of an ambiguous cell such as 1.234, from the other numbers in the whole file. If
-     * they are inconclusive, assumes a point in a comma-separated file.
+     * those numbers are inconclusive, a point in a comma-separated file counts as the decimal separator. Otherwise
+     * returns empty.
      */
     private Optional<Character> guessDecimalSeparator(String cell) {
         if (decimalSeparators == null) {

@@ -151,8 +151,8 @@ public final class LogRangeReader implements Recording {
             }
             // "reached" is the oldest time that the search has covered so far.
             Duration timeCovered = Duration.between(Instant.parse(page.text("reached")), end);
-            // The slice is too large if it would exceed twice the target size, judging by the time that its pages cover
-            // so far. It is also too large once four times the target size has been read.
+            // The slice is too large if its first page covers less than an eighth of its duration, which predicts over
+            // twice the target size. It is also too large once more than four times the target size has been read.
             boolean isTooLarge = pageCount > 4 * TARGET_PAGES_PER_SLICE
                     || timeCovered.multipliedBy(2L * TARGET_PAGES_PER_SLICE).compareTo(Duration.between(start, end))
                             < 0;

@@ -55,8 +55,8 @@ public final class RecordingFile implements Recording {
     }
 
     /**
-     * Passes the entries within the time range to the consumer. Returns the latest entry's time, or
-     * {@link Instant#EPOCH} if there is none.
+     * Passes the entries within the time range to the consumer, in file order. Returns the latest time among those
+     * entries, or {@link Instant#EPOCH} if there are none.
      */
     @Override
     public Instant read(Consumer<Json> consumer) {

@@ -39,7 +39,7 @@ public final class RecordingWriter {
     }
 
     /**
-     * Writes the file atomically.
+     * Writes a temporary file and then moves it into place, so that the file is never partly written.
      *
      * @throws CommandFailedException if the file can't be written
      */

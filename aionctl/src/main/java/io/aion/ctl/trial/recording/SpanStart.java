@@ -52,8 +52,8 @@ public record SpanStart(boolean isStateKnown, StartState state, Instant readFrom
         List<Json> olderThanLog = candidates.stream()
                 .takeWhile(snapshot -> !hasKanbanBefore(api, timeOf(snapshot)))
                 .toList();
-        // A snapshot after `from` is usable only if it is "blank": no rule had earlier state. Snapshots older than the
-        // log are usable only if they are "idle": no rule had consumed a kanban since the rule started.
+        // A snapshot after `from` is usable only if it is "blank": it contains no rule. Snapshots older than the log
+        // are usable only if they are all "idle": no rule had consumed a kanban since the rule started.
         if (candidates.isEmpty()
                 || (lastIndex < 0 && !candidates.getFirst().at("blank").isTrue())
                 || !olderThanLog.stream()

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Parses numbers, booleans and times in the regional formats of spreadsheets. Ambiguous values cause an
- * {@link IllegalArgumentException}.
+ * Parses numbers, booleans and times in the regional formats of spreadsheets. An ambiguous number, or a time whose zone
+ * is unknown, causes an {@link IllegalArgumentException}.
  */
 final class SpreadsheetCells {
 
@@ -103,7 +103,10 @@ final class SpreadsheetCells {
         }
     }
 
-    /** Builds a pattern for numbers such as {@code -1,234.5e3}. Apostrophes and spaces may also separate thousands. */
+    /**
+     * Builds a pattern for numbers such as {@code -1,234.5e3}. Apostrophes and spaces may also separate thousands. A
+     * number may have at most two thousands separators.
+     */
     private static Pattern numberPattern(char decimal, char thousands) {
         return Pattern.compile(
                 "[-−]?(?:0|[1-9]\\d*|[1-9]\\d{0,2}(?:[%c'’\\h]\\d{3}){1,2})(?:[%c]\\d+)?(?:[eE][-+]?\\d+)?"
