@@ -86,11 +86,13 @@ public class AvisBackendConfiguration {
         return properties.journal().settings();
     }
 
+    /** Provides the limits for picks, which are important log lines. */
     @Bean
     PickLimits pickLimits(AvisBackendProperties properties) {
         return properties.picks().limits();
     }
 
+    /** Fetches the device's health alerts (troubles) from send-anything. */
     @Bean
     TroubleReader troubleReader(ServiceLocations services) {
         return new TroubleReader(() -> services.addressOf("send-anything"));

@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 
 /**
- * Reads stored log lines for the classes that select important lines, called picks. Lines are stored in blocks, each
- * with consecutive lines of one service.
+ * Reads stored log lines, so that the important ones can be picked. Lines are stored in blocks, each with consecutive
+ * lines of one service.
  */
 final class LineHistory {
 

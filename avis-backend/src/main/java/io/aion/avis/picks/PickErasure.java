@@ -5,7 +5,10 @@ import io.aion.avis.logs.lines.LogLine;
 import io.aion.spring.ProblemException;
 import java.util.function.Predicate;
 
-/** Erases picks (entries in the list of important log lines) together with the log lines that they show. */
+/**
+ * Erases the copies of log lines that picks hold, when those lines are erased from the logs. A pick is an entry in the
+ * list of important log lines.
+ */
 record PickErasure(Picker picker) implements LineCopyHolder {
 
     @Override

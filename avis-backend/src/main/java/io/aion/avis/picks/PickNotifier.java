@@ -124,7 +124,7 @@ public final class PickNotifier implements AutoCloseable {
                 && (hasPostponed || awaitingRetry.values().stream().anyMatch(DeliveryState::isDue));
     }
 
-    /** Starts all due notifications in the background. */
+    /** Starts the due notifications in the background. Postpones those that would exceed {@link #MAX_CONCURRENT}. */
     void sendDue() {
         long now = clock.millis();
         PickView.Period lastDay = new PickView.Period(now - ONE_DAY.toMillis(), now + 1, now);

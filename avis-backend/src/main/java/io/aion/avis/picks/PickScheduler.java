@@ -14,7 +14,10 @@ public final class PickScheduler implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PickScheduler.class);
 
     private static final Duration ROUND_INTERVAL = Duration.ofSeconds(2);
-    /** Health alerts are polled at this slower rate. So are crashes, while the microservices print no lines. */
+    /**
+     * The number of rounds between two polls for health alerts. Crashes are polled equally rarely while the
+     * microservices print no lines.
+     */
     private static final int ROUNDS_PER_SLOW_POLL = 15;
 
     private static final int ROUNDS_PER_RELOAD = 3;
@@ -26,7 +29,10 @@ public final class PickScheduler implements AutoCloseable {
     private final PickNotifier notifier;
     private final Thread thread = Thread.ofVirtual().name("picks-rounds").unstarted(this::run);
 
-    /** The line count in the previous round, or -1 before the first round. Only the polling thread uses it. */
+    /**
+     * The total number of lines from microservices, as of the previous round, or -1 before the first round. Only the
+     * polling thread uses it.
+     */
     private long lastLineCount = -1;
 
     /** The picker's version in the previous round, or -1 before the first round. Only the polling thread uses it. */

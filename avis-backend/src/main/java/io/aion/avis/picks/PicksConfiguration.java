@@ -23,12 +23,13 @@ import tools.jackson.databind.json.JsonMapper;
 })
 public class PicksConfiguration {
 
+    /** Creates the notifier, which hands picks on to webhooks and microservices. */
     @Bean
     PickNotifier handOn(Picker picker, AionHome home, ServiceLocations services, JsonMapper json, Clock clock) {
         return new PickNotifier(picker, home, services, json, clock, PickNotifier.NotificationRetries.DEFAULT);
     }
 
-    /** This bean also starts the {@link Picker}. */
+    /** Creates the scheduler of the periodic tasks. Starting the scheduler also starts the {@link Picker}. */
     @Bean(initMethod = "start")
     PickScheduler pickRounds(
             Picker picker, PickRules rules, CrashPoller crashPoller, TroublePoller troublePoller, PickNotifier handOn) {

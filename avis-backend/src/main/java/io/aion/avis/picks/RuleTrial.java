@@ -34,7 +34,9 @@ import org.springframework.dao.DataAccessException;
 public final class RuleTrial {
 
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
-    /** Only this many of the newest lines are used, and replaying them takes about 3 s. */
+    /**
+     * The approximate limit on the replayed lines, of which the newest are used. Replaying this many takes about 3 s.
+     */
     private static final int MAX_LINES = 300_000;
     /** The time limit, because a user is waiting for the result. */
     private static final long TIME_LIMIT_NANOS = Duration.ofSeconds(5).toNanos();

@@ -49,7 +49,8 @@ final class TroublePoller {
             // Skip a roll-out that stopped before this process started, because a user may have acknowledged its pick.
             boolean isOldRollout = trouble.kind() == PipelineTrouble.ROLLOUT
                     && Instant.parse(trouble.since()).isBefore(startedAt);
-            // The count matches in only one poll, so each alert is added once. Alerts about workers are skipped.
+            // The count matches in only one poll, so each alert is added once. Alerts about other devices (workers) are
+            // skipped.
             if (pollCount == (DEBOUNCED_CODES.contains(trouble.code()) ? 1 : 2)
                     && trouble.worker().isEmpty()
                     && !isOldRollout) {

@@ -53,8 +53,8 @@ public final class SeriesStore {
     }
 
     /**
-     * Sets the fields to record. Files of other fields remain for 7 days, so that a mistake in services.yml loses no
-     * history.
+     * Sets the fields to record. The file of any other field remains for 7 days after its last write, so that a mistake
+     * in services.yml loses no history.
      */
     public synchronized void recordOnly(Set<FieldPath> fields) {
         seriesByField.keySet().retainAll(fields);
@@ -97,7 +97,7 @@ public final class SeriesStore {
         return timeSeries.curve(Duration.ofMillis(spanMillis), clock.millis());
     }
 
-    /** Writes the series that have changed, and deletes files that hold only values older than 7 days. */
+    /** Writes the series that have changed, and deletes the files that have not been written for 7 days. */
     public synchronized void save() throws IOException {
         List<Path> appendedFiles = new ArrayList<>();
         for (FieldPath field : changedFields) {

@@ -13,7 +13,10 @@ final class StepRing {
     /** The size of one step in a file. */
     static final int BYTES_PER_STEP = Long.BYTES + Integer.BYTES + 3 * Double.BYTES;
 
-    /** A slow source has a gap if it is silent for more than this multiple of its usual interval. */
+    /**
+     * A source with about one value per step or fewer has a gap if it is silent for more than this multiple of its
+     * median interval.
+     */
     private static final int GAP_FACTOR = 3;
 
     private final long stepMillis;

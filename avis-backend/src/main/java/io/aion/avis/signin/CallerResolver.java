@@ -27,7 +27,7 @@ public final class CallerResolver {
         return Caller.of(
                 new Caller.Request(
                         request.getRemoteAddr(),
-                        // Whether the Host and Origin headers name the loopback interface.
+                        // Whether the Host header names the loopback interface, and so does the origin if there is one.
                         ApiGuard.isLoopback(request.getServerName())
                                 && (origin == null || ApiGuard.isLoopback(ApiGuard.hostOf(origin))),
                         request.isSecure(),

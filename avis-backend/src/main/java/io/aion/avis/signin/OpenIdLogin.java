@@ -84,6 +84,7 @@ final class OpenIdLogin {
         Caller caller = callers.resolve(request);
         OAuth2User user = (OAuth2User) Objects.requireNonNull(auth.getPrincipal());
         Optional<Role> role = settings.roleRules().roleFor(user.getAttributes());
+        // The setting plainText allows sign-in over an unencrypted connection.
         if (role.isEmpty() || !caller.encrypted() && !settings.plainText()) {
             LOG.warn(
                     "{} may not sign in: {}",

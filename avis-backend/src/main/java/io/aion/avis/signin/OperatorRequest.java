@@ -24,6 +24,7 @@ final class OperatorRequest extends HttpServletRequestWrapper {
         super(request);
         overrides.put("Authorization", token.authorization());
         overrides.put(CallerHeaders.USER, CallerHeaders.encode(operatorName));
+        // "page" identifies the client program as AION's web page, as opposed to aionctl, for example.
         overrides.put(CallerHeaders.CLIENT, "page");
         overrides.put(CallerHeaders.ADDRESS, address);
     }

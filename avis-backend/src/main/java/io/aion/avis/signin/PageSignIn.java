@@ -51,6 +51,7 @@ public final class PageSignIn {
     }
 
     private String openSession(UserPage page, String name, String password, Caller caller) {
+        // The setting plainText allows sign-in over an unencrypted connection.
         if (caller.remote() && !caller.encrypted() && !settings.plainText()) {
             throw ProblemResponses.of(
                     HttpStatus.FORBIDDEN,

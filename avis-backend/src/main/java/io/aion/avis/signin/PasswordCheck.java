@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
-/** Authenticates users by password. Failed attempts on all pages count towards the same limit. */
+/** Authenticates users by password. Limits failed attempts per address and per user, whichever page they come from. */
 final class PasswordCheck {
 
     private final Users users;

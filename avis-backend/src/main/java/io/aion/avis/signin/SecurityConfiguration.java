@@ -85,8 +85,8 @@ class SecurityConfiguration {
     }
 
     /**
-     * Selects the requests that need a CSRF token. Sign-in is exempt, because it requires a secret and creates a new
-     * session.
+     * Selects the requests that need a CSRF token: those that have a session and may change something. Sign-in is
+     * exempt, because it requires a secret and creates a new session.
      */
     private static boolean needsCsrf(HttpServletRequest request) {
         return !ApiGuard.isReadOnly(request)

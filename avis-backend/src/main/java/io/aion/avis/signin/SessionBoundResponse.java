@@ -8,7 +8,10 @@ import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpServletResponseWrapper;
 import java.io.IOException;
 
-/** Aborts a response when its session ends. Otherwise an event stream could continue for hours after sign-out. */
+/**
+ * Aborts a response at the next write to its output stream after the session has ended. Otherwise an event stream could
+ * continue for hours after sign-out.
+ */
 final class SessionBoundResponse extends HttpServletResponseWrapper {
 
     private final HttpServletRequest request;

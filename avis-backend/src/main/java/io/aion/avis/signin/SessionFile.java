@@ -20,8 +20,8 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Persists password sessions, so that unattended wall screens stay signed in after a restart. The file contains only
- * hashes of the session ids.
+ * Persists password sessions, so that unattended wall screens stay signed in after a restart. Session ids are stored
+ * only as hashes.
  */
 final class SessionFile {
 

@@ -29,6 +29,8 @@ final class SignInAudit {
     /**
      * Runs a sign-in, and records its outcome. Omits an unknown user name, which may be a password typed into the wrong
      * field.
+     *
+     * @param subject the kind of sign-in, for the audit log: {@code password}, {@code code} or {@code page NAME}
      */
     <T> T runAudited(String typedName, Caller caller, String subject, Supplier<T> signIn) {
         String userName =

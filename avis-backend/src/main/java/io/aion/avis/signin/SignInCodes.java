@@ -35,7 +35,7 @@ public final class SignInCodes {
      */
     public record CodeLimits(int maxCodes, Duration validFor, int maxFailuresPerMinute) {}
 
-    /** Thrown while the limit for wrong codes is exceeded, even for a valid code. */
+    /** Thrown for any code, even a valid one, while the number of recent wrong codes is at the limit. */
     public static final class TooManyCodeAttemptsException extends Exception {}
 
     private record IssuedCode(byte[] value, String token, Instant expiresAt) {

@@ -60,7 +60,8 @@ public final class PagesController {
      * The facts about a plant that rarely change.
      *
      * @param timeZone the time zone in services.yml, or empty
-     * @param machines the machines in the machine lists, and the items that tiles and rows show
+     * @param machines the machines in the connectors' {@code machines} settings, and the things that tiles and rows
+     *     show
      */
     record Plant(String timeZone, List<Machine> machines, List<PageLink> pages) {}
 
@@ -181,8 +182,8 @@ public final class PagesController {
     }
 
     /**
-     * Removes an item, such as a machine, from all tiles and rows of this field and from their alarm rules. Its next
-     * kanban adds it again.
+     * Removes the thing {@code name} from all tiles and rows that identify their things by {@code field}, and from
+     * their alarm rules. The thing's next kanban adds it again.
      */
     @PostMapping("/api/pages/forget")
     void forget(@RequestParam String field, @RequestParam String name, HttpServletRequest request)

@@ -42,8 +42,8 @@ import org.springframework.context.SmartLifecycle;
 
 /**
  * Runs a web server for each user-defined page in {@code services.yml}. A thread reloads the file once a second, and
- * starts or stops servers to match it. Pages cache kanban (pipeline messages). This class therefore implements
- * {@link LineCopyHolder}, so that a request to erase data also clears that cache.
+ * starts or stops servers to match it. Pages cache kanban. This class therefore implements {@link LineCopyHolder}, so
+ * that a request to erase data also clears that cache.
  */
 public final class UserPages implements SmartLifecycle, LineCopyHolder {
 

@@ -113,7 +113,8 @@ final class ForwardSession {
                             result.error());
                     hasWarned = true;
                 }
-                // A chunk id requests an acknowledgement, which is sent once the lines are stored.
+                // A chunk id requests an acknowledgement, which is sent once the complete lines are stored. Pieces of
+                // an incomplete line are acknowledged while they are still in the joiner.
                 if (!result.chunkId().isEmpty() && result.error().isEmpty()) {
                     flushBatch();
                     acknowledger.add(result.chunkId(), writer.flush());

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 public final class LineJoiner {
 
     /**
-     * The limit beyond which the oldest incomplete line is emitted as it is. Each container can have two incomplete
-     * lines: one on stdout and one on stderr.
+     * The maximum number of incomplete lines. Above this number, the oldest one is emitted as it is. Each container can
+     * have two incomplete lines: one on stdout and one on stderr.
      */
     private static final int MAX_INCOMPLETE_LINES = 8;
     /** Limits a line to 1 MiB of pieces, because a progress bar may never end its line. */

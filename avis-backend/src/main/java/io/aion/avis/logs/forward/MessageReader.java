@@ -60,7 +60,7 @@ final class MessageReader {
      */
     MessageResult read() throws IOException {
         if (in.getNextFormat().getValueType() != ValueType.ARRAY) {
-            // A heartbeat.
+            // A value that is not an array is treated as a heartbeat.
             in.skipValue();
             return new MessageResult("", "");
         }

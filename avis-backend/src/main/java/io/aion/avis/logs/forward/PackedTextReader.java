@@ -45,8 +45,8 @@ final class PackedTextReader {
 
     private byte[] readRaw(ValueType type) throws IOException {
         int length = type == ValueType.STRING ? in.unpackRawStringHeader() : in.unpackBinaryHeader();
-        // A character takes at most four bytes.
         PayloadStream payload = new PayloadStream(in, length);
+        // A character takes at most four bytes.
         byte[] bytes = payload.readNBytes(Math.min(length, 4 * LogLine.MAX_CHARS));
         payload.skipRemaining();
         return bytes;

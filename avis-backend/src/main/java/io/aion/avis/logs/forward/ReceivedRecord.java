@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 /**
  * A received log record: a whole line, or a piece of one.
  *
- * @param level the level from a field of the record
+ * @param level the level from a field of the record, or {@code NONE} to detect it from the text
  * @param timestamp the timestamp, in epoch milliseconds
  * @param message the text in UTF-8; a piece may start or end within a character
  * @param extraFields the remaining fields as JSON, without the enclosing braces

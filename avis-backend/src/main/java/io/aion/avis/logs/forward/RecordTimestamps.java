@@ -19,9 +19,9 @@ final class RecordTimestamps {
 
     private static final Pattern NUMBER = Pattern.compile("\\d{1,19}(\\.\\d{1,20})?([eE]\\+?\\d{1,2})?");
 
-    /** September 2001. A smaller number is more likely a duration. */
+    /** The earliest accepted numeric timestamp: September 2001. A smaller number is more likely a duration. */
     private static final double MIN_EPOCH_SECONDS = 1e9;
-    /** The year 2286. */
+    /** The upper limit for a numeric timestamp: the year 2286. */
     private static final double MAX_EPOCH_SECONDS = 1e10;
 
     private RecordTimestamps() {}

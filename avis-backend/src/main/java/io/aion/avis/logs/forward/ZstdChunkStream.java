@@ -14,7 +14,7 @@ import java.util.zip.ZipException;
  */
 final class ZstdChunkStream extends FilterInputStream {
 
-    /** Each decoder needs up to 8 MiB, and the heap has only 96 MiB. */
+    /** Allows two decoders at a time. Each needs up to 8 MiB, and the heap has only 96 MiB. */
     private static final Semaphore DECODER_PERMITS = new Semaphore(2, true);
 
     private ZstdChunkStream(InputStream compressed) {

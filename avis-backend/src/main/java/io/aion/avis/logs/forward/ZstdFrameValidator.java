@@ -78,8 +78,8 @@ final class ZstdFrameValidator extends InputStream {
         if (readLittleEndian(4) != MAGIC) {
             throw new ZipException("it is not a zstd frame");
         }
-        // Bits 7-6: width of the content size. Bit 5: single segment. Bit 2: checksum. Bits 1-0: width of the
-        // dictionary id.
+        // Bits 7-6: width of the content size. Bit 5: single segment, which means that the window is the whole content.
+        // Bit 2: checksum. Bits 1-0: width of the dictionary id.
         int descriptor = (int) readLittleEndian(1);
         boolean singleSegment = (descriptor & 0x20) != 0;
         int windowDescriptor = singleSegment ? 0 : (int) readLittleEndian(1);
@@ -87,7 +87,7 @@ final class ZstdFrameValidator extends InputStream {
             throw new ZipException("its zstd needs a dictionary; compress without one");
         }
         int sizeFlag = descriptor >> 6;
-        // The flags 1 to 3 mean 2, 4 or 8 bytes. Flag 0 means one byte in a single segment, and otherwise none.
+        // The flags 1 to 3 mean 2, 4 or 8 bytes. Flag 0 means one byte in a single-segment frame, and otherwise none.
         long contentSize = readLittleEndian(sizeFlag > 0 ? 1 << sizeFlag : singleSegment ? 1 : 0);
         // The window descriptor has a 5-bit exponent, counted from 1 KiB, and a 3-bit mantissa in eighths.
         long base = 1L << 10 + (windowDescriptor >> 3);

@@ -15,7 +15,10 @@ public final class BlockBuilder {
     /** The uncompressed size of a full block. It takes 1 ms to compress, and 10 to 20 KiB in the store. */
     public static final int FULL_BLOCK_BYTES = 128 << 10;
 
-    /** The estimated bytes per block for its two documents, their indexes, and its entry in memory. */
+    /**
+     * The estimated overhead of a block, in bytes: its two MongoDB documents (metadata and lines), their indexes, and
+     * its entry in memory.
+     */
     private static final int OVERHEAD_BYTES = 1_000;
 
     private final String service;

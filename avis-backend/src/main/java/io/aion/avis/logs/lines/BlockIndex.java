@@ -39,7 +39,8 @@ public final class BlockIndex {
     /**
      * The storage statistics of one service. Times are in epoch milliseconds.
      *
-     * @param oldestTimestamp the earliest timestamp in its oldest block
+     * @param oldestTimestamp the earliest timestamp in its oldest non-empty block, or that block's arrival time if that
+     *     is earlier
      * @param newestArrival the arrival time of its newest line
      */
     public record ServiceUsage(String service, long lines, long bytes, long oldestTimestamp, long newestArrival) {}

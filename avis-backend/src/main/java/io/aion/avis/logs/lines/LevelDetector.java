@@ -146,8 +146,9 @@ public final class LevelDetector {
     }
 
     /**
-     * Recognizes {@code ERROR}, {@code [WARN]} and {@code INFO:root:}. Lower case counts only as {@code [error]} or
-     * {@code error:}, with at most a date before it.
+     * Recognizes {@code ERROR}, {@code [WARN]} and {@code INFO:root:}. A word that is not all upper case needs
+     * punctuation before it or a colon after it, as in {@code [error]} or {@code error:}. Only a date may precede such
+     * a word.
      */
     private static LineLevel fromWord(String head, int from, int to, boolean onlyDateBefore) {
         int start = from;

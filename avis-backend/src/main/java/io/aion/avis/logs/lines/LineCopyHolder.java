@@ -15,7 +15,8 @@ public interface LineCopyHolder {
     void erase(Predicate<LogLine> isErased);
 
     /**
-     * Called when a person's data is erased. Deletes data that may be derived from it, even without the person's ID.
+     * Called when a person's data is erased. Deletes everything that may be derived from that data, even if it does not
+     * contain the person's ID.
      *
      * @param isBeforeRequest tests whether a time precedes the erasure request
      */

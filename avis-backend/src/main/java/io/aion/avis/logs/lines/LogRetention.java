@@ -106,8 +106,9 @@ public record LogRetention(long maxAgeMillis, long maxBytes) {
     }
 
     /**
-     * Returns each block's arrival time by id. A device without a clock battery may record impossible times. Such a
-     * block gets the previous block's time, or the current time if it is the first.
+     * Returns each block's arrival time by id. A device without a clock battery may record impossible times: before
+     * 2020, or in the future. A block with such a time gets the last valid time of the blocks before it, or the current
+     * time if there is none.
      */
     private static Map<Long, Long> arrivalTimes(Map<String, List<Block>> blocksByService, long now) {
         List<Block> blocks = blocksByService.values().stream()

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 public final class VisibleText {
 
     private static final char ESCAPE = '\u001B';
-    /** Text that has only lower code points needs no normalization. */
+    /** Text needs no normalization if all its characters are below this one. */
     private static final char FIRST_COMBINING_MARK = '\u0300';
 
     /**

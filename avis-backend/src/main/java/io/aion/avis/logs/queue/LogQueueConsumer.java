@@ -41,7 +41,10 @@ public final class LogQueueConsumer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogQueueConsumer.class);
 
-    /** The maximum batch size. It allows 1,000 messages per second, and limits the memory that large messages take. */
+    /**
+     * The maximum batch size, which limits the memory that large messages take. The writer stores an awaited batch
+     * every 200 ms, so this size allows about 1,000 messages per second.
+     */
     private static final int PREFETCH_COUNT = 200;
 
     /**

@@ -69,8 +69,8 @@ public final class LineErasureController {
      *
      * <p>For a time range, the block must belong to the microservice and overlap the range.
      *
-     * <p>For a person, the block's earliest or latest timestamp must pass {@code isBeforeCutoff}. The latest one
-     * matters because that method also accepts timestamps in the future, from a clock that was ahead.
+     * <p>For a person, the block's earliest or latest timestamp must count as before the erasure request. The latest
+     * one matters because {@code isBeforeCutoff} may also accept timestamps in the future, from a clock that was ahead.
      */
     private static boolean mayContain(Block block, ErasureCriteria criteria) {
         ServiceTimeRange span = criteria.span();

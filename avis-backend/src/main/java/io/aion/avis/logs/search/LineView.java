@@ -40,8 +40,10 @@ record LineView(String id, String at, String service, int number, String stream,
      * A log line with its surrounding lines, oldest first.
      *
      * @param hit the id of the requested line
-     * @param older the value of the parameter {@code page} for earlier lines, or {@code null} if there are none
-     * @param newer the value of the parameter {@code page} for later lines, or {@code null} if there are none
+     * @param older the value of the parameter {@code page} for earlier lines, or {@code null} if there are none or the
+     *     request paged towards later lines
+     * @param newer the value of the parameter {@code page} for later lines, or {@code null} if there are none or the
+     *     request paged towards earlier lines
      */
     record LineContext(
             List<LineView> lines,
@@ -56,7 +58,10 @@ record LineView(String id, String at, String service, int number, String stream,
      */
     record LineBatch(List<LineView> lines, long left) {}
 
-    /** The number, size and time range of a service's stored lines. */
+    /**
+     * The number, size and time range of a service's stored lines. {@code newest} is the arrival time of the newest
+     * line.
+     */
     record ServiceUsage(String service, long lines, long bytes, String oldest, String newest) {
         static ServiceUsage of(BlockIndex.ServiceUsage usage) {
             return new ServiceUsage(

@@ -20,9 +20,8 @@ import org.springframework.dao.DataAccessException;
  * Erases individual log lines. Lines are stored in compressed blocks, so this class rewrites the affected blocks
  * between two writes of the {@link LogWriter}. Fully erased blocks are deleted.
  *
- * <p>Each erased line is replaced with a placeholder, so a block's line count never changes. The count and the lines
- * are stored in separate documents. The count therefore stays valid even if a crash occurs between writing the two
- * documents.
+ * <p>Each erased line is replaced with a placeholder, so a block's line count never changes. This matters because the
+ * count and the lines are stored in separate documents, and a crash may occur between writing the two.
  */
 public final class LineErasure {
 

@@ -123,8 +123,8 @@ public final class LogWriter implements AutoCloseable {
             List<StoredLine> storedLines = new ArrayList<>(lines.size());
             openBlocks.add(lines, position, storedLines);
             listener.accept(storedLines);
-            // The first lines of a batch set its deadline. The first lines without a read position shorten the
-            // deadline, because they can't be read again after a crash.
+            // The first lines of a batch set the deadline for writing it. The deadline is shortened when the batch
+            // first gets lines without a read position, because such lines can't be read again after a crash.
             boolean deadlineChanges = pendingBatch.bytes == 0 || position == null && !pendingBatch.hasVolatileLines;
             pendingBatch.bytes += bytes;
             pendingBatch.hasVolatileLines |= position == null;
@@ -171,7 +171,8 @@ public final class LogWriter implements AutoCloseable {
             RetentionClock retentionClock = new RetentionClock(index, clock);
             OpenBlocks blocks = initOpenBlocks();
             indexLoaded.complete(null);
-            // Backdate both times, so that the first retention check and the first awaited write are due at once.
+            // Backdate both times, so that the first retention check is due at once. So is the first write that a
+            // caller waits for.
             lastRetentionNanos = System.nanoTime() - RETENTION_INTERVAL_NANOS;
             lastWriteNanos = System.nanoTime() - WriteBatch.AWAITED_INTERVAL_NANOS;
             do {

@@ -24,7 +24,7 @@ final class OpenBlocks {
     static final int MAX_SERVICES = 1_000;
     /** The service name for the lines of all further services. */
     static final String OVERFLOW_SERVICE = "others";
-    /** The memory limit for open blocks. Beyond it, the least recently used blocks are closed. */
+    /** The memory limit for open blocks. Beyond it, {@link #releaseWritten} drops the least recently used blocks. */
     private static final int MAX_BYTES = 4 << 20;
 
     private final BlockIndex index;
@@ -45,7 +45,8 @@ final class OpenBlocks {
     /**
      * Appends lines to their services' blocks, and adds them to {@code out} with their sequence numbers.
      *
-     * @param position the read position of the source of all these lines, or {@code null}
+     * @param position how far the source of these lines has been read, or {@code null}. All the lines must then come
+     *     from that one source
      */
     void add(List<LogLine> lines, LogWriter.@Nullable SourcePosition position, List<StoredLine> out) {
         BlockBuilder block = null;

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The last relevant output of an instance before it crashed. The output is divided into entries, each a single line or
- * a whole stack trace.
+ * The last relevant output of an instance before it crashed. The output is divided into entries, each a line with any
+ * indented lines after it, or a whole stack trace.
  *
  * @param entry the last error, or else the last entry
  * @param context up to five lines, oldest first. For a stack trace, these are its first line and the lines that name

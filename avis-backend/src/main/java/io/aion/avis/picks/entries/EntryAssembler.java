@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * stderr and child processes, so a trace can resume after unrelated lines.
  *
  * <p>At most two entries are open for more lines: the current entry, and one interrupted trace. Each entry is emitted
- * once, with the recent lines as its context. An entry may stay open after it is emitted; see {@link #onPause}.
+ * once. A single-line entry gets the recent lines as its context. An entry may stay open after it is emitted; see
+ * {@link #onPause}.
  */
 public final class EntryAssembler {
 
@@ -38,7 +39,7 @@ public final class EntryAssembler {
     /** A stack trace that unrelated lines have interrupted, and that may still resume. */
     private @Nullable OpenEntry interruptedTrace;
 
-    /** The recent lines at the moment of the interruption, as context for that trace. */
+    /** The recent lines at the moment of the interruption. They are the trace's context if it has only one line. */
     private List<StoredLine> interruptedContext = List.of();
 
     /** Creates an assembler that passes each complete entry to {@code out}. */

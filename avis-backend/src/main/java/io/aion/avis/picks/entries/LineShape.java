@@ -94,7 +94,7 @@ enum LineShape {
         return startsWithException(content) || startsWithDottedName(content) || mayNameException(content);
     }
 
-    /** Returns whether this shape occurs only in stack traces, so that it can resume an interrupted trace. */
+    /** Returns whether this shape is typical enough of stack traces to resume an interrupted trace. */
     boolean isTraceOnly() {
         return switch (this) {
             case FRAME,

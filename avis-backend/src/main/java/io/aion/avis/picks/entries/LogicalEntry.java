@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * A logical log entry: a single line, or a stack trace with its preceding message.
+ * A logical log entry: a line with any indented lines after it, or a stack trace with its preceding message.
  *
  * @param mainLine the most informative line; for a stack trace, the exception or its root cause
  * @param context up to five lines, oldest first. For a stack trace, these are its first line and its exceptions. For a

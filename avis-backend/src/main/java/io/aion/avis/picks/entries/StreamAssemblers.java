@@ -47,7 +47,7 @@ public final class StreamAssemblers {
     /**
      * Adds the next line.
      *
-     * @param rule the name of the matching rule, or empty
+     * @param rule the name of the user's rule in {@code avis-rules.yml} that matches the line, or empty
      * @param now the monotonic time, in milliseconds
      * @param maxStreams the maximum number of streams; beyond it, the least recently used one is closed
      */
@@ -75,7 +75,7 @@ public final class StreamAssemblers {
         }
     }
 
-    /** Closes the open entry of this line's stream. */
+    /** Emits and closes the open entries of this line's stream. */
     public void flush(StoredLine line) {
         StreamState stream = streams.get(streamKey(line));
         if (stream != null) {
@@ -83,7 +83,7 @@ public final class StreamAssemblers {
         }
     }
 
-    /** Closes all open entries. */
+    /** Emits and closes all open entries. */
     public void flush() {
         streams.values().forEach(stream -> stream.assembler.flush());
     }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MessageGroups {
 
-    /** The fraction of words that must be equal. */
+    /** The minimum fraction of a message's words that must equal a group's words for the message to join the group. */
     private static final double MIN_SIMILARITY = 0.6;
     /** The maximum number of first words per word count. Further ones share a wildcard branch. */
     private static final int MAX_FIRST_WORDS = 50;
@@ -99,7 +99,7 @@ public final class MessageGroups {
                 .filter(group ->
                         group.subgroupIds().isEmpty() && group.pattern().equals(name))
                 .findFirst()
-                // The argument false means that the group is not reported as new.
+                // The last argument, isNovel, is false so that the group is not reported as new.
                 .orElseGet(() -> createGroup(new String[] {name}, now, false));
     }
 
@@ -281,7 +281,9 @@ public final class MessageGroups {
         updatePins();
     }
 
-    /** Returns the split group that has this subgroup, or the group itself if it is split. */
+    /**
+     * Returns the split group that has this subgroup. If there is none, returns the given group if it is split itself.
+     */
     public Optional<MessageGroup> splitParent(MessageGroup subgroup) {
         return byId.values().stream()
                 .filter(group -> group.splitPosition() >= 0

@@ -13,7 +13,10 @@ public record PickReason(ReasonCode code, Map<String, Object> values) {
     /** The key of the rule's name in {@code values}. */
     public static final String RULE_KEY = "rule";
 
-    /** The kinds of reasons, in order of precedence. "Values" lists the keys of each kind's details. */
+    /**
+     * The kinds of reasons, in order of precedence. "Values" lists the main keys of each kind's details. A reason that
+     * comes from a health alert also has the keys trouble (the alert's code), text, since and cause.
+     */
     public enum ReasonCode {
         /** A microservice logged the entry just before it crashed. Values: times, code. */
         BEFORE_END,
@@ -21,7 +24,7 @@ public record PickReason(ReasonCode code, Map<String, Object> values) {
         RULE,
         /** The message occurs far more often than before. Values: factor. */
         OFTEN,
-        /** An error or a stack trace. Also used for health alerts, with the values trouble, text and since. */
+        /** An error or a stack trace. Also used for health alerts that have no reason code of their own. */
         ERROR,
         /** No similar message was seen before. Values: since. */
         NEW,

@@ -39,7 +39,7 @@ public final class PickRuleEvaluator {
 
         /** The monotonic time at which the current silence began, in milliseconds. */
         private long silentSince;
-        /** When {@link #checkSilence} last requested a save. */
+        /** The monotonic time at which {@link #checkSilence} last requested a save, in milliseconds. */
         private long saveRequestedAt;
 
         private boolean silenceReported;
@@ -188,7 +188,7 @@ public final class PickRuleEvaluator {
                 .orElse("");
     }
 
-    /** Turns back the silence timers that have not fired, by a period in which the senders were blocked. */
+    /** Subtracts a period in which the log senders were blocked from each silence that has not been reported. */
     public void excludeFromSilence(long blockedMillis, long monotonicMillis) {
         counters.stream()
                 .filter(state -> !state.silenceReported)
@@ -198,8 +198,8 @@ public final class PickRuleEvaluator {
     /**
      * Reports each rule whose silence limit is exceeded, once per silence.
      *
-     * @return whether the timers should be saved, because one has advanced by 1 % of its limit since the last such
-     *     request
+     * @return whether the timers should be saved, because 1 % of a rule's silence limit has passed since that rule last
+     *     requested a save
      */
     public boolean checkSilence(long monotonicMillis, Consumer<PickRule> onSilence) {
         boolean needsSave = false;

@@ -6,6 +6,9 @@ import java.util.Map;
 /**
  * Remembers the last crash of each instance of a service, so that no crash is reported twice. A crash is identified by
  * its exit time, in epoch milliseconds.
+ *
+ * <p>An instance may run as several concurrent copies. The parameter {@code instance} is a key that differs for each
+ * copy.
  */
 final class KnownCrashes {
 
@@ -37,7 +40,10 @@ final class KnownCrashes {
         return lastExitTime < exitTime ? lastExitTime : 0;
     }
 
-    /** Returns whether a crash is already known, or happened before the service was first seen. */
+    /**
+     * Returns whether a crash is already known. If the instance has no known crash, returns whether this crash happened
+     * more than a minute before the service was first seen.
+     */
     boolean isKnown(int instance, long exitTime, PickTime now, long firstSeenAt) {
         Long lastMonotonicExit = monotonicExitTimes.get(instance);
         if (lastMonotonicExit != null) {

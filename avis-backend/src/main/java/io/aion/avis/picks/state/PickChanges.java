@@ -170,9 +170,11 @@ public final class PickChanges {
     }
 
     /**
-     * Deletes a group that consists only of erased lines. A group does not keep its lines, so its pattern is tested as
-     * a line, at the times of its first and last occurrence. Otherwise clears the group's pick if the pick shows an
+     * Deletes a group that consists only of erased lines. If the group stays, clears its pick if the pick shows an
      * erased line. Returns whether anything has changed.
+     *
+     * <p>A group does not keep its lines, so its pattern is tested as a line, at the times of its first and last
+     * occurrence.
      */
     private static boolean erase(ServicePicks service, MessageGroup group, Predicate<LogLine> shouldErase) {
         String pattern = group.pattern();
@@ -209,8 +211,8 @@ public final class PickChanges {
     }
 
     /**
-     * Limits the number of pinned groups. A group is pinned, and never evicted, once a user has merged, split or
-     * permanently muted it.
+     * Rejects a merge or split if the pinned groups exceed half of the service's group limit. A group is pinned, and
+     * never evicted, once a user has merged, split or permanently muted it.
      */
     private void checkPinnedLimit(ServicePicks service) throws InvalidPickChangeException {
         if (service.groups().pinnedCount() > maxGroupsPerService / 2) {

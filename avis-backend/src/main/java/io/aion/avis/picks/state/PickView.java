@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param text the message of the last occurrence
  * @param counts the occurrences in each of 60 equal intervals of the time range
  * @param mutedUntil the end of the mute, or {@code null} if the pick is unmuted or muted permanently
- * @param merged the patterns of the groups that a user has merged into this one, if any
- * @param split the split from which this group results, or {@code null}
+ * @param merged the patterns of all groups that a user has merged, including this group; empty if it is not merged
+ * @param split the split group of which this is a subgroup, or else this group if it is split, or else {@code null}
  */
 public record PickView(
         String id,
@@ -165,7 +165,7 @@ public record PickView(
             return null;
         }
         Pick latest = picks.stream().max(Comparator.comparingLong(Pick::last)).orElseThrow();
-        // Reason codes and severities list their most important constant first, so the minimum is the worst.
+        // Reason codes and severities list their most important constant first, so the minimum is the most important.
         Pick worst = picks.stream()
                 .min(Comparator.comparing((Pick pick) -> pick.reason().code()))
                 .orElseThrow();

@@ -35,7 +35,7 @@ final class ServicePicks {
     /** The minimum number of lines in five minutes for a burst of the whole service. */
     private static final int MIN_BURST_LINES = 1_000;
 
-    /** A rule notifies again if it matches after a gap of this length. */
+    /** A rule notifies again if it matches after a gap longer than this. */
     private static final long RENOTIFY_GAP_MILLIS = 3_600_000;
 
     /** An error up to this long before a crash counts as its cause, because a program may retry and clean up first. */
@@ -117,7 +117,7 @@ final class ServicePicks {
         return new PickRuleEvaluator(state.rules(), initialState.name(), state.budget(), time.monotonicMillis());
     }
 
-    /** Replaces the rules, and keeps the counters of unchanged ones. */
+    /** Replaces the rules. A rule keeps its counters if its name, level, pattern and fields are unchanged. */
     void setRules(SharedPickState newShared, PickTime time) {
         now = time;
         assemblers.flush();
@@ -234,7 +234,8 @@ final class ServicePicks {
     }
 
     private MessageGroup classify(LogicalEntry entry) {
-        // Report a group as new only after the learning period, because at first every message is new.
+        // Report a group as new only after the learning period, because at first every message is new. The service must
+        // also have logged in enough five-minute windows to form a baseline.
         boolean isLearningOver = lineRate.isLearned()
                 && now.epochMillis() - initialState.since() >= shared.limits().learningMillis();
         return groups.classify(
@@ -280,7 +281,8 @@ final class ServicePicks {
     }
 
     /**
-     * Runs the time-based checks: open entries, silence and bursts.
+     * Runs the time-based checks: completes multi-line entries that have stopped growing, and detects silence and
+     * bursts.
      *
      * @param isStopped whether the microservice is currently not running
      * @param blockedMillis how long senders were blocked since the previous tick
@@ -334,7 +336,7 @@ final class ServicePicks {
     /**
      * Records a crash, and picks the log entry that most likely explains it.
      *
-     * @param instance a key that is unique among the service's instances and their copies
+     * @param instance a key that is unique among the service's instances and the concurrent copies of each instance
      * @param lastLines the instance's last lines, oldest first
      */
     void recordCrash(int instance, int exitCode, long exitTime, List<StoredLine> lastLines, PickTime time) {

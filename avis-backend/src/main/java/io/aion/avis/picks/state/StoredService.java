@@ -11,7 +11,7 @@ import java.util.Objects;
  * The stored progress and statistics with which AION picks the important lines from one service's log. The component
  * names are part of the storage format.
  *
- * @param since the time of the service's first line, in epoch milliseconds
+ * @param since when this state was created, normally at the service's first line, in epoch milliseconds
  * @param last the sequence number of the last processed line
  * @param waiting for each output stream, the sequence number at which an unfinished log entry begins, such as a stack
  *     trace that may get more lines

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
  * machines. The read-only endpoints stay open until a user or sign-in provider is configured.
  *
  * <p>Static kanban are messages retained under a topic. Their endpoints always stay open, because their clients can't
- * send a token. Requests through a reverse proxy do not get this exception, because every visitor of the web UI can
- * reach the proxy.
+ * send a token. Through a reverse proxy, however, they too are open only until a user or provider is configured,
+ * because every visitor of the web UI can reach the proxy.
  */
 public final class LegacyOpenPaths {
 

@@ -106,7 +106,10 @@ public final class Sessions {
         end(session -> !session.lastUsed().isAfter(cutoff));
     }
 
-    /** Ends the least recently used session of the user who has the most, so that one user can't evict the others. */
+    /**
+     * Ends the least recently used session of the user who has the most sessions. A user who signs in repeatedly
+     * therefore loses their own sessions first.
+     */
     private void evictOne() {
         Map<SignedInPerson, Long> sessionCounts = sessions.values().stream()
                 .map(Session::person)

@@ -109,7 +109,7 @@ public record FieldValue(String json, long at, long pause) {
     /**
      * Returns whether the value is older than three update intervals, and older than 5 s. Unlike {@link #isStale}, this
      * check has no one-minute cap, so it suits a sensor that sends every five minutes. A first value, whose interval is
-     * unknown, is overdue after a minute.
+     * unknown, is overdue after a minute. A time in the future counts like a time equally far in the past.
      */
     public boolean isOverdue(long now) {
         return Math.abs(now - at) > (pause == 0 ? MAX_STALE_AGE_MILLIS : Math.max(3 * pause, MIN_STALE_AGE_MILLIS));
@@ -117,7 +117,7 @@ public record FieldValue(String json, long at, long pause) {
 
     /**
      * Returns whether the value is older than three update intervals. That age limit is at least 5 s and at most a
-     * minute.
+     * minute. A time in the future counts like a time equally far in the past.
      */
     public boolean isStale(long now) {
         return Math.abs(now - at) > Math.clamp(3 * pause, MIN_STALE_AGE_MILLIS, MAX_STALE_AGE_MILLIS);

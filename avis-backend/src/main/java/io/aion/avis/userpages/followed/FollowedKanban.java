@@ -134,8 +134,8 @@ public final class FollowedKanban {
     /**
      * Processes logged kanban up to a position. Returns whether there is anything new for subscribers.
      *
-     * @param isLive false while the feed catches up after a restart. Browsers may have seen these kanban already, so they
-     *     receive only each microservice's latest kanban
+     * @param isLive false while the log's backlog is read after a restart. Browsers may have seen these kanban already,
+     *     so they receive only each microservice's latest kanban
      */
     public synchronized boolean add(List<LoggedKanban> kanban, LogPosition lastPosition, boolean isLive) {
         long positionBefore = recent.position();
@@ -184,7 +184,8 @@ public final class FollowedKanban {
     /** Finds the thing that the kanban's {@code by} field names, and updates that thing's value and chart. */
     private void addToThing(ThingField field, Kanban content, long eventTime) {
         Optional<FieldValue.FoundValue> thingName = FieldValue.find(content.metadata(), field.by());
-        // If a machine's kanban lacks the "by" field, derive the machine's name from the other metadata.
+        // If things are identified by machine.name and the kanban has none, derive the name from the machine's source
+        // and unit.
         if (thingName.isEmpty()
                 && field.by().equals(LimitTable.MACHINE_FIELD)
                 && content.metadata().containsKey("machine")) {

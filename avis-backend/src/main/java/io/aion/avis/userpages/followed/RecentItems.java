@@ -27,7 +27,8 @@ public final class RecentItems<T> {
      * The items after a given position.
      *
      * @param position the position of the last item
-     * @param gap whether some of the requested items were already evicted
+     * @param gap whether the reader may have missed items, because they were discarded or because the requested
+     *     position is ahead of the buffer's
      */
     public record Slice<T>(List<T> items, long position, boolean gap) {}
 

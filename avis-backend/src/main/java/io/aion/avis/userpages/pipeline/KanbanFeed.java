@@ -190,7 +190,10 @@ public final class KanbanFeed implements AutoCloseable {
                 .forEach(kanban -> replies.onKanban(kanban, routes));
     }
 
-    /** Returns a flow's result, or empty if the flow is still running or belongs to another page. */
+    /**
+     * Returns a flow's result. Returns empty if the flow is still running or belongs to another page, or if the result
+     * has been discarded.
+     */
     public synchronized Optional<FlowReplies.FlowResult> flowResult(UserPage page, String flowId) {
         return Optional.ofNullable(repliesByPage.get(page.name())).flatMap(replies -> replies.result(flowId));
     }
@@ -229,7 +232,10 @@ public final class KanbanFeed implements AutoCloseable {
         return System.nanoTime() - lastUsedNanos < IDLE_TIMEOUT.toNanos();
     }
 
-    /** Passes kanban to the flows that pages are waiting for, and returns whether one of these flows has ended. */
+    /**
+     * Passes kanban to the flows that pages are waiting for, and returns whether one of these flows has ended. If no
+     * browser has used the feed recently, discards the recent kanban and all replies instead.
+     */
     private synchronized boolean collectReplies(List<LoggedKanban> kanban) {
         if (!isRecentlyUsed()) {
             recent.markGap();

@@ -17,6 +17,7 @@ import java.util.List;
  *
  * @param servicesDir {@code AION_SERVICES_DIR}, which contains the pages' folders
  * @param allowedHosts {@code aion.api.allowed-hosts}
+ * @param troubles fetches the device's health alerts
  * @param frontendFiles the files of avis-frontend, which include the dashboards ("screens") that AION generates
  */
 public record PageDependencies(

@@ -41,7 +41,9 @@ public final class PlantWatch implements AutoCloseable {
     private final ServiceCalls calls;
     private final TroubleReader troubleReader;
     private final ChangeSignal changes;
+    /** The alarm acknowledgements that earlier releases stored in a file. */
     private final SeenAlarms legacyAcks;
+
     private @Nullable Thread thread;
     private long lastUsedNanos;
     private volatile Optional<List<PlantAlarm>> alarms = Optional.empty();
@@ -71,15 +73,18 @@ public final class PlantWatch implements AutoCloseable {
         return alarms;
     }
 
-    /** Returns the reason if a microservice's first instance is down or can't reach its machine. */
+    /**
+     * Returns the reason why the inputs and buttons that send to a microservice are disabled, or empty if they are not.
+     * See {@link #disablesControls}.
+     */
     public Optional<String> outageReason(String service, ServicesFile file) {
         return firstReason(trouble -> trouble.subject().equals(service) && disablesControls(trouble, file));
     }
 
     /**
-     * Returns whether an alert disables the inputs and buttons that send to a microservice. Only alerts about instance
-     * 1 count, because controls send to that instance. If a connector has a list of {@code machines}, an outage does
-     * not count, because the other machines may still be reachable.
+     * Returns whether an alert disables the inputs and buttons that send to a microservice. It does if instance 1, to
+     * which they send, is down or has an outage: it can't reach its machine. If a connector has a list of
+     * {@code machines}, an outage does not count, because the other machines may still be reachable.
      */
     static boolean disablesControls(DeviceTrouble trouble, ServicesFile file) {
         boolean hasMachineList = file.microservice(trouble.subject())
@@ -96,7 +101,10 @@ public final class PlantWatch implements AutoCloseable {
         return troubles;
     }
 
-    /** Returns the reason if a rule can't evaluate its readings, in which case the absence of alarms proves nothing. */
+    /**
+     * Returns the reason if an alarm rule can't evaluate its readings, or if RabbitMQ accepts no kanban. In both cases,
+     * the absence of alarms proves nothing.
+     */
     public Optional<String> blindReason(String rule) {
         return Optional.ofNullable(blindReasons.get(rule))
                 .or(() -> firstReason(trouble -> trouble.kind() == PipelineTrouble.BLOCKED));

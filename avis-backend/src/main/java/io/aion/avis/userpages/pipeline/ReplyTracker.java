@@ -12,12 +12,12 @@ import java.util.Set;
  * Finds the reply to a kanban (message) that a user-defined web page has sent, or detects that there is none. The
  * tracker follows the flow in the kanban log. A flow is the sent kanban and all kanban derived from it.
  *
- * <p>The tracker expects each kanban to be handled by its receivers. Once all of them have done so without a reply, no
- * reply can come. The flow's kanban may arrive in any order. Not thread-safe.
+ * <p>A step is the handling of one kanban by one of its receivers. Once all steps have ended without a reply, no reply
+ * can come. The flow's kanban may arrive in any order. Not thread-safe.
  */
 public final class ReplyTracker {
 
-    /** The tracking limit. For a longer flow, a reply is still found, but the lack of one is not detected. */
+    /** The most steps to track. In a longer flow, a reply is still found, but the lack of a reply is not detected. */
     private static final int MAX_STEPS = 100;
 
     private final String flowId;

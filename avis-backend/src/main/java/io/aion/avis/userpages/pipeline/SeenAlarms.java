@@ -41,7 +41,7 @@ final class SeenAlarms {
         }
     }
 
-    /** Adds an acknowledgement from before the upgrade to the alarm, if there is one. */
+    /** Adds the alarm's acknowledgement from before the upgrade, if the file has one. */
     PlantAlarm withLegacyAck(PlantAlarm alarm) {
         StoredAck ack = acksByAlarmId.get(alarm.id());
         return ack == null

@@ -28,8 +28,8 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ServiceCalls {
 
     /**
-     * The maximum size of a topic's static kanban (the values stored under that topic). It is limited because a page
-     * receives all of them after each change.
+     * The maximum total size of a topic's static kanban (the values stored under that topic). The size is limited
+     * because a page receives all the values after each change.
      */
     public static final int MAX_TOPIC_BYTES = 1 << 20;
 
@@ -59,7 +59,7 @@ public final class ServiceCalls {
                 .asString();
     }
 
-    /** Returns a topic's static kanban as {@code [{id, metadata}]}, oldest first. */
+    /** Returns a topic's static kanban as {@code [{id, metadata}]}, oldest first. Omits all but the oldest 1,000. */
     public ArrayNode listStatic(String topic) throws InterruptedException {
         ArrayNode entries = JsonMapper.shared().createArrayNode();
         for (JsonNode entry : callStatusKanban("GET", "/api/static/" + topic + "?limit=1000", NO_BODY)) {
@@ -81,7 +81,7 @@ public final class ServiceCalls {
         callStatusKanban("DELETE", "/api/static/" + topic + "/" + id, NO_BODY);
     }
 
-    /** Opens a stream that has an event for each new static kanban of the topic. */
+    /** Opens a stream that has an event for each stored static kanban of the topic, and then for each new one. */
     ServiceResponse openStaticEvents(String topic) throws InterruptedException {
         return sendOrThrow(STATUS_KANBAN, "GET", "/api/static/" + topic + "/events", NO_BODY);
     }

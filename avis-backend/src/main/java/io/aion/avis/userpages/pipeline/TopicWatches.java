@@ -12,7 +12,8 @@ import org.springframework.web.ErrorResponseException;
 
 /**
  * Caches the static kanban (stored values) of each topic that a browser follows. All browsers share one watch per
- * topic. A watch reads the whole topic periodically, and also whenever the status-kanban service sends an event for it.
+ * topic. A watch rereads its topic periodically, and also whenever the status-kanban service sends an event for the
+ * topic.
  */
 public final class TopicWatches implements AutoCloseable {
 

@@ -57,7 +57,7 @@ public final class PageStatics {
     /**
      * Adds a static kanban, and returns its id.
      *
-     * @param replace whether to delete the topic's previous entries afterwards
+     * @param replace whether to delete the topic's previous entries afterwards (at most the oldest 1,000)
      */
     public Map<String, String> write(String topic, String user, InputStream body, boolean replace)
             throws IOException, InterruptedException {
@@ -72,8 +72,8 @@ public final class PageStatics {
         acquirePermit();
         try {
             ArrayNode existingEntries = pipeline.calls().listStatic(topic);
-            // Limit the topic's size. All topics share one storage limit, and a page must leave space for the
-            // microservices.
+            // Limit the topic's size, because all topics share one storage limit and a page must leave space for the
+            // microservices. Only the oldest 1,000 entries are listed and counted.
             long topicBytes = JsonMapper.shared().writeValueAsBytes(existingEntries).length
                     + (long) existingEntries.size() * ENTRY_OVERHEAD_BYTES
                     + KanbanCodec.toJson(kanban).length;

@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Handles the modifying requests of a user-defined web page or dashboard, an entry of {@code pages} in services.yml.
- * Each method writes an audit entry, even for a rejected request, and returns the response body.
+ * Each handler returns the response body. It audits the changes that it makes, and also a request that it rejects.
  *
  * @param page the page's name
  * @param role the user's role, or empty on a page without sign-in
@@ -90,8 +90,9 @@ record PageChanges(String page, AuditLog audit, String user, Optional<Role> role
     }
 
     /**
-     * Removes a tile or row from a dashboard, such as that of a retired machine. Only an operator may do so. Unlike
-     * shelving, the removal has no time limit. Afterwards, alarm rules no longer report that the machine is silent.
+     * Removes a tile or row from a dashboard, such as that of a retired machine. Only an operator may do so. The
+     * removal lasts until the machine sends values again. Afterwards, alarm rules no longer report that the machine is
+     * silent.
      */
     Object forget(PageShow show, String index) throws IOException, InterruptedException {
         return runAudited("forget", () -> {

@@ -201,6 +201,8 @@ public final class PageServlet extends HttpServlet {
                         response,
                         show.history(
                                 field,
+                                // `by` is the field that identifies a dashboard's tiles or rows, and `thing` is the
+                                // name of one tile or row. `span` is the length of the history, in milliseconds.
                                 parameter(request, "by"),
                                 parameter(request, "thing"),
                                 parameter(request, "span")));
@@ -224,6 +226,7 @@ public final class PageServlet extends HttpServlet {
                         response,
                         Map.of("flow", show.lookUp(name, PageMetadata.parse(request.getInputStream()), user)));
             }
+            // "seen" acknowledges alarms, "shelve" suppresses an alarm temporarily, and "forget" removes a tile or row.
             case "POST seen" -> writeJson(response, authorizeChanges(request).acknowledge(show));
             case "POST shelve" -> writeJson(response, authorizeChanges(request).shelve(show));
             case "POST forget/" -> writeJson(response, authorizeChanges(request).forget(show, name));

@@ -31,8 +31,9 @@ import tools.jackson.databind.json.JsonMapper;
  * the page's dashboard ({@code show}). A position is a kanban's sequence number in the buffer of recent kanban. The
  * browser resumes from its last position after a reconnect.
  *
- * <p>The browser sends {@code {session, services, latest, topics, flows, show, position, round}}. It changes
- * {@code round} to request its topics, latest kanban and {@code show} again. It receives arrays of these messages:
+ * <p>The browser sends {@code {session, services, latest, topics, flows, show, position, round}}. To request its
+ * topics, latest kanban and {@code show} again, the browser changes the number {@code round}. The browser receives
+ * arrays of these messages:
  *
  * <ul>
  *   <li>{@code {type: "kanban", position, gap, age, kanban}}
@@ -40,15 +41,15 @@ import tools.jackson.databind.json.JsonMapper;
  *   <li>{@code {type: "show", now, operator, mayShelve, show}}
  *   <li>{@code {type: "answer", flow, age, kanban}}, without the last two if the flow had no reply
  *   <li>{@code {type: "static", topic, entries}}
- *   <li>{@code {type: "state", position, state: {user, maxSize, problem, detail, version, missed}}},
- *       after a change and as the heartbeat
+ *   <li>{@code {type: "state", position, state: {user, maxSize, problem, detail, version, missed}}}, after a change and
+ *     as the heartbeat
  * </ul>
  *
  * <p>A negative position means that the browser may have missed kanban. The sign preserves this across reconnects.
  */
 final class PageUpdates implements AutoCloseable {
 
-    /** A frame is sent when it has this many characters. */
+    /** A frame is sent as soon as it reaches this many characters, so its last message may exceed the limit. */
     private static final int MAX_FRAME_CHARS = 64 << 10;
 
     private final UserPage page;
@@ -106,7 +107,8 @@ final class PageUpdates implements AutoCloseable {
         boolean needsLog = !page.follows().isEmpty()
                 || !page.sends().isEmpty()
                 || !page.show().isEmpty();
-        // On a new connection, wait for the log reader to start instead of showing an error.
+        // The feed reads the kanban log in RabbitMQ. On a new connection, wait for the feed to catch up instead of
+        // showing an error.
         boolean isFeedUpToDate = !needsLog || (sentStateJson.isEmpty() ? feed.awaitUpToDate() : feed.keepAlive());
         if (!isFeedUpToDate) {
             reportProblem("unavailable", "AION can't read the log of RabbitMQ now, or is catching up with it");
@@ -134,7 +136,7 @@ final class PageUpdates implements AutoCloseable {
                 .toString();
         if (isHeartbeat || !newState.equals(sentStateJson)) {
             sentStateJson = newState;
-            // Until kanban have been sent on this connection, echo the browser's own position.
+            // Until this connection has a position, echo the position that the browser sent.
             long reportedPosition = position == 0 ? request.path("position").asLong(0) : withGapSign(position);
             addToFrame(
                     "{\"type\":\"state\",\"position\":" + reportedPosition + ",\"state\":" + sentStateJson + "}", out);

@@ -17,6 +17,7 @@ final class PageVersion {
     /** Excludes pictures and data, which a microservice may replace constantly. */
     private static final Pattern CODE_FILE = Pattern.compile("(?i).*\\.(html?|m?js|css|wasm)");
 
+    /** A scan stops after this many files, whether they are code or not. */
     private static final int MAX_FILES = 5_000;
 
     private final Path folder;
@@ -30,7 +31,10 @@ final class PageVersion {
         stableHash = lastHash;
     }
 
-    /** Returns the version. It changes only after two scans agree, so that no browser loads a half-copied page. */
+    /**
+     * Returns the version. The version changes only after two consecutive scans agree, so that browsers do not reload
+     * while the page's files are still being copied.
+     */
     synchronized String current() {
         if (System.nanoTime() - lastScanNanos >= SCAN_INTERVAL.toNanos()) {
             lastScanNanos = System.nanoTime();

@@ -76,7 +76,11 @@ public final class PageShow {
         return alarms.trends;
     }
 
-    /** Operates a control. The body is {@code {revision, value}}, plus {@code {thing, item}} within tiles or rows. */
+    /**
+     * Operates a control (an input or a button). The body is {@code {revision, value}}. For a control within a tile or
+     * row, the body also has {@code thing}, the tile's or row's name, and {@code item}, the control's index within the
+     * tile or row.
+     */
     public SentPageKanban operateControl(String index, JsonNode body, String user) throws InterruptedException {
         ShowItem item = requireEntry(index, body);
         if (item instanceof ShowItem.Picture picture) {

@@ -46,7 +46,7 @@ final class ShowControls {
     private final Map<Control, Write> lastWrites = new ConcurrentHashMap<>();
 
     /**
-     * The last use of a control.
+     * A "write", which is one use of a control, and its outcome.
      *
      * @param flow the flow id of the kanban that the control sent
      * @param state {@code sent}, and then {@code written}, {@code refused} or {@code unknown}

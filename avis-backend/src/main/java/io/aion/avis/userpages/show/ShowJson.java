@@ -21,8 +21,9 @@ import tools.jackson.databind.node.ObjectNode;
  * Serializes the current state of a page's {@code show} entries, which define its dashboard. A {@code Repeat} entry has
  * one tile or row for each "thing", such as a machine. The type {@code Show} in clients/web describes the format.
  *
- * <p>A value is marked {@code old} if its microservice is down or the next value is late. A value outside tiles and
- * rows is late after a minute at most ({@link FieldValue#isStale}). A value within a tile or row has no such cap
+ * <p>A value is marked {@code old} if its microservice is down or the next value is late. The next value is late after
+ * three update intervals, but not before 5 s. Outside tiles and rows, it is late after a minute at most
+ * ({@link FieldValue#isStale}). Within a tile or row, that cap applies only while the interval is unknown
  * ({@link FieldValue#isOverdue}).
  */
 final class ShowJson {

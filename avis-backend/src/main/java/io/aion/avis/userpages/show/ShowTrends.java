@@ -56,8 +56,8 @@ public final class ShowTrends {
         Stream.of("field", "from", "to", "exact", "step").forEach(name -> query.put(name, requestParam.apply(name)));
         // `hold` is how long a source that sends only changes may be silent, in milliseconds.
         query.put("hold", tagMetadata.path("hold").asString());
-        // The query parameter `rules` adds the alarm events of these rules to the trend. A caller that sets `step`
-        // fetches the trend in parts, and gets the events from the alarm history instead.
+        // The query parameter `rules` adds the alarm events of these rules to the trend. A caller that sets `step` (the
+        // milliseconds per point) fetches the trend in parts, and gets the events from the alarm history instead.
         if (requestParam.apply("step").isEmpty()) {
             query.put(
                     "rules",
