@@ -9,7 +9,7 @@ const proxy = { "/api": { target: aionUrl, changeOrigin: true } };
 export default defineConfig({
   // Use relative URLs, so that the page also works under a reverse proxy's path prefix.
   base: "./",
-  // Screens use the same web client that users get for their own pages.
+  // Screens (the dashboards that AION generates) use the same web client that users get for their own pages.
   resolve: { alias: { "@aion/page": fileURLToPath(new URL("../clients/web/src/page.js", import.meta.url)) } },
   build: {
     rollupOptions: { input: ["index.html", "screen.html"] },

@@ -1,6 +1,6 @@
 /**
- * Returns the worker that the page shows through its master, or null for the serving device. The name is in the query string, so hash links
- * keep it, and choosing another device reloads the page.
+ * Returns the name of the worker device that the page shows, or null if the page shows the device that serves it. The name is in the query
+ * string, so hash links keep the name, and choosing another device reloads the page.
  */
 export const shownWorker = () => new URLSearchParams(location.search).get("worker") || null;
 

@@ -5,7 +5,7 @@ import type { RaisedAlarm } from "./pages";
 import { getCurrentUser } from "./session";
 import type * as Api from "./schemas";
 
-/** An alarm with its state. Older workers send only the fields of `RaisedAlarm`. */
+/** An alarm with its state. A worker on an earlier AION release may send only the fields of `RaisedAlarm`. */
 export interface ListedAlarm extends RaisedAlarm {
   /** The worker that has the alarm. Absent for the device being shown. */
   device?: string;
@@ -49,8 +49,9 @@ export async function fetchCoverage(withWorkers: boolean) {
 }
 
 /**
- * Sends an operator's action on an alarm. `seen` acknowledges it, and `shelve` suppresses it for `shelving.duration`. AION identifies the
- * alarm by its rule (`service`, `number`), its subject (`by`) and its start (`since`).
+ * Sends an operator's action on an alarm. `seen` acknowledges the alarm, and `shelve` suppresses it for `shelving.duration`. `forget` makes
+ * the rule stop tracking the alarm's subject, such as a machine. AION identifies the alarm by its rule (`service`, `number`), its subject
+ * (`by`) and its start (`since`).
  */
 export const actOnAlarm = (action: "seen" | "shelve" | "unshelve" | "forget", { device, service, number, by, since }: ListedAlarm, shelving?: { duration: string; reason: string }) =>
   sendChange(deviceUrl(`api/board/alarms/${action}`, device), "POST", JSON.stringify({ service, number, by, since, user: getCurrentUser()?.name ?? "", ...shelving }));

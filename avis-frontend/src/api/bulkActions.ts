@@ -1,13 +1,15 @@
 import { RequestError, errorMessage } from "./calls";
 
 export interface BulkResult {
+  /** The number of kanban that this call resent or deleted. It excludes kanban that were already gone (404). */
   removedCount: number;
-  /** The last error message, or empty if all requests succeeded. */
+  /** The last error message, or empty if there was no error. A 404 does not count as an error. */
   lastError: string;
 }
 
 /**
- * Resends or deletes dead letters one by one. Continues if a target rejects a kanban (409) or it is gone (404), and stops at other errors.
+ * Resends or deletes dead letters one by one. Continues if a kanban is rejected by its target (409) or is already gone (404). Stops at any
+ * other error.
  *
  * @param onRemoved called for each kanban that has left the queue
  * @param signal aborts after the current request

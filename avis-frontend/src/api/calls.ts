@@ -146,7 +146,7 @@ export const fetchLogWriters = () => fetchJson<LogWriter[]>("api/logs/services")
 /**
  * Fetches a kanban with links to its files.
  *
- * @param device the device whose log has it, if that is not the device being shown
+ * @param device the device that logged the kanban; by default, the device being shown
  * @param flow the flow id, if known, which speeds up finding an old kanban
  */
 export async function fetchKanban(id: string, device?: string, flow?: string): Promise<KanbanDetail> {

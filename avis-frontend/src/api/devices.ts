@@ -55,6 +55,7 @@ export const cancelTransfer = (device: string, kanbanId: string): Promise<unknow
 export const createInvitation = async (allow: readonly string[], address: string) =>
   ((await (await sendChange("api/trust/invitations", "POST", JSON.stringify({ allow, ...(address && { address }) }))).json()) as { code: string }).code;
 
+/** Joins (pairs with) the device that created the invitation `code`. `allow` lists the microservices that it may send to. */
 export const joinDevice = async (code: string, allow: readonly string[]) =>
   (await (await sendChange("api/trust", "POST", JSON.stringify({ code, allow }))).json()) as TrustedDevice;
 

@@ -4,12 +4,12 @@ import { setTimeZone } from "../words/plantTime";
 import { fetchJson, fetchExactJson } from "./calls";
 import type * as Api from "./schemas";
 
-/** An alarm that a rule has raised and not cleared. `by` identifies its subject, as in `{ machine: "press1" }`. */
+/** An alarm that an alarm rule has raised and not cleared. `by` identifies the alarm's subject, as in `{ machine: "press1" }`. */
 export type RaisedAlarm = Pick<Api.AlarmAlarm, "service" | "text" | "since" | "by">;
 
 export const fetchRaisedAlarms = () => fetchJson<RaisedAlarm[]>("api/board/alarms");
 
-/** Fetches the plant's pages, machines and time zone. Also makes the page show all times in that zone. */
+/** Fetches the plant's pages, machines and time zone. Also makes the UI show all times in that zone. */
 export async function fetchPlant() {
   const plant = await fetchJson<Api.PagesPlant>("api/pages/plant");
   setTimeZone(plant.timeZone);
@@ -31,7 +31,7 @@ async function fetchTagFacts({ service, thing }: MachineName) {
   return { hold, settingsOf };
 }
 
-/** The requests of the trend views. Values come from the kanban log; limits and alarms come from all rules. */
+/** The requests of the trend views. Values come from the kanban log; limits and alarms come from the alarm rules. */
 export const trendCalls = {
   async trend(query: TrendQuestion): Promise<Trend> {
     const { hold, settingsOf } = await fetchTagFacts(query);

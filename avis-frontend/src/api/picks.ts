@@ -34,6 +34,7 @@ export const undoSplit = (group: string): Promise<unknown> => sendChange(splitUr
 /** Separates merged groups again. The API expresses this as a split without a position. */
 export const undoMerge = (group: string): Promise<unknown> => sendChange(splitUrl(group), "POST", "{}");
 
+/** The text of the rules that select picks from the log lines, with its errors and warnings (`faults`). */
 export type Rules = View<Api.PickRulesContent, "text", {
   faults: RuleFault[];
 }>;

@@ -36,6 +36,7 @@ export type Service = View<Api.ServiceView, "name" | "nextService", {
  *
  * @property in the number of input kanban
  * @property out the number of output kanban
+ * @property hopP50Ms the median delivery time of the last 512 input kanban
  * @property waiting the queue length
  * @property growth the change of the queue length per second
  * @property unreported the number of kanban consumed by an instance that does not report its work
@@ -69,8 +70,8 @@ export type Board = View<Api.BoardState, "at", {
   services: BoardLine[];
   cycles?: Cycle[];
   /**
-   * While RabbitMQ's management API is unreachable (since `uncountedSince`), `dead` and `unrouted` are null, and `waiting` and `lost` are
-   * unreliable. `lostAt` is when `lost` last increased.
+   * While RabbitMQ's management API is unreachable (since `uncountedSince`), the dead-letter counts `dead` and `unrouted` are null, and
+   * `waiting` and `lost` are unreliable. `lostAt` is when `lost` last increased.
    */
   totals: { kanban: number; lost: number; lostAt?: string | null; waiting: number; uncountedSince?: string | null; dead: number | null; unrouted: number | null };
 }>;

@@ -26,7 +26,7 @@ export const kanbanPageFetcher = (query: string): PageFetcher => async (cursor) 
 };
 
 /**
- * Collects a search's newest results, oldest first, and reports whether they are complete.
+ * Fetches a search's pages, starting with the newest. Returns the rows oldest first, and whether the search reached its end.
  *
  * @param onProgress receives the running count
  * @param signal aborts after the current page

@@ -139,7 +139,10 @@ export function parseSignInCode(hash: string): string | null {
   return new URLSearchParams(hash.replace(/^#/, "")).get("code") || null;
 }
 
-/** Signs in with the code in the URL. Removes it from the URL first, so that nothing else can read, store or show it. */
+/**
+ * Fetches the current user, and signs in if the URL has a code. Removes the code from the URL first, so that nothing else can read, store
+ * or show it.
+ */
 async function signInFromUrl(): Promise<void> {
   const code = parseSignInCode(location.hash);
   if (code) history.replaceState(null, "", location.pathname + location.search);

@@ -22,6 +22,7 @@ export interface DeviceSnapshot {
   phase: "asking" | "silent" | "live" | "lost";
   /** The time of the last update, by the device's clock. */
   updatedAt: number | null;
+  /** The error message of the failed request while the phase is `silent` or `lost`. It may be empty. */
   failure: string;
   services: readonly Service[];
   /** Empty unless the shown device is a master. */
@@ -100,7 +101,7 @@ async function pollWorkers(): Promise<readonly WorkerStatus[]> {
   if (workers.length > 0) return fetchWorkers();
   if (shownWorker() || performance.now() - workersPolledAt < WORKERS_POLL_INTERVAL_MS) return [];
   const fetchedWorkers = await fetchWorkers().catch(() => []);
-  // Start the long interval only once AION has responded, because an empty list may also mean a failed request.
+  // Start the long interval only after AION has returned the services. Until then, an empty list may mean that AION is unreachable.
   if (services) workersPolledAt = performance.now();
   return fetchedWorkers;
 }

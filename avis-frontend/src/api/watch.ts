@@ -194,7 +194,10 @@ export const watchLines = (query: string, { onData, fetchOnce, onDisconnect }: L
     onDisconnect,
   });
 
-/** Calls `onChange` whenever the list of picks (important log lines) changes. `fetchOnce` fetches the list, as in `StreamOptions`. */
+/**
+ * Calls `onChange` whenever the list of picks (important log lines) changes. `fetchOnce` must fetch the list. It is called when the stream
+ * opens, and whenever streaming is unavailable.
+ */
 export const watchPicks = (fetchOnce: () => Promise<void>, onChange: () => void): (() => void) =>
   subscribe({ url: "api/picks/events", eventName: "picks", onData: onChange, idleTimeoutMs: 0, fetchOnce, fetchesOnOpen: true, onDisconnect: () => {} });
 

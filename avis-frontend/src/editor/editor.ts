@@ -23,7 +23,10 @@ export interface EditorSettings {
   wrapsLines: boolean;
 }
 
-/** A text to compare with. If `buttons` is set, each difference gets buttons to keep this version or take the other. */
+/**
+ * A text to compare with the editor's text. If `buttons` is set, each difference gets two buttons with these labels: `keep` keeps the
+ * editor's text, and `take` takes the compared text.
+ */
 export interface ComparedText {
   text: string;
   buttons: { keep: string; take: string } | null;

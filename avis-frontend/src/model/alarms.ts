@@ -12,7 +12,7 @@ export const isActive = ({ cleared, shelved }: ShowAlarm) => !cleared && !shelve
 
 /**
  * Returns an alarm's text, followed by its subject (`by`), such as a machine's name. Omits the subject if the text already starts with it.
- * A later occurrence is ignored, because a subject such as "80" could match a limit in the text.
+ * A match elsewhere in the text does not count, because a subject such as "80" could match a limit.
  */
 export function alarmText({ text, by }: Pick<ShowAlarm, "text" | "by">, { alarms }: Words) {
   // An alarm for a limit's second ("trip") level has a `by` such as "press1, temp, trip". Ignore the level when comparing.
@@ -23,7 +23,8 @@ export function alarmText({ text, by }: Pick<ShowAlarm, "text" | "by">, { alarms
 
 /** Converts an alarm from AION's API to `ShowAlarm`, the form that dashboards use. */
 export function toShowAlarm({ device, service, number, state, priority = "normal", text, since, by, seen, shelved, sender, value, measured }: ListedAlarm): ShowAlarm {
-  // Apart from `tag` and `level`, the first entry of `by` identifies the source, such as `machine: "press1"`.
+  // The first entry of `by` other than `tag` and `level` identifies the source. For `machine: "press1"`, `field` is "machine" and `thing`
+  // is "press1".
   const [field = "", thing = ""] = Object.entries(by).find(([name]) => name !== "tag" && name !== "level") ?? [];
   return {
     id: JSON.stringify([device, service, number, since, by]),

@@ -13,7 +13,7 @@ export function timeTicks({ from, to }: TimeRange, maxTicks: number) {
   const step = TIME_STEPS_MS.find((size) => (to - from) / size <= maxTicks) ?? 336 * HOUR_MS;
   // Round wall-clock times, for the UTC offsets at both ends, because daylight saving time may change within the range.
   const localTimes = [offsetAt(from), offsetAt(to)].flatMap((offset) => Array.from({ length: (to - from) / step + 1 }, (_, index) => (Math.ceil((from + offset) / step) + index) * step));
-  // A wall-clock time occurs twice when the clocks go back. Steps of up to an hour show both.
+  // A wall-clock time occurs twice when the clocks go back. If the step is an hour or less, both occurrences get a tick.
   const ticks = [...new Set(localTimes)].flatMap((local) => instantsOf(local).slice(0, step > HOUR_MS ? 1 : 2));
   return { step, ticks: ticks.filter((at) => at >= from && at <= to).sort((a, b) => a - b) };
 }
@@ -22,8 +22,8 @@ export function timeTicks({ from, to }: TimeRange, maxTicks: number) {
 export function valueAxis(values: readonly number[], language: string) {
   const [low, high] = [Math.min(...values), Math.max(...values)];
   const magnitude = Math.max(-low, high);
-  // Find the smallest usable step. For a constant value, it is 2 % of that value. Otherwise it is the range per interval, but no less than
-  // floating point can resolve. Dividing before subtracting avoids an overflow.
+  // Find the smallest usable step. For a constant value, the step is 2 % of that value, or 0.2 if the value is 0. Otherwise the step is the
+  // range per interval, but no less than floating point can resolve. Dividing before subtracting avoids an overflow.
   const minStep = low === high ? magnitude / 50 || 0.2 : Math.max(high / AXIS_INTERVALS - low / AXIS_INTERVALS, magnitude * 1e-13, 1e-300);
   const unit = 10 ** Math.floor(Math.log10(minStep));
   const step = [1, 2, 2.5, 4, 5, 10].map((factor) => factor * unit).find((size) => Math.ceil(high / size) - Math.floor(low / size) <= AXIS_INTERVALS) ?? 20 * unit;

@@ -9,7 +9,7 @@ export interface Schema {
   properties?: Record<string, Schema>;
   additionalProperties?: boolean | Schema;
   items?: Schema;
-  /** The value's own schema, followed by the alternative `${value:name}`. */
+  /** The alternatives for a value. The first is the value's own schema, and the second allows the placeholder `${value:name}` instead. */
   anyOf?: Schema[];
   $ref?: string;
   $defs?: Record<string, Schema>;

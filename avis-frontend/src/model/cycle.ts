@@ -4,8 +4,8 @@ import type { Cycle } from "../api/records";
  * Returns the statistics of the least punctual instance.
  *
  * A cycle is the period within which an instance must send or handle each kanban. `onTime` is the percentage of cycles that were on time.
- * Instances below their required percentage (`belowGoal`) rank worst, and ties go to the lowest `onTime`. An unmeasured instance gets the
- * value 101, so it ranks best.
+ * Instances below their required percentage (`belowGoal`) rank worst. After that, a lower `onTime` ranks worse. An unmeasured instance
+ * counts as 101 %, so it ranks best.
  */
 export const worstCycleOf = (cycles: readonly Cycle[]): Cycle | undefined =>
   [...cycles].sort((a, b) => Number(b.belowGoal) - Number(a.belowGoal) || (a.onTime ?? 101) - (b.onTime ?? 101))[0];
@@ -13,7 +13,10 @@ export const worstCycleOf = (cycles: readonly Cycle[]): Cycle | undefined =>
 /** Returns 100 % minus a percentage, without floating-point noise. */
 export const complementOf = (percent: number) => Math.round((100 - percent) * 1_000) / 1_000;
 
-/** The diagram of the longest delay. Positions are fractions of its width, from 0 to 1. The delay spans `from` to `to`. */
+/**
+ * The diagram of an instance's longest delay, which is the time from the start of a cycle until its kanban is done. Positions are fractions
+ * of the diagram's width, from 0 to 1. The delay spans `from` to `to`.
+ */
 export interface DelayDiagram {
   from: number;
   to: number;

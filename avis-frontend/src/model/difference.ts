@@ -56,7 +56,7 @@ export function changedGraph(difference: Difference): ChangedGraph {
   const isAffected = ({ id }: { id: string }) => marks.get(id) !== "same";
   const affectedGroups = groupsOf(mergedGraph).filter((group) => group.nodes.some(isAffected) || group.edges.some(isAffected));
   return {
-    // Show a connected pipeline whole. Of microservices without edges, show only the changed ones.
+    // Show all nodes of a connected pipeline. Show a microservice without edges only if it is added, removed or changed.
     nodes: affectedGroups.flatMap(({ nodes, edges }) => (edges.length > 0 ? nodes : nodes.filter(isAffected))),
     edges: affectedGroups.flatMap(({ edges }) => edges),
     marks,

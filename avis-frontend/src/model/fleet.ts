@@ -123,7 +123,7 @@ function workersHeadline(workers: readonly WorkerStatus[], { fleet: words, allHe
 
 const TONE_SEVERITY: Record<Tone, number> = { bad: 3, warn: 2, note: 2, stale: 1, ok: 0, rest: 0 };
 
-/** Builds a master's headline from its own status and its workers' status. The more severe one comes first. */
+/** Builds a master's headline from its own status and its workers' status. The more severe status becomes the title. */
 export function masterHeadline(masterStatus: Headline, workers: readonly WorkerStatus[], words: Words): Headline {
   if (workers.length === 0) return masterStatus;
   const fleet = workersHeadline(workers, words);

@@ -48,7 +48,10 @@ export function backEdges(ids: string[], edges: GraphEdge[]): Set<string> {
   return backEdgeIds;
 }
 
-/** Assigns each node the column after its last predecessor. A source is placed directly before its nearest successor. */
+/**
+ * Assigns each node a column (layer): the one after its rightmost predecessor. Back edges count as reversed. A node without predecessors is
+ * placed directly before its nearest successor.
+ */
 export function layersOf(ids: string[], edges: GraphEdge[], backEdgeIds: Set<string>): Map<string, number> {
   const forwardEdges = edges
     .filter(({ from, to }) => from !== to)

@@ -49,7 +49,7 @@ export function graphOf(services: readonly Pick<Service, "name" | "nextService" 
 
 /** A connected component of the graph. */
 export interface GraphGroup extends Graph {
-  /** The name of its first source, or empty for the group of unconnected services. */
+  /** The name of the group's first source, or of its first node if it has no source. Empty for the group of unconnected services. */
   name: string;
 }
 

@@ -24,7 +24,7 @@ export interface DeviceFacts {
   unrouted: number;
   /** How far the log is behind; 0 while it is current. */
   logLagMs: number;
-  /** The alarms that rules have raised. */
+  /** The plant alarms, which the user's rules have raised. */
   raisedAlarms?: readonly RaisedAlarm[];
 }
 
@@ -47,8 +47,8 @@ export interface Headline {
 }
 
 /**
- * Returns the title with every number and time replaced by 0, or an empty string if the headline is volatile. A screen reader announces the
- * headline only when this key changes.
+ * Returns the title with its numbers and times replaced by 0 (digits in names stay), or an empty string if the headline is volatile. A
+ * screen reader announces the headline only when this key changes.
  */
 export const announcementKeyOf = ({ title, isVolatile }: Headline) => (isVolatile ? "" : title.replace(/(?<![\w-])\d[\d.,:]*/g, "0"));
 

@@ -3,7 +3,7 @@ import { parseExactly } from "./exactJson";
 const MESSAGE_FIELDS = ["message", "msg"];
 const TIME_FIELDS = ["time", "timestamp", "@timestamp", "ts"];
 const LEVEL_FIELDS = ["level", "severity", "log.level"];
-/** Fields that AION's clients add to every line. The page already shows them separately. */
+/** Fields that AION's clients add to every line. The page shows them separately, so they are removed from a line that has both. */
 const CLIENT_FIELDS = ["service", "number"];
 
 /** A parsed JSON log line. */
@@ -15,7 +15,7 @@ export interface JsonLogLine {
   text: string;
 }
 
-/** Parses a JSON log line. Returns null if the line is not JSON or has no message. */
+/** Parses a JSON log line. Returns null if the line is not a JSON object or has no message. */
 export function parseJsonLine(line: string): JsonLogLine | null {
   if (!line.startsWith("{")) return null;
   let fields: Record<string, unknown>;

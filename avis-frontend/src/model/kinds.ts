@@ -35,5 +35,13 @@ export type RolloutMetric = "givenUp" | "rate" | "time" | "restarts" | "errors";
 export type RolloutStepName = "one" | "tenth" | "all";
 export type RolloutStepState = "waiting" | "running" | "passed" | "skipped" | "stopped";
 
-/** The reasons why a dry run is inconclusive for a microservice. */
+/**
+ * The reasons why a dry run is inconclusive for a microservice.
+ *
+ * `READY_MADE`, `SOURCE` and `PROGRAM` mean that it has changed but did not run. A dry run can't run that ready-made microservice, the log
+ * lacks what a source reads, and a program runs only if the user allows it.
+ *
+ * `NO_KANBAN` means that no kanban reached it in the replayed time span, and `SHORT_SPAN` that its outputs depend on kanban outside that
+ * span. `UNKNOWN_SENDER` means that services.yml has no such microservice.
+ */
 export type UntriedReason = "READY_MADE" | "SOURCE" | "PROGRAM" | "NO_KANBAN" | "SHORT_SPAN" | "UNKNOWN_SENDER";

@@ -20,7 +20,7 @@ export interface Layout {
   boxes: Map<string, GridPoint>;
   /** The route of each edge, by edge id. */
   routes: Map<string, EdgeRoute>;
-  /** The ids of all boxes in flow order, which is used for Tab, screen readers and the list on phones. */
+  /** The ids of all boxes in flow order. The Tab key, screen readers and the list on phones follow this order. */
   order: string[];
   columnCount: number;
   height: number;
@@ -28,7 +28,7 @@ export interface Layout {
 
 /** The vertical space between two unconnected pipelines. */
 const GROUP_GAP_PX = 68;
-/** The offset from a box's centre at which a curved edge attaches. */
+/** The offset from a box's centre at which a curved edge attaches, if no other edge on that side curves in the same direction. */
 const PORT_OFFSET_PX = 20;
 
 /**

@@ -67,7 +67,9 @@ export function withNewer(buffer: LogBuffer, lines: readonly LogLine[], skippedC
 /**
  * Merges the newest search results with the lines from before a lost connection.
  *
- * @returns null if there is a gap between them, so that the view must start over
+ * If there is a gap between them while the user is scrolled up, the old lines stay, and the results only count as unread.
+ *
+ * @returns null if the view must start over: the buffer is empty, or there is a gap and the user is viewing the newest lines
  */
 export function catchUp(buffer: LogBuffer, newestLines: readonly LogLine[], isFollowing: boolean): LogBuffer | null {
   if (newestLines.length === 0) return buffer;

@@ -3,7 +3,7 @@ import type { TimeRange } from "./trend";
 
 /**
  * An alarm from the history. It has one property for each of its events, such as `raised` or `cleared`. `since` and `until` are the times
- * of the readings that raised and cleared it, so that they match the trend chart.
+ * of the readings that raised and cleared it, so that they match the trend chart. `until` is Infinity if no `cleared` event is known.
  */
 export type PastAlarm = Pick<AlarmEvent, "id" | "text" | "by" | "since" | "trend"> & Partial<Record<AlarmEvent["state"], AlarmEvent>> & { until: number; value: string };
 

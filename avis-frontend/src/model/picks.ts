@@ -27,6 +27,7 @@ export function picksHeadline(page: Picks, showsMuted: boolean, words: Words): H
   return headline(TONES[worstSeverity], words.picks.pickCount(total, count(total)), outOf);
 }
 
+/** A bar of a histogram over time. `slot` is the index of its time interval. */
 export interface HistogramBar {
   slot: number;
   /** The height as a fraction of the highest bar. */

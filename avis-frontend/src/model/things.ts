@@ -54,7 +54,10 @@ export function mostUrgentAlarm({ alarms }: ShowThing, now: number) {
   return [...alarms].sort((a, b) => byUrgency(a, b, frozenSince) || byName(a.id, b.id))[0];
 }
 
-/** Returns the ids of the unacknowledged alarms on a screen: in its lists, and in the opened tile or else in all tiles and rows. */
+/**
+ * Returns the ids of a screen's alarms that are neither acknowledged nor shelved (temporarily suppressed). Includes the alarms that belong
+ * to no tile or row. Adds those of `openedThing`, or of all tiles and rows if none is open.
+ */
 export function unacknowledgedIds({ alarms = [], inactive = [], items }: Show, openedThing?: ShowThing): string[] {
   const things = openedThing ? [openedThing] : items.filter(isRepeat).flatMap(({ things }) => things);
   const shownAlarms = [...[...alarms, ...inactive].filter(({ thing }) => !thing), ...things.flatMap((thing) => thing.alarms)];

@@ -6,7 +6,10 @@ import type { Hop, Parked, Service, Trace } from "../api/records";
  */
 export interface FlowStep {
   hop: Hop;
-  /** The index of the parent step. Null for the first step, for a manual action, or if the parent has expired from the log. */
+  /**
+   * The index of the parent step. Null for the first step, for a manual action (a user's resend or deletion of a dead letter), or if the
+   * parent has expired from the log.
+   */
   parent: number | null;
   /** The time from sending the parent until its handling began, or null if either is unknown. */
   wait: { from: number; to: number } | null;
@@ -51,7 +54,7 @@ export function timelineOf({ hops }: Trace, services: readonly Service[], parked
     const to = Math.max(from, parseTime(hop.left) ?? sentAt);
     // The time at which the parent was sent to this step. Prefer AION's transit time `hopMs`, because it counts from the latest resend.
     const queuedAt = parent === null ? null : hop.hopMs === null ? parseTime(hops[parent]?.sent) : from - hop.hopMs;
-    // After a resend, connect to the manual step, so that no line spans the time in the dead-letter queue.
+    // A resend is logged as a step of its own. Use that step as the parent, so that no line spans the time in the dead-letter queue.
     const resendIndex = hops.findIndex((other) => manualActionOf(other) && queuedAt !== null && Math.abs((parseTime(other.sent) ?? 0) - queuedAt) < 0.01);
     return { hop, parent: manualActionOf(hop) ? null : resendIndex < 0 ? parent : resendIndex, from, to, queuedAt: hop.entered ? queuedAt : null };
   });

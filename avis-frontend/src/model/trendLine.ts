@@ -29,7 +29,7 @@ export function nextPart(line: TrendLine | undefined, range: TimeRange, now: num
   if (line && line.reached > line.from) return { from: line.from, to: line.reached, step };
   // Repeat the pass after a thirtieth of the range, but at most once per `LOG_DELAY_MS`.
   if (!line || Math.abs(now - line.lastPassAt) > Math.max(LOG_DELAY_MS, span / 30)) return { ...range, step };
-  // The range had ended before the last fetch, so no new readings can arrive.
+  // The range had ended more than `LOG_DELAY_MS` before the last fetch, so no new readings are expected.
   if (line.now > range.to + LOG_DELAY_MS) return null;
   return { from: Math.max(range.from, Math.floor((Math.min(line.loadedRange.to, range.to) - LOG_DELAY_MS) / step) * step), to: range.to, step };
 }

@@ -15,7 +15,8 @@ interface ControlProps {
 }
 
 /**
- * Renders an input or a button of a plant dashboard ("screen"), which sends a kanban to a microservice, and the outcome of its last use.
+ * Renders an input or a button of a plant dashboard ("screen"), with the outcome of its last use. Using the control sends a kanban to a
+ * microservice.
  */
 export function Control({ item, isOnline, now, send }: ControlProps) {
   const words = useWords();

@@ -7,7 +7,10 @@ import { Control } from "./Control";
 
 /** After a picture loads, its button stays disabled for this long, because such an early tap was meant for the previous picture. */
 const REACTION_TIME_MS = 700;
-/** If the microservice rejects a button press, the picture stays for this long, because the message may ask the user to press again. */
+/**
+ * If the microservice refuses a button press, the picture stays for this long, because the refusal's reason may ask the user to press
+ * again.
+ */
 const REFUSAL_DISPLAY_MS = 30_000;
 
 type ShownPicture = NonNullable<ShowPicture["shown"]>;

@@ -15,7 +15,8 @@ interface ReadingProps {
 }
 
 /**
- * Formats a value, with a note on its limit and age. `marginText` is the distance to the limit, or empty if the value exceeds the limit.
+ * Formats a value, with a note on its limit and age. `marginText` is the distance to the limit. It is empty if the value exceeds the limit
+ * or is not a number, or if there is no limit.
  */
 export function describeReading({ item: { latest, limit, decimals, unit }, isOnline, now }: ReadingProps, words: Words) {
   const text = latest ? formatValue(latest.json, decimals, words) : null;

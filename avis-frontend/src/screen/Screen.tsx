@@ -58,8 +58,8 @@ function useShow(page: Page) {
 }
 
 /**
- * Renders the dashboard that `show` in services.yml defines. From top to bottom, it has alarms, tiles and rows, charts, other values,
- * pictures and lookups, and controls.
+ * Renders the dashboard that `show` in services.yml defines. From top to bottom, it has alarms, large values, tiles and rows, charts, other
+ * values, tag lists, pictures and lookups, and controls.
  *
  * Each tile or row represents a "thing", such as a machine. Selecting one shows that thing's items in the same layout.
  */
@@ -88,6 +88,7 @@ export function Screen({ page }: { page: Page }) {
   const tagSources: { service: string; latest?: { old: boolean } }[] = (showsHistory ? [] : opened ? opened.thing.tags : show?.tags) ?? [];
   // The tile or row to which the trend or alarm history belongs.
   const machine = allItems.map((_, index) => findOpenedThing(thingUrl(index, trend?.thing ?? historyThing ?? ""), allItems)).find(Boolean);
+  // The alarms of the opened tile or row, or of the tag whose trend is open.
   const ownAlarms = opened?.thing.alarms ?? machine?.thing.alarms.filter((alarm) => trend && alarm.trend?.field === trend.field) ?? [];
   // List cleared alarms below the tiles and rows, so that they do not push active alarms down.
   const clearedAlarms = items.some(isRepeat) ? (show?.inactive ?? []).filter(({ thing }) => !thing) : [];

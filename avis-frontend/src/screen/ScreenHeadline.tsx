@@ -16,7 +16,7 @@ function headlinePartsOf(show: Show, hasAlarms: boolean, now: number, words: Wor
   const silentThings = show.items.filter(isRepeat).flatMap((repeat) => sortThings({ ...repeat, things: repeat.things.filter((thing) => silentSince(thing) !== null) }, now));
   const detail = silentThings[0] ? words.alarms.sendsNoValues(escapeHidden(silentThings[0].name), silentThings.length - 1) : "";
   const [firstAlarm] = show.alarms ?? [];
-  // `thing` is set if the alarm belongs to a tile or row, which already shows its details.
+  // `thing` names the tile or row, such as a machine's, that already shows the alarm's details. `raised` counts the raised alarms.
   if (firstAlarm?.thing) return ["failed", words.screen.alarm(alarmText(firstAlarm, words), (show.raised ?? 1) - 1), detail];
   if (firstAlarm) return ["failed", alarmText(firstAlarm, words), describeAlarm(firstAlarm, now, words)];
   if (!hasAlarms) return [null, escapeHidden(show.title), detail];
@@ -72,8 +72,8 @@ interface OtherAlarmsProps {
 }
 
 /**
- * Lists the alarms that neither the headline nor a tile shows, and the rules that can't be evaluated (`blind`). While offline, it lists the
- * last known alarms.
+ * Lists the alarms of the opened tile or row, the alarms that neither the headline nor a tile or row shows, and the rules that can't be
+ * evaluated (`blind`). While offline, it lists the last known alarms. `unlisted` counts the alarms that AION left out.
  */
 export function OtherAlarms({ show: { alarms = [], inactive = [], blind = [], unlisted = 0 }, openedAlarms, calls, isOnline, now }: OtherAlarmsProps) {
   const words = useWords();

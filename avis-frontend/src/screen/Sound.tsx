@@ -40,7 +40,7 @@ export function Sound({ shouldBeep }: { shouldBeep: boolean }) {
       document.removeEventListener("click", resume);
     };
   }, [isEnabled, shouldBeep]);
-  // The tap that unblocks the sound must not switch it off.
+  // While sound is blocked, the button has no click handler, so that the tap that unblocks the sound does not switch it off.
   return isEnabled && isBlocked ? (
     <button type="button" className="danger">{alarms.soundBlocked}</button>
   ) : (

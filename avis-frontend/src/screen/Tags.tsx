@@ -30,6 +30,7 @@ export function Tags({ calls, machine, isSilent, now }: TagsProps) {
   const [filter, setFilter] = useState("");
   const { value, failure } = usePolled(JSON.stringify(machine), () => calls.tags(machine), POLL_INTERVAL_MS);
   const tags = (value?.tags ?? []).filter(({ field, unit, quality }) => matchesFilter(filter, `${field} ${unit} ${words.trend.quality[quality]}`)).sort((a, b) => byName(a.field, b.field));
+  // `thing` is the machine's name within its microservice, which may read several machines.
   const thing = machine.thing || (value?.machine ?? "");
   return (
     <section className="tags">

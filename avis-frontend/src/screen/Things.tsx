@@ -136,6 +136,7 @@ function Value({ item, thing, isOnline, now }: ThingProps & { item: ShowReading 
 
 /**
  * Shows a thing's most urgent alarm with a button to acknowledge it. If the thing has gone silent, also shows the age of its last value.
+ * The alarm's source (`by`) is omitted if it only repeats the thing's name.
  */
 function ThingStatus({ thing, acknowledge, isOnline, now }: ThingProps) {
   const { alarms, format } = useWords();

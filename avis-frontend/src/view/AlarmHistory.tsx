@@ -34,6 +34,7 @@ export function AlarmHistory({ calls, thing, now }: { calls: LogCalls; thing: st
 export function PastAlarms({ alarms, failure, complete, reached, limit = PAGE_SIZE, now }: ReturnType<typeof usePastAlarms> & { limit?: number; now: number }) {
   const words = useWords();
   const { trend: texts, screen, format } = words;
+  // `since` and `until` are the alarm's start and end, and `seen` is its acknowledgement. `shelved` means temporarily suppressed.
   const describeEvents = ({ since, until, cleared, seen, shelved }: PastAlarm) => {
     // If the start is shown with a date, show all other times with a date too. Otherwise they would seem to be on the same day as the
     // start.

@@ -37,6 +37,7 @@ export function AlarmsPage({ workers, canEdit, now }: AlarmsPageProps & { worker
   const [filter, setFilter] = useState("");
   const allAlarms = [...(value ?? []), ...(fleet.value?.alarms ?? [])].map((apiAlarm) => ({ apiAlarm, alarm: toShowAlarm(apiAlarm) }));
   const alarms = allAlarms.filter(({ apiAlarm, alarm }) => matchesFilter(filter, [alarmText(alarm, words), alarm.service, apiAlarm.device, words.alarms.priority[alarm.priority]].join(" ")));
+  // Keep the order during a series of acknowledgements, so that rows don't move under the pointer.
   const frozenSince = acknowledgingSince(alarms.map(({ alarm }) => alarm), now);
   alarms.sort((a, b) => byUrgency(a.alarm, b.alarm, frozenSince));
   return (
@@ -69,6 +70,7 @@ export function AlarmsPage({ workers, canEdit, now }: AlarmsPageProps & { worker
   );
 }
 
+/** Shows an alarm with its actions. The action "seen" acknowledges it. `alarm.by` names its source, such as a machine. */
 function AlarmRow({ apiAlarm, alarm, canEdit, isOnline, now }: AlarmsPageProps & { apiAlarm: api.ListedAlarm; alarm: ShowAlarm; isOnline: boolean }) {
   const words = useWords();
   const { device, service } = apiAlarm;

@@ -17,7 +17,7 @@ interface AllParkedButtonProps {
   setController: (controller: AbortController | null) => void;
 }
 
-/** Resends or deletes all listed dead letters, of which an outage can leave hundreds. */
+/** Resends or deletes all listed dead letters ("parked" kanban). An outage can leave hundreds of them. */
 export function AllParkedButton({ action, ids, onRemoved, onResult, controller, setController }: AllParkedButtonProps) {
   const words = useWords();
   const { count } = words.format;

@@ -114,8 +114,8 @@ function Page({ languageSwitch, session, user }: { languageSwitch: ReactNode; se
   // A master without its own microservices opens with the fleet instead of an empty pipeline.
   const isMasterOnly = isMaster && snapshot.services.length === 0;
   const route = useMemo(() => parseRoute(isMasterOnly && parseRoute(hash).page === "pipeline" ? FLEET_URL : hash), [hash, isMasterOnly]);
-  // AION opens only one event stream per browser. It normally carries the live status (the "board"). These three pages need the stream for
-  // their own data, so the live status is polled there.
+  // The browser keeps only one event stream open. It normally carries the live status (the "board"). These three pages need the stream for
+  // their own data, so they poll the live status instead.
   useEffect(() => setBoardStreaming(route.page !== "logs" && route.page !== "picks" && route.page !== "devices"), [route.page]);
   const [search, setSearch] = useState("");
   // The headline that the current page has set, if any.
@@ -129,6 +129,7 @@ function Page({ languageSwitch, session, user }: { languageSwitch: ReactNode; se
   const getLastSearchUrl = useEffectEvent(() => lastSearchUrl);
   const workers = route.page === "fleet" ? snapshot.workers : null;
   const matches = useMemo(() => new Set(matchingNames(search, workers?.map(({ name }) => name) ?? snapshot.graph.nodes.map(({ id }) => id))), [search, workers, snapshot.graph]);
+  // The "plant" data lists the machines, each named by `thing`, and the web pages that microservices serve, such as dashboards.
   const { machines = [], pages = [] } = usePolled("plant", fetchPlant, PLANT_POLL_INTERVAL_MS).value ?? {};
   const matchingMachines = workers ? [] : matchingNames(search, [...new Set(machines.map(({ thing }) => thing))]).flatMap((name) => machines.filter(({ thing }) => thing === name));
   // Omit the links to a worker's pages, because the browser does not know the worker's address.

@@ -31,7 +31,7 @@ interface BoxProps {
   isNearViewport: boolean;
 }
 
-/** The widths of a character, the padding, and the instance count. */
+/** The estimated width of one character of the name. The next two constants are the widths of the padding and the instance count. */
 const CHAR_WIDTH_PX = 12;
 const PADDING_PX = 26;
 const COUNT_WIDTH_PX = 38;

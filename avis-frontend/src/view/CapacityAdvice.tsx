@@ -13,6 +13,7 @@ export function CapacityAdvice({ service, live, queueContents }: { service: Serv
   const { shortDuration, roughDuration, rate } = words.format;
   const node = live.nodes.get(service.name);
   if (!node || !queueContents || (node.queue !== "growing" && node.queue !== "steady")) return null;
+  // The "copies" are the microservice's running processes. Only those with queued kanban count.
   const copies = countBusyCopies(service, node.counts.perInstance);
   const capacity = capacityOf(queueContents.workMs, queueContents.arrivalsPerMinute, copies, node.waiting);
   if (!capacity) return null;
@@ -42,7 +43,7 @@ export function CapacityAdvice({ service, live, queueContents }: { service: Serv
   );
 }
 
-/** Loads the queue contents and then shows the same advice, for panels that have not loaded them already. */
+/** Loads the queue contents and renders `CapacityAdvice`, for panels that have not loaded the contents themselves. */
 export function PolledCapacityAdvice({ service, services, live }: { service: Service; services: readonly Service[]; live: LiveState }) {
   return <CapacityAdvice service={service} live={live} queueContents={useWaiting(service.name, services, live).value} />;
 }

@@ -50,7 +50,7 @@ function DeviceChanges({ changes, isLocal }: { changes: readonly FileChange[]; i
   );
 }
 
-/** The number of lines of a past change to show before collapsing the rest. */
+/** The number of a past revision's changes to show before collapsing the rest. */
 const VISIBLE_LINES = 4;
 
 /** Lists the changes of a past revision, one per line. */

@@ -7,13 +7,13 @@ import { PHONE_QUERY, useMedia } from "./useMedia";
 interface CodeFieldProps {
   label: string;
   text: string;
-  /** Change this to load `text` into the editor. Otherwise the editor ignores `text`, which lags behind the typing. */
+  /** A counter: change it to load `text` into the editor. The editor ignores other changes of `text`, which lags behind the typing. */
   edition?: number;
   /** Called after each edit. If it is omitted, the editor is read-only. */
   onChange?: (text: string) => void;
   onSubmit?: () => void;
   faults?: readonly FileFault[];
-  /** Shows the differences to this text. */
+  /** A second text. The editor marks where its own text differs from that one. */
   compareWith?: ComparedText | null;
   /** The line to jump to. Pass a new object to jump again. */
   jumpTo?: { line: number; focus: boolean } | null;

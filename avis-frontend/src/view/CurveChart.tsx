@@ -134,7 +134,7 @@ function drawMarks(chart: UPlot, curve: Curve | Trend, limit: number | undefined
   canvas.fillStyle = colour("--ink-2");
   canvas.textAlign = "center";
   canvas.textBaseline = "bottom";
-  // The right end of the last gap label. A label that would overlap it is skipped.
+  // The leftmost position at which the next gap label may start. A label that would start before it is skipped.
   let nextLabelX = box.left;
   for (const { from, to } of gapsOf(curve).filter((gap) => x(gap.to) - x(gap.from) > 20 * pixelRatio)) {
     const text = gapLabel(to - from);

@@ -4,7 +4,7 @@ import { useWords, type Words } from "../words";
 
 const RATE_HEIGHT = 60;
 const QUEUE_HEIGHT = 40;
-/** The minimum full scale of the queue bars, so that a few kanban in progress look small. */
+/** The queue length that fills the chart's lower part, unless the peak is higher. A short queue therefore looks small. */
 const MIN_QUEUE_SCALE = 50;
 
 /** Formats a rate. A low rate is shown per minute, because it would round to 0/s. */

@@ -33,7 +33,8 @@ interface DeviceProps {
 export function Device({ peer, canEdit, onChanged }: DeviceProps) {
   const words = useWords();
   const [isEditing, setIsEditing] = useState(false);
-  // `trusted` is the pairing with this device. It is null if the device is not paired, and its `seen` is the time of the last contact.
+  // `trusted` is the pairing with this device: null if there is none, and undefined if that is unknown. `trusted.seen` is the time of the
+  // last contact.
   const { name, trusted, traffic } = peer;
   const state = stateOfPeer(peer);
   const { bytes, count, dateTime } = words.format;

@@ -11,8 +11,9 @@ import { usePolled } from "./usePolled";
 import { useLastDefined } from "./useLastDefined";
 import { useTraffic } from "./useTraffic";
 
+/** The interval for polling the paired ("trusted") devices. */
 const TRUST_POLL_INTERVAL_MS = 5_000;
-/** The list comes from services.yml, which rarely changes. */
+/** The interval for polling the devices that services.yml lists. That file rarely changes. */
 const LIST_POLL_INTERVAL_MS = 60_000;
 
 /** Lists the devices with which this device exchanges kanban. `canEdit` is whether the user may make changes. */

@@ -48,6 +48,7 @@ function pageHeadline({ value, failure, receivedAt }: Polled<Disks | null>, word
   return diskHeadline(value, words);
 }
 
+/** Shows the free space. A clean-up starts when a disk is `fullPercent` full, and stops at `enoughPercent`. */
 function DiskUsage({ usage: { fullPercent, enoughPercent, disks } }: { usage: Disks }) {
   const words = useWords();
   const { bytes, count } = words.format;

@@ -27,11 +27,11 @@ const MAX_LOAD_MS = 60_000;
 
 interface LatestKanbanState {
   kanban: LoggedKanban | undefined;
-  /** When this kanban was first shown, from `performance.now()`. */
+  /** When this kanban was first shown, from `performance.now()`. Each successful search of the log also resets it. */
   shownAt: number;
   /** The time back to which the log was searched, or null if the search is complete. */
   searchedBackTo: string | null;
-  /** The cursor for each key, or null if the search for that key is complete. */
+  /** The position at which the search continues for each connection key, or null if the search for that key is complete. */
   cursors: readonly (string | null)[];
   /** The time of the last search, from `performance.now()`. */
   searchedAt: number;
@@ -120,8 +120,8 @@ export async function findLatest(from: string, keys: readonly string[], previous
   if (kanban) return { ...previous, kanban, shownAt: kanban.id === previous.kanban?.id ? previous.shownAt : performance.now() };
   const sinceSearchMs = performance.now() - previous.searchedAt;
   if (sinceSearchMs < SEARCH_INTERVAL_MS) return previous;
-  // Continue with older pages only while nothing has been found. Also restart from the newest page after a long pause, as in a hidden tab,
-  // because a newer kanban may have been missed.
+  // Continue with older pages only while nothing has been found. After a long pause, as in a hidden tab, restart from the newest page,
+  // because a kanban may have been sent in the meantime.
   const cursors = previous.kanban || sinceSearchMs > 2 * SEARCH_INTERVAL_MS ? [] : previous.cursors;
   try {
     const pages = await Promise.all(

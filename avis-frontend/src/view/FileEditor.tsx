@@ -48,7 +48,7 @@ interface FileEditorProps {
  */
 export function FileEditor({ serviceName, stored, failure: loadFailure, canEdit, reload }: FileEditorProps) {
   const words = useWords();
-  // A file without a version has masked secrets, and must not be saved.
+  // AION sends no version if it has masked the secrets in the file. Such a file must not be saved.
   const isEditable = canEdit && stored.version !== null;
   const [draft, setDraft] = useState<Draft>(() => (isEditable && getDraft<Draft>("file")) || draftOf(stored, editorTextOf(stored.text)));
   const [isComparing, setIsComparing] = useState(false);
@@ -60,7 +60,7 @@ export function FileEditor({ serviceName, stored, failure: loadFailure, canEdit,
   // The request for a dry run ("trial") of the draft. While it is set, the trial's view replaces the editor.
   const [trialRequest, setTrialRequest] = useState<TrialRequest | null>(null);
 
-  // Rebase the draft if the stored file has changed.
+  // If the stored file has changed, make it the draft's base, unless that conflicts with the user's edits.
   const rebased = rebase(draft, stored, editorTextOf);
   if (rebased !== "conflict" && rebased !== draft) setDraft(rebased);
   const { base, text } = draft;
@@ -77,7 +77,7 @@ export function FileEditor({ serviceName, stored, failure: loadFailure, canEdit,
   }, [isUnchanged]);
 
   const { comparison, failure: checkFailure } = useDifference(isEditable && (!isUnchanged || text.trim()) ? text : null, stored);
-  // The validation result, or null while it is outdated.
+  // The result of validating the draft and comparing it with the stored file, or null while that result is outdated.
   const currentDifference = comparison?.text === text && comparison.storedFile === stored ? comparison.difference : null;
   const diskFaults = usePolled(`faults ${isEditable}`, async () => (isEditable ? [] : fetchStoredFaults()), 0).value;
   const faults = useMemo(() => (isEditable ? (comparison ? relocateFaults(comparison.difference.faults, comparison.text, text) : []) : (diskFaults ?? [])), [isEditable, comparison, text, diskFaults]);
@@ -104,12 +104,13 @@ export function FileEditor({ serviceName, stored, failure: loadFailure, canEdit,
     setIsComparing(false);
     setFailure("");
   };
-  // Apply is enabled for a validated text without errors or conflicts that changes something.
+  // Apply is enabled if the text has been validated, has no errors or conflicts, and changes something.
   const canApply = isEditable && !busy && !hasErrors && currentDifference !== null && rebased !== "conflict" && (!isUnchanged || currentDifference.changed);
   // The confirmation belongs to one diff result, so it disappears when the text or the stored file changes.
   const isConfirming = canApply && differenceToConfirm === currentDifference;
   const submit = async (isConfirmed = false) => {
     if (!canApply || base.version === null) return;
+    // `endsEverything` means that the change stops every running microservice.
     const needsConfirmation = currentDifference.endsEverything && !isConfirmed;
     setDifferenceToConfirm(needsConfirmation ? currentDifference : null);
     if (needsConfirmation) return;

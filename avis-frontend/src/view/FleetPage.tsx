@@ -14,7 +14,7 @@ import { WorkerTroubleRow } from "./WorkerTroubleRow";
 
 const POLL_INTERVAL_MS = 5_000;
 const FILE_POLL_INTERVAL_MS = 60_000;
-/** A worker's cell shows the age of its last report from this age on. */
+/** The minimum age of a worker's last report at which the worker's cell shows that age. */
 const SHOW_AGE_FROM_MS = 10_000;
 
 /**
@@ -57,7 +57,7 @@ export function FleetPage({ snapshot: { workers, live, phase, failure }, matches
   );
 }
 
-/** A link to the roll-out page that shows the roll-out's status. */
+/** Links to the roll-out page. The link's text is the roll-out's status. */
 function RolloutLink() {
   const words = useWords();
   const { value } = usePolled("rollout", fetchRollout, POLL_INTERVAL_MS);

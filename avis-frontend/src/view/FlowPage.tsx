@@ -51,6 +51,7 @@ export function FlowPage({ flow, selectedId, services, acrossDevices, now, logLa
   // (`parked`).
   const showsLag = logLagMs > 0 && !isFinished && !timeline?.unhandled.some(({ parked }) => parked);
   useHeadline(showsLag ? logLagHeadline(logLagMs, words) : timeline ? pageHeadline(timeline, words) : emptyHeadline(value !== undefined, failure, words));
+  // A "hop" is one logged kanban of the flow. Each step of the timeline has one.
   const shownHop = timeline && (timeline.steps.find(({ hop }) => hop.id === selectedId) ?? defaultStep(timeline))?.hop;
   const firstHop = timeline?.steps[0]?.hop;
   return (
@@ -123,7 +124,10 @@ async function redirectToKanban(id: string) {
   }
 }
 
-/** Returns the step to show by default: the last one with files, or else the last one with metadata. */
+/**
+ * Returns the step to show by default: the last one with files, or else the last one with metadata that is not a manual resend or deletion,
+ * or else the last step.
+ */
 const defaultStep = ({ steps }: FlowTimeline) =>
   steps.findLast(({ hop }) => hop.files > 0) ?? steps.findLast(({ hop }) => !manualActionOf(hop) && Object.keys(hop.metadata).length > 0) ?? steps.at(-1);
 

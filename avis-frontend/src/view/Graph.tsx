@@ -30,7 +30,7 @@ interface GraphProps {
  * Their spacing still shows the rate.
  */
 const MAX_ANIMATED_EDGES = 60;
-/** The minimum scale for a graph that needs scrolling anyway. */
+/** The smallest automatic scale for a graph that needs scrolling anyway. The user can zoom out further. */
 const MIN_SCALE = 0.7;
 /** The smallest scale to which a graph is shrunk so that it fits without scrolling. Names are then 11 pixels high. */
 const LEGIBLE_SCALE = 0.55;
@@ -38,7 +38,7 @@ const MAX_SCALE = 2;
 /** The margin around the viewport within which everything is kept up to date. */
 const OVERSCAN_PX = 200;
 const ZOOM_STEP = 1.25;
-/** Rate labels are hidden where more edges than this enter one box, because they would be ambiguous. */
+/** Where more edges than this enter one box, the steep edges get no rate label, because the labels would be ambiguous. */
 const MAX_LABELLED_EDGES = 4;
 /** The space above the first row, plus the space for queue labels below the last. */
 const VERTICAL_PADDING_PX = 96;
@@ -46,7 +46,7 @@ const UNKNOWN_STATE: ServiceState = { kind: "waiting", at: null, timeKind: null,
 
 /** The maximum number of cards drawn for a queue. This many fill even the longest edge. */
 const MAX_CARDS = 60;
-/** Returns the number of cards to draw. It is rounded for long queues and small scales; the exact number is below the box. */
+/** Returns the number of cards to draw for a queue. It is rounded up for long queues and tiny scales; the exact number is below the box. */
 const cardCountOf = (waiting: number, isTiny: boolean) => {
   const step = isTiny ? 20 : waiting > 10 ? 5 : 1;
   return Math.min(MAX_CARDS, Math.ceil(waiting / step) * step);
@@ -56,7 +56,10 @@ function scrollToBox(id: string | undefined) {
   if (id) document.getElementById(boxId(id))?.scrollIntoView({ block: "nearest", inline: "nearest" });
 }
 
-/** Draws the live pipeline as boxes and edges. It scrolls to the first problem initially, and then follows the selection. */
+/**
+ * Draws the live pipeline as boxes and edges. It first scrolls to the selection, or else to the first problem, and then follows the
+ * selection.
+ */
 export function Graph({ graph, live, isStale, selection, matches, label }: GraphProps) {
   const words = useWords();
   const { measureRef, width, height, left, top } = useSize();
@@ -89,7 +92,7 @@ export function Graph({ graph, live, isStale, selection, matches, label }: Graph
     if (isMeasured) scrollToStart();
   }, [isMeasured]);
   useEffect(() => scrollToBox(selectedId), [selectedId]);
-  // An edge's `cardGap` is 0 without traffic.
+  // An edge's `cardGap` is the spacing of its moving cards in pixels, or 0 without traffic.
   const isAnimated = !isStale && graph.edges.filter(({ id }) => (live.edges.get(id)?.cardGap ?? 0) > 0).length <= MAX_ANIMATED_EDGES;
   const nodes = new Map(graph.nodes.map((node) => [node.id, node]));
   const isTiny = scale < minLegibleScale;

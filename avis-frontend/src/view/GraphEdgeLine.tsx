@@ -6,9 +6,11 @@ interface GraphEdgeLineProps {
   to: string;
   path: string;
   reversedPath: string;
+  /** The distance from one moving card to the next, in pixels, or 0 without traffic. */
   cardGap: number;
-  /** The number of queued cards to draw in front of the receiver, and the CSS class that styles them. */
+  /** The number of queued cards to draw in front of the receiver. */
   queuedCards: number;
+  /** The state of the receiver's queue, which is also the CSS class of the queued cards. "blocked" hides the moving cards. */
   level: string;
   isSelected: boolean;
 }
@@ -36,6 +38,7 @@ export const GraphEdgeLine = memo(function GraphEdgeLine(props: GraphEdgeLinePro
 interface RateProps {
   x: number;
   y: number;
+  /** Whether the edge is steep. The label is then beside the edge instead of above it. */
   isSteep: boolean;
   /** The formatted rate, so that the label renders again only when its text changes. */
   text: string;

@@ -25,7 +25,7 @@ interface HeaderProps {
   children: React.ReactNode;
 }
 
-/** Chooses the largest font size at which the headline is not truncated. */
+/** Chooses the largest of three sizes at which the headline is not truncated. The smallest, "lines", wraps the text and is the fallback. */
 function fitHeadline(heading: HTMLElement | null) {
   const sentence = heading?.querySelector("[role=status]");
   if (!heading || !sentence) return;
@@ -131,7 +131,7 @@ export function Header({ headline, page, isMaster, isMasterOnly, hasAlarms, park
         </a>
         <form
           role="search"
-          // The class `away` hides this field on the other pages. The logs have their own search.
+          // The class `away` hides this field on all pages but these three. The logs have their own search.
           className={`${search ? "find active" : "find"} ${page === "pipeline" || page === "parked" || page === "fleet" ? "" : "away"}`}
           onSubmit={(event) => {
             event.preventDefault();

@@ -26,7 +26,10 @@ export function HealthPage() {
   );
 }
 
-/** Shows the health alerts (`troubles`) and the daily disk writes. */
+/**
+ * Shows the health alerts (`troubles`) and the daily disk writes. `callFailure` says why alert notifications or the heartbeat can't be
+ * sent, and is empty if they can.
+ */
 function Findings({ report: { troubles, writes, callFailure } }: { report: DeviceHealth }) {
   const { health, format } = useWords();
   return (

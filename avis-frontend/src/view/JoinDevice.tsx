@@ -21,6 +21,7 @@ export function JoinDevice({ onChanged }: { onChanged: (notice: string) => void 
 
 function Invite() {
   const words = useWords();
+  // The local microservices that the other device may send to.
   const [allowed, setAllowed] = useState<readonly string[]>([]);
   const [address, setAddress] = useState("");
   const [code, setCode] = useState("");
@@ -50,6 +51,7 @@ function Invite() {
 
 function Join({ onChanged }: { onChanged: (notice: string) => void }) {
   const words = useWords();
+  // The local microservices that the other device may send to.
   const [allowed, setAllowed] = useState<readonly string[]>([]);
   const [code, setCode] = useState("");
   const [joinedName, setJoinedName] = useState("");

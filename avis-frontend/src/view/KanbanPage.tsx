@@ -134,6 +134,7 @@ function Row({ kanban }: { kanban: LoggedKanban }) {
   const words = useWords();
   // `bodyError` is the reason why the log lacks the kanban's body, or empty.
   const { id, flow, service, number: instanceNumber, key, at, metadata, fileList, bad: bodyError } = kanban;
+  // `thing` is the name of the machine that the kanban comes from. It defaults to the service's name.
   const { thing } = machineOf(service, metadata);
   const time = at ? Date.parse(at) : 0;
   const { timeOfDay, dateTime, count } = words.format;

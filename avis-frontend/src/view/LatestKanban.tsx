@@ -7,7 +7,7 @@ import { usePolled } from "./usePolled";
 
 const POLL_INTERVAL_MS = 2_000;
 
-/** Shows the metadata of the latest kanban that a microservice finished. Renders nothing if there is none. */
+/** Shows the metadata of a microservice's latest output kanban. Renders nothing if there is no such kanban, or if its metadata is empty. */
 export function LatestKanban({ service }: { service: string }) {
   const words = useWords();
   const { value, failure, receivedAt } = usePolled(`latest ${service}`, () => api.fetchLatestKanban(service, 1), POLL_INTERVAL_MS);

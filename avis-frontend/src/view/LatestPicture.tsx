@@ -18,7 +18,7 @@ interface PictureKanban {
   picture: { name: string; link: string } | undefined;
 }
 
-/** Shows the latest picture that a microservice sent. Renders nothing if there is none. */
+/** Shows the latest picture that a microservice sent. Renders nothing until a picture is found among its recent kanban. */
 export function LatestPicture({ service }: { service: string }) {
   const words = useWords();
   const { value } = usePolled<PictureKanban | null>(`picture ${service}`, (previous) => fetchLatestPicture(service, previous), POLL_INTERVAL_MS);
@@ -36,7 +36,7 @@ export function LatestPicture({ service }: { service: string }) {
 export async function fetchLatestPicture(service: string, previous: PictureKanban | null | undefined): Promise<PictureKanban | null> {
   const recentKanban = await api.fetchLatestKanban(service, RECENT_COUNT);
   const kanban = recentKanban.find(({ fileList }) => fileList.some((name) => PICTURE_FILE.test(name)));
-  // Keep the current picture, even if it is older than all the kanban that were searched.
+  // If there is no new picture, keep the current one, even if it is older than all the kanban that were searched.
   if (!kanban || kanban.id === previous?.id) return previous ?? null;
   const { files } = await api.fetchKanban(kanban.id);
   return { id: kanban.id, flow: kanban.flow, at: kanban.at, picture: files.find(({ name }) => PICTURE_FILE.test(name)) };

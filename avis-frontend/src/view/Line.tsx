@@ -29,7 +29,7 @@ export const Line = memo(function Line({ line, highlight, hrefOf, isCurrent }: L
   const { timeWithMillis, timestamp, bytes } = words.format;
   const time = Date.parse(at);
   const jsonMessage = parseJsonLine(text)?.text;
-  // Show the raw line if the search matched its JSON and not the extracted message.
+  // For a JSON line, show only its message, unless the message lacks the search text.
   const { segments, isTruncated } = splitAtMatches(jsonMessage?.toLowerCase().includes(highlight.toLowerCase()) ? jsonMessage : text, highlight, isExpanded);
   return (
     <div role="listitem" id={lineId(id)} className={`line ${level}`} aria-current={isCurrent ? "true" : undefined}>

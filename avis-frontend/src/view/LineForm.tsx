@@ -13,10 +13,11 @@ const LEVELS = ["error", "warning", "info", "debug"] as const;
 interface LineFormProps {
   search: LineSearch;
   services: readonly Service[];
+  /** The services that have stored log lines. */
   writers: readonly LogWriter[];
 }
 
-/** The log search form. A filter applies immediately, and the search text applies on Enter. */
+/** The log search form. Changing a filter searches immediately. Typed text applies on Enter, or with the next filter change. */
 export function LineForm({ search, services, writers }: LineFormProps) {
   const words = useWords();
   const isPhone = useMedia(PHONE_QUERY);

@@ -13,7 +13,7 @@ interface LinesProps {
   hrefOf: (id: string) => string;
   /** The id of the line to scroll to. By default the view starts at the newest line. */
   targetId?: string;
-  /** Loads older or newer lines. Undefined if there are no more, or while a request is running. */
+  /** Loads older or newer lines. Undefined if there are no more, or while loading is paused, for example during a request. */
   loadOlder?: (() => void) | undefined;
   loadNewer?: (() => void) | undefined;
   /** Called on scrolling with whether the view follows the newest lines. */
@@ -64,7 +64,7 @@ export function Lines({ buffer, label, highlight, hrefOf, targetId, loadOlder, l
     if (!viewport) return;
     // New lines may already have been appended, so stop following only if the user actually scrolled up.
     const stillAtEnd = anchor.current === "end" && viewport.scrollTop >= lastScrollTop.current;
-    // Follow only if the list ends with the newest line, and no particular line was requested.
+    // Follow only if the list ends with the newest line, and no `targetId` is set.
     const isFollowing = (stillAtEnd || distanceToEnd(viewport) <= FOLLOW_PX) && !loadNewer && !targetId && !buffer.hasDiscardedNew;
     anchor.current = isFollowing ? "end" : (firstVisibleLine(viewport) ?? anchor.current);
     lastScrollTop.current = viewport.scrollTop;
@@ -144,7 +144,7 @@ interface LineChunkProps {
   highlight: string;
   hrefOf: (id: string) => string;
   targetId: string | undefined;
-  /** Whether this is one of the two newest chunks, which are rendered at once. */
+  /** Whether this is one of the two newest chunks, which start out rendered instead of as placeholders. */
   isNewest: boolean;
 }
 

@@ -33,7 +33,8 @@ export default function NumberCurve({ service, keys, metadata, at }: NumberCurve
   // Fix the query on mount. While the chart is open, the latest kanban changes, and may then belong to a different machine.
   const [trendQuery] = useState({ ...machineOf(service, metadata), field, ...(at && rangeAround(Date.parse(at))) });
   const load = async () => {
-    // `fetchCurve` can't select a machine, so use it only if the kanban names none. In that case, `thing` is the service's name.
+    // `thing` is the machine's name, or the service's name if the kanban names no machine. `fetchCurve` can't select a machine, so use it
+    // only in the second case.
     const storedCurve = trendQuery.thing === service ? await fetchCurve(service, field, span).catch(nullIfNotFound) : null;
     setHasSeries(storedCurve !== null);
     return storedCurve ?? trendCalls.trend(trendQuery);

@@ -36,7 +36,7 @@ interface OtherPageProps {
   snapshot: DeviceSnapshot;
   /** The URL of the most recent kanban search. */
   lastSearchUrl: string;
-  /** The names that match the current search. */
+  /** The names of the workers that match the search on the fleet page. */
   matches: ReadonlySet<string>;
   canEdit: boolean;
 }
@@ -57,6 +57,7 @@ export default function OtherPage({ route, snapshot, lastSearchUrl, matches, can
       );
     case "alarms":
       return <AlarmsPage workers={snapshot.workers.map(({ name }) => name)} canEdit={canEdit} now={live?.at ?? 0} />;
+    // On this page and the next two, `thing` is a machine's name.
     case "trend":
       return (
         <main className="of-trend">

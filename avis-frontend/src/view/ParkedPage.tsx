@@ -75,7 +75,7 @@ interface ParkedQueueProps {
 
 function ParkedQueueSection({ queue, brokerCount, title, description, canEdit }: ParkedQueueProps) {
   const words = useWords();
-  // The ids just resent or dropped, each with the time until which outdated responses may still list it.
+  // The ids of the kanban just resent or dropped, each with the time until which outdated responses may still list that kanban.
   const [hiddenUntil, setHiddenUntil] = useState<ReadonlyMap<string, number>>(new Map());
   const [notice, setNotice] = useState("");
   const { value, failure, receivedAt } = usePolled(queue, () => api.fetchParked(queue), POLL_INTERVAL_MS);
@@ -87,7 +87,7 @@ function ParkedQueueSection({ queue, brokerCount, title, description, canEdit }:
   const [resendController, setResendController] = useAbortController();
   const [dropController, setDropController] = useAbortController();
   const busy = resendController !== null || dropController !== null;
-  // Ignore the selected service once it has no parked kanban left.
+  // Ignore the selected owner once it has no parked kanban left.
   const owner = owners.includes(selectedOwner) ? selectedOwner : "";
   const ownerKanban = owner ? parked?.filter((entry) => ownerOf(entry) === owner) : parked;
   const groups = groupsByReason(ownerKanban ?? []);

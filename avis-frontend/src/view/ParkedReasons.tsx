@@ -16,7 +16,10 @@ interface ParkedReasonsProps {
   disabled: boolean;
 }
 
-/** Shows the number of dead letters for each reason. Selecting a reason filters the list and limits the bulk actions to it. */
+/**
+ * Shows the number of parked (dead-lettered or unrouted) kanban for each reason. Selecting a reason limits the list and the bulk actions to
+ * the kanban with that reason.
+ */
 export function ParkedReasons({ groups, selectedKey, onSelect, disabled }: ParkedReasonsProps) {
   const words = useWords();
   const name = useId();

@@ -11,6 +11,7 @@ export function PickDetail({ pick, children }: { pick: LogPick; children?: React
   const { count, compactCount, timestamp } = words.format;
   const { code: exitCode } = pick.reason.values;
   const searchText = longestConstantOf(pick.pattern);
+  // `number` is the instance that wrote the lines, if there is exactly one. `numbers` lists all instances that wrote them.
   const instanceParam = pick.number === null ? "" : `${pick.number}`;
   return (
     <>

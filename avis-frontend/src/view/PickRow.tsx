@@ -18,7 +18,7 @@ interface PickRowProps {
   /** The URL that expands or collapses the row. Without it, the row is not clickable. */
   href?: string | undefined;
   isExpanded?: boolean;
-  /** Content to show instead of the histogram. */
+  /** Content to show instead of the histogram of the pick's occurrences. */
   aside?: React.ReactNode;
   /** Content to show while the row is expanded. */
   children?: React.ReactNode;
@@ -34,6 +34,7 @@ export function PickRow({ pick, until, isMultiInstance, href, isExpanded = false
     link.current?.scrollIntoView({ block: "nearest" });
   }, [isExpanded]);
   const { count, compactCount, timeOrDate } = words.format;
+  // `numbers` lists the instances that wrote the lines. `number` is set if there is exactly one.
   const { service, number, numbers, severity, reason } = pick;
   // Show the lines that preceded a crash even while collapsed. Other picks are clear without their context.
   const showsContext = isExpanded || (reason.code === "before-end" && pick.context.length > 0);
@@ -77,7 +78,7 @@ export function PickRow({ pick, until, isMultiInstance, href, isExpanded = false
 
 const truncate = (text: string) => splitAtMatches(text, "", false).segments.map((segment) => segment.text).join("");
 
-/** Shows the lines around the pick's latest occurrence. They are links only in an expanded row, to avoid needless tab stops. */
+/** Shows the lines around the pick's latest occurrence. Their times are links only in an expanded row, to avoid needless tab stops. */
 function ContextLines({ pick, hasLinks }: { pick: LogPick; hasLinks: boolean }) {
   const { timeOfDay } = useWords().format;
   const context = hasLinks ? pick.context : previewLines(pick.context);

@@ -50,7 +50,7 @@ function PickList({ page, showsMuted, expandedId, services, canEdit, reload }: P
   const [dismissed, setDismissed] = useState<readonly DismissedPick[]>([]);
   const rows = pickRowsOf(page.picks, dismissed);
   const listUrl = showsMuted ? MUTED_PICKS_URL : PICKS_URL;
-  // Returns the same service's other groups that have a text pattern.
+  // Returns the same service's other picks that have a text pattern.
   const mergeCandidatesOf = (pick: LogPick) => page.picks.filter(({ service, group, pattern }) => service === pick.service && group !== pick.group && pattern);
   const withoutPick = (id: string) => (previous: readonly DismissedPick[]) => previous.filter(({ pick }) => pick.id !== id);
   const dismiss = (pick: LogPick, notice: string, undo: DismissedPick["undo"]) => {
@@ -131,7 +131,10 @@ function PickList({ page, showsMuted, expandedId, services, canEdit, reload }: P
   );
 }
 
-/** Renders the links to the full log, the muted picks and the rules. */
+/**
+ * Renders the links to the full log, the muted picks and the rules for picking lines. `page.other` counts the log lines that were not
+ * picked.
+ */
 function FooterLinks({ page, showsMuted }: { page: Picks | null; showsMuted: boolean }) {
   const words = useWords();
   return (

@@ -27,7 +27,7 @@ interface PipelineProps {
   children: ReactNode;
 }
 
-/** Number of services from which only one pipeline is expanded at a time. */
+/** With at least this many services, only one pipeline is expanded at a time. */
 const COLLAPSE_FROM_SERVICES = 25;
 const FILE_POLL_INTERVAL_MS = 60_000;
 
@@ -96,7 +96,7 @@ function GroupedGraph({ graph, live, isStale, matches, selection, device, label,
   const words = useWords();
   const groups = useMemo(() => groupsOf(graph), [graph]);
   const [expandedNodeId, setExpandedNodeId] = useState<string | null>(null);
-  // Reset the selection on an idle wall display, so that a pipeline with a problem is shown again.
+  // On an idle wall display, forget which pipeline was expanded, so that a pipeline with a problem is shown again.
   useIdle(() => setExpandedNodeId(null));
   const shouldCollapse = graph.nodes.length >= COLLAPSE_FROM_SERVICES && groups.length > 1;
   const containsNode = (id: string | null | undefined) => (group: GraphGroup) => group.nodes.some((node) => node.id === id);

@@ -37,7 +37,8 @@ export function PipelineThumbnails({ groups, live, matches, onOpen }: { groups: 
 export const totalRateOf = (group: GraphGroup, live: LiveState) => group.nodes.reduce((sum, { id }) => sum + (live.nodes.get(id)?.counts.outRate ?? 0), 0);
 
 /**
- * A thumbnail that labels only failing services and search matches. Both props hold space-separated ids, so that `memo` can compare them.
+ * A thumbnail that labels only failing services and search matches. `failingIds` and `matchingIds` are space-separated strings, so that
+ * `memo` can compare them by value.
  */
 const PipelineThumbnail = memo(function PipelineThumbnail({ group, failingIds, matchingIds }: { group: GraphGroup; failingIds: string; matchingIds: string }) {
   const layout = useMemo(() => layOut(group), [group]);

@@ -54,8 +54,9 @@ function QueueDetails({ service, services, live, node, canEdit }: QueueProps) {
   const { name } = service;
   const { value, failure, receivedAt } = useWaiting(name, services, live);
   const waitTimeText = (since: string) => words.format.duration(live.at - Date.parse(since));
-  // The listed kanban come from the log. `behind` counts further kanban that were found there but are not listed. `missing` counts the
-  // queued kanban that were not found. Ignore up to two missing ones, because the queue length is a few seconds old.
+  // The listed kanban come from the kanban log. `behind` counts further kanban that were found there but are not listed. `missing` counts
+  // the queued kanban that were not found. Unless the list is empty, ignore a `missing` of 1 or 2, because the queue length is a few
+  // seconds old.
   const missingCount = value && (value.missing > 2 || value.kanban.length === 0) ? value.missing : 0;
   // The log may lack the head of the queue. Then the longest wait and the kanban in progress are unknown.
   const isHeadUnknown = value?.headFound === false && value.kanban.length > 0;

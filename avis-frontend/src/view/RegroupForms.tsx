@@ -78,7 +78,7 @@ export function RegroupForms({ pick, mergeCandidates, busy, regroup }: RegroupFo
 const MAX_LENGTH = 60;
 const truncate = (text: string) => escapeHidden(text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)} …` : text);
 
-/** Returns a variable word of the pattern in brackets, together with its neighbouring words. */
+/** Returns the pattern's word at `position` in brackets, with up to two words before it and one after it. */
 const wordInContext = (pattern: string, position: number) =>
   truncate(
     splitPattern(pattern)

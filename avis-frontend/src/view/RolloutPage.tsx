@@ -14,8 +14,9 @@ import { useLastDefined } from "./useLastDefined";
 const POLL_INTERVAL_MS = 2_000;
 
 /**
- * Shows the latest rollout, which deploys a change to the workers in steps: one device, a tenth, and then all. Also shows the metrics
- * (`evidence`) that AION evaluates, and why a rollout stopped. `canEdit` is whether the user may make changes.
+ * Shows the latest rollout, which deploys a change to the workers (the devices that this device manages) in steps: one worker, a tenth of
+ * them, and then all. Also shows the metrics (`evidence`) that AION evaluates, and why a rollout stopped. `canEdit` is whether the user may
+ * make changes.
  */
 export function RolloutPage({ canEdit }: { canEdit: boolean }) {
   const words = useWords();

@@ -90,7 +90,10 @@ export function RolloutPanel({ rollout, canEdit, onChanged }: RolloutPanelProps)
   );
 }
 
-/** Renders the buttons. Promoting the change to all workers is offered only if the step has timed out without any kanban (`untried`). */
+/**
+ * Renders the buttons that control the rollout. Promoting the change to all workers is offered only if the current step has timed out
+ * without receiving any kanban (`untried`).
+ */
 function Actions({ rollout, onChanged }: Omit<RolloutPanelProps, "canEdit">) {
   const { rollout: words, file } = useWords();
   const isPaused = rollout.state === "paused";

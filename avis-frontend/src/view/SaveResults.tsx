@@ -4,7 +4,10 @@ import { useWords } from "../words";
 import { useCall } from "./useCall";
 import { useAbortController } from "./useAbortController";
 
-/** A button that downloads the results of a search as a file, including those that the page has not loaded. */
+/**
+ * A button that downloads the results of a search as a file, including those that the page has not loaded. If the results exceed the size
+ * limit, only the newest are saved.
+ */
 export function SaveResults({ fetchPage, fileName, label, header }: { fetchPage: PageFetcher; fileName: string; label?: string; header?: string }) {
   const words = useWords();
   const { count } = words.format;

@@ -19,8 +19,8 @@ export interface Diagnosis {
 }
 
 /**
- * Groups the instances by their first cause. Instances of a service usually fail in the same way, with messages that differ only in the
- * name.
+ * Groups the instances by the code and remedy of their first cause. Instances of a service usually fail in the same way, with messages that
+ * differ only in the instance's name.
  */
 export function diagnosesOf({ name, instances }: Explanation): Diagnosis[] {
   const diagnoses = new Map<string, Diagnosis>();

@@ -3,7 +3,10 @@ import { signInWithProvider, signInWith, type SessionUser } from "../api/session
 import { useWords } from "../words";
 import { TextWithCode } from "./TextWithCode";
 
-/** The sign-in form shown to remote users instead of the requested page. The URL is unchanged, so that page appears after signing in. */
+/**
+ * The sign-in form shown to remote users instead of the requested page. The URL is unchanged, so the requested page appears after signing
+ * in. `user.obstacle` is the reason why signing in is impossible, if there is one.
+ */
 export function SignInPage({ user, wasRefused, children }: { user: SessionUser; wasRefused: boolean; children: ReactNode }) {
   const { signIn: words } = useWords();
   const [failure, setFailure] = useState(wasRefused ? words.refused : "");

@@ -1,7 +1,7 @@
 import { CHART_SPANS_MS } from "../model/curve";
 import { useWords } from "../words";
 
-/** Lets the user choose the time range of charts. */
+/** Lets the user choose the time range of charts. `span` is its length in milliseconds. */
 export function SpanPicker({ span, onSelect }: { span: number; onSelect: (span: number) => void }) {
   const words = useWords();
   return (

@@ -47,6 +47,7 @@ interface StepRowProps {
   isSelected: boolean;
 }
 
+/** Renders the row of one step. `hop` is the step's record in the kanban log, and `parent` is the row of the step that caused it. */
 function StepRow({ step: { hop, wait, work, parent }, index, steps, toPercent, isSelected }: StepRowProps) {
   const words = useWords();
   const { shortDuration, count } = words.format;
@@ -130,7 +131,8 @@ interface BarLabelProps extends Pick<FlowStep, "wait" | "work"> {
 function BarLabel({ wait, work, connectorStart, toPercent, children }: BarLabelProps) {
   const start = wait?.from ?? work.from;
   const spaceRight = 100 - parseFloat(toPercent(work.to));
-  // Keep the label left of the connector line. A manual step at the right edge has no bar to write on, so its label overlaps the line.
+  // Keep a label on the left clear of the connector line. The exception is a step without duration near the right edge, such as a manual
+  // resend. That step has no bar to hold its label, so the label may overlap the line.
   const isAtRightEdge = spaceRight < LABEL_WIDTH_PERCENT && work.to === start;
   const spaceLeft = parseFloat(toPercent(isAtRightEdge ? start : Math.min(start, connectorStart ?? start)));
   if (Math.max(spaceLeft, spaceRight) < LABEL_WIDTH_PERCENT) {

@@ -27,6 +27,7 @@ interface TrendLegendProps {
  * therefore read from their trends, at the timestamp of the enclosing tag.
  */
 async function fetchCurrentTags(calls: LogCalls, params: TrendParams) {
+  // `thing` names one of the machines that the service reports on. `by` is the field that holds the machine's name.
   const { service, by, thing } = params;
   const { tags } = await calls.tags({ service, by, thing });
   for (const field of fieldsOf(params)) {

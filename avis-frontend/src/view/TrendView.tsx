@@ -34,6 +34,7 @@ interface TrendViewProps {
  */
 export default function TrendView({ params, calls, now, children }: TrendViewProps) {
   const { trend: texts, screen, format } = useWords();
+  // `thing` names one of the machines that the service reports on. `by` is the field that holds the machine's name.
   const { service, by, thing, field, to = 0 } = params;
   const fields = fieldsOf(params);
   const url = trendUrl(params);
@@ -43,7 +44,7 @@ export default function TrendView({ params, calls, now, children }: TrendViewPro
   const range = timeRangeOf(gesture?.params ?? params, now);
   const span = range.to - range.from;
   const showRange = (newRange: TimeRange) => navigate(trendUrl({ ...params, ...toTimeParams(newRange, now) }));
-  // Zooming at the present keeps the newest values in view.
+  // In live mode, zoom around the right edge, so that the newest values stay in view.
   const zoom: ZoomHandler = (factor, position) => setGesture((previous) => ({ startUrl: url, params: { ...params, ...toTimeParams(zoomAndPan(timeRangeOf(previous?.params ?? params, now), factor, to ? position : 1), now) } }));
   useEffect(() => {
     const timer = gesture ? window.setTimeout(() => navigate(trendUrl(gesture.params)), GESTURE_END_MS) : 0;
@@ -126,7 +127,8 @@ function RangePicker({ range, onSubmit, now }: { range: TimeRange; onSubmit: (ra
   const { trend: texts, screen, format } = useWords();
   const [input, setInput] = useState<Record<keyof TimeRange, string> | null>(null);
   const toInputValue = (at: number) => toPlantIso(at).slice(0, 16);
-  // The argument `true` marks the end of a range, which takes the later instant in a repeated hour.
+  // The argument `true` marks the end of a range. If a time occurs twice because of daylight saving time, the end uses the later
+  // occurrence.
   const [from, to] = [parseLocalInput(input?.from ?? ""), parseLocalInput(input?.to ?? "", true)];
   const submit = () => {
     setInput(null);

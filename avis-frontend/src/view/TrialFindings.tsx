@@ -129,7 +129,8 @@ function Differences({ kinds, hasMoreDeadLetters }: { kinds: TrialDifference[]; 
 function Row({ service, isUntried }: { service: TriedService; isUntried: boolean }) {
   const { trial: words, format } = useWords();
   // `finished` and `wouldFinish` count the outputs without and with the change. `givenUp` lists the kanban that would be dead-lettered with
-  // the change, and `gaveUpBefore` counts the dead letters without it.
+  // the change, and `gaveUpBefore` counts the dead letters without the change. `notCompared` counts the outputs that were skipped at the
+  // start and end of the time range.
   const { name, finished, wouldFinish, differences, givenUp, gaveUpBefore, notCompared, tookMicros, wouldTakeMicros } = service;
   const kinds = [...givenUp, ...differences];
   const hasMoreDeadLetters = deadLetterCount(service) > gaveUpBefore;

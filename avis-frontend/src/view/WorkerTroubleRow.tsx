@@ -21,8 +21,9 @@ interface WorkerTroubleRowProps {
 const LEVEL_ICONS: Record<"bad" | "warn" | "away", IconName> = { bad: "failed", warn: "warning", away: "stale" };
 /** Maximum number of worker names per row. More would push the next row off the screen, and the page lists every worker elsewhere. */
 const MAX_NAMES = 8;
-/** Number of characters that fit in the largest font. */
+/** Number of characters of a name that fit in the largest font. */
 const LONG_NAME_CHARS = 11;
+/** The same limit for the row's key figure, such as the number of waiting kanban. */
 const LONG_FIGURE_CHARS = 12;
 /** The width available for a name in the narrowest box. */
 const NAME_WIDTH_PX = 190;
@@ -36,6 +37,7 @@ export function WorkerTroubleRow({ sharedTrouble, traffic, now, isStale }: Worke
   const { trouble, service, workers } = sharedTrouble;
   const [{ name, health, ageMs, why: deploymentReason }] = workers;
   const level = TROUBLE_LEVELS[trouble];
+  // `away` means that the worker is unreachable.
   const isUnreachable = trouble === "away";
   // The problem's duration, or null if unknown. For an unreachable worker, it is the age of the last report. For other problems, it is that
   // age plus the duration that the report states.
@@ -109,8 +111,8 @@ function keyFigureOf({ trouble, workers }: SharedTrouble, traffic: readonly Traf
 }
 
 /**
- * Returns a link to the most useful page for a problem. It is a page of the master if the worker is unreachable or its configuration needs
- * fixing.
+ * Returns a link to the most useful page for a problem. The link leads to a page of the master if the worker is unreachable (`away`), gets
+ * no services.yml from the master (`held`), or was removed.
  */
 function remedyLink({ trouble, workers: [{ name }] }: SharedTrouble, words: Words): { href: string; title: string } {
   if (trouble === "gives-up" || trouble === "lost") return { href: workerUrl(name, PARKED_URL), title: words.parked };

@@ -9,6 +9,7 @@ export type Route =
   /** The dead letters: kanban (messages) that failed or matched no route. */
   | { page: "parked" }
   | { page: "alarms" }
+  /** Past alarms. `thing` is the name of a machine, or empty for all machines. */
   | { page: "alarm-history"; thing: string }
   | { page: "machine"; machine: MachineName }
   | { page: "trend"; params: TrendParams }

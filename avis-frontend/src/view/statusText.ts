@@ -38,7 +38,7 @@ export function nodeText(node: LiveNode, now: number, words: Words): string {
   return typeof onTime === "number" ? words.cycle.onTimeShort(onTime) : stateText(node.state, now, words);
 }
 
-/** Returns the status line of a rule with raised alarms, or an empty string if it has none or is not running. */
+/** Returns the status line that counts a service's raised alarms, or an empty string if the service has none or is not running. */
 export function alarmsText({ facts, nodes }: LiveState, service: string, words: Words): string {
   const count = facts.raisedAlarms?.filter((alarm) => alarm.service === service).length ?? 0;
   return count > 0 && nodes.get(service)?.state.kind === "running" ? words.alarms.alarmCount(count) : "";

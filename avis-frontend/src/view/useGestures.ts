@@ -15,7 +15,8 @@ export function useGestures(onZoom: ZoomHandler, onSelect: (from: number, to: nu
   };
   const onWheel = useEffectEvent((event: WheelEvent) => {
     event.preventDefault();
-    // A wheel reports lines or pages (`deltaMode` is not 0), or pixels. The scale doubles for every 10 lines or 300 pixels.
+    // A wheel reports lines or pages (`deltaMode` is not 0), or pixels. The visible range doubles or halves for every 10 lines or 300
+    // pixels.
     onZoom(2 ** (event.deltaY / (event.deltaMode ? 10 : 300)), positionOf(event));
   });
   useEffect(() => {

@@ -11,8 +11,8 @@ export type LogCalls = Pick<ShowCalls, "trend" | "tags" | "alarms">;
 
 const POLL_INTERVAL_MS = 3_000;
 /**
- * The browser keeps alarm events in memory, so older events are loaded only up to this number. New events may bring the total to twice as
- * many.
+ * Limits the alarm events in the browser's memory. Older events are loaded until there are this many. New events may then bring the total
+ * to twice this number.
  */
 const MAX_EVENTS = 30_000;
 
@@ -57,6 +57,7 @@ function useLogParts<T extends { complete: boolean }>(key: string, loadPart: (pr
 /** Loads the history of each field in a trend chart, from the newest values to the oldest. */
 export function useTrendLines(params: TrendParams, calls: LogCalls) {
   return useLogParts<{ lines: TrendLine[]; complete: boolean }>(trendUrl(params), async (previous, isActive) => {
+    // `thing` names one of the machines that the service reports on. `by` is the field that holds the machine's name.
     const { service, by, thing } = params;
     const range = timeRangeOf(params, deviceNow());
     const lines: TrendLine[] = [];
@@ -66,6 +67,7 @@ export function useTrendLines(params: TrendParams, calls: LogCalls) {
       if (part) lines.push(withPart(line, field, await calls.trend({ service, by, thing, field, ...part }), range));
       else if (line) lines.push(line);
     }
+    // A line is complete once it has been loaded back (`reached`) to the start of its range.
     return { lines, complete: lines.every(({ from, reached }) => reached <= from) };
   });
 }

@@ -17,8 +17,8 @@ const RETRY_DELAY_MS = 5_000;
 const isTransient = (error: unknown) => !(error instanceof RequestError) || error.status === 0 || error.status >= 500;
 
 /**
- * Loads a value whenever `key` changes, and then polls at the given interval. With an interval of 0, it stops after the first success. The
- * loading function receives the previous value.
+ * Loads a value whenever `key` changes, and then polls at the given interval. With an interval of 0, it loads only once, and retries only
+ * after a transient failure. `load` receives the previous value.
  */
 export function usePolled<T>(key: string, load: (previous: T | undefined) => Promise<T>, intervalMs: number): Polled<T> {
   const [state, setState] = useState<Polled<T> & { key: string }>({ key: "" });

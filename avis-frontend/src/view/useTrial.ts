@@ -4,7 +4,8 @@ import { runTrial, type TrialEvent, type TrialRequest } from "../api/trial";
 import { hasEnded, type Trial } from "../model/trial";
 
 /**
- * Performs a dry run. Changing the request, passing null or unmounting aborts it.
+ * Performs a dry run, which replays logged kanban through a changed services.yml. Changing the request, passing null or unmounting aborts
+ * the run.
  *
  * @param abortedMessage the error message for a dry run that ends without a result
  */
@@ -20,7 +21,8 @@ export function useTrial(request: TrialRequest | null, abortedMessage: string): 
       setTrial(latestTrial);
     };
     runTrial(request, controller.signal, onEvent).then(
-      // `onEvent` ignores this if the run has reported its end. Otherwise the empty text becomes `abortedMessage` below.
+      // The request has finished. If the run has already reported its end, `onEvent` ignores this failure. Otherwise the empty text becomes
+      // `abortedMessage` below.
       () => onEvent({ failure: "" }),
       (error) => onEvent({ failure: errorMessage(error) }),
     );

@@ -15,8 +15,8 @@ export function useWaiting(name: string, services: readonly Service[], live: Liv
   const deadLetters = useRef({ count: 0, entries: [] as Parked[] });
   const load = async () => {
     if (!counts?.waiting) return undefined;
-    // The queue's content is reconstructed from the log. The log does not show that dead letters have left the queue, so the query names
-    // them. Reading the dead-letter queue is expensive, so read it again only when its count changes.
+    // The queue's content is reconstructed from the log. The log does not show that a dead-lettered kanban has left its queue, so the query
+    // lists the dead letters. Reading the dead-letter queue is expensive, so read it again only when its count changes.
     if (deadLetters.current.count !== live.facts.dead) deadLetters.current = { count: live.facts.dead, entries: live.facts.dead > 0 ? await fetchParked("dead") : [] };
     return fetchQueueContents(name, queueQuery(name, services, counts.perInstance, live.at, deadLetters.current.entries));
   };

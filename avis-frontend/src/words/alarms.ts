@@ -15,7 +15,10 @@ export const alarmsInEnglish = {
   cannotEvaluate: (service: string, reason: string) => `${service} can't judge: ${reason}`,
   coverage: (checked: string, limits: string) => `${checked} of ${limits} limits are checked`,
   someLimitsUnchecked: "No alarm, but some limits are not checked.",
-  /** Translations that replace the English reasons sent by the device. */
+  /**
+   * Translations of the reasons why a limit is not checked, keyed by the cause's code. Empty in English, because the device sends English
+   * reasons.
+   */
   uncheckedCauses: {} as Record<string, string>,
   acknowledgeAll: (count: string) => `Mark all ${count} as seen`,
   more: (count: string) => `+${count} more`,

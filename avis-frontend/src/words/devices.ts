@@ -1,6 +1,9 @@
 import type { PeerState } from "../model/kinds";
 
-/** UI text for the page that lists other devices. */
+/**
+ * UI text for the page that lists other devices. Among the states, `crossing` means that a transfer is running, and `strange` that the
+ * device has not joined.
+ */
 export const devicesInEnglish = {
   title: "Other devices",
 

@@ -20,7 +20,7 @@ const queueSuffix = (waiting: string | null) => (waiting ? `, ${waiting} kanban 
 const nameAndMore = (name: string, more: number) => (more === 0 ? name : `${name} and ${more} more`);
 
 /**
- * The English UI text. The other languages have the same keys.
+ * The English UI text. The Japanese text has the same keys.
  *
  * Counts and times that are passed as strings are already formatted. In these texts, "given up" means moved to the dead-letter queue.
  */
@@ -247,7 +247,7 @@ export const en = {
   sentAgo: (time: string) => `Sent ${time} ago.`,
   flowGivenUp: (service: string) => `${service} has given it up.`,
   flowDropped: "Somebody has dropped it.",
-  /** For a kanban that was dead-lettered by the microservice or was still in its queue. */
+  /** For a dropped kanban. `service` is the microservice that had dead-lettered the kanban, or in whose queue it was waiting. */
   flowMeantFor: (service: string) => `It was meant for ${service}.`,
   flowResent: (service: string) => (service ? `${service} gave it up, and somebody sent it again.` : "It found no next service, and somebody sent it again."),
   stepResent: (service: string) => (service ? `sent again after ${service} gave it up` : "sent again"),

@@ -75,8 +75,8 @@ export function createFormat(language: string, units: { ms: string; s: string; m
   const formatDuration = (milliseconds: number, withRemainder = false) => {
     const totalSeconds = Math.max(0, Math.round(milliseconds / 1_000));
     /**
-     * Formats an amount in two units, such as "2 min 30 s". From 10 of the larger unit on, the remainder is negligible and is omitted, as
-     * in "14 min".
+     * Formats an amount in the larger of two units. `withRemainder` adds the smaller unit, as in "2 min 30 s". From 10 of the larger unit
+     * on, the remainder is negligible and is omitted, as in "14 min".
      */
     const inUnits = (amount: number, perUnit: number, unit: string, smallerUnit: string) => {
       const [major, remainder] = [Math.floor(amount / perUnit), Math.floor(amount % perUnit)];

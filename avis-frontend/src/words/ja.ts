@@ -19,7 +19,7 @@ import type { Words } from "./words";
 const queueSuffix = (waiting: string | null) => (waiting ? `、${waiting} 件が待機中` : "");
 const nameAndMore = (name: string, more: number) => (more === 0 ? `${name} ` : `${name} ほか ${more} 件`);
 
-/** The Japanese UI text. en.ts documents the keys and their parameters. */
+/** The Japanese UI text. See en.ts for the English text and for notes on the keys. */
 export const ja: Words = {
   language: "ja",
   otherLanguage: "English",

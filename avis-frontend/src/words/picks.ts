@@ -1,7 +1,10 @@
 import type { PickReason } from "../api/records";
 import { cycleInEnglish, cycleInJapanese } from "./cycle";
 
-/** The context needed to explain why a group of log lines was picked as important, in addition to the reason's own values. */
+/**
+ * The context needed to explain a pick, which is a group of log lines that AION considers important. It supplements the values in the
+ * `PickReason`.
+ */
 export interface ReasonContext {
   count: number;
   isError: boolean;
@@ -18,7 +21,7 @@ const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1
 const missedCyclesText = ({ onTime = 0, goal = 0, cause = "" }: PickReason["values"], words: typeof cycleInEnglish) =>
   `${words.pickReason(onTime)} ${words.goal(goal)} ${words.causes[cause]?.description ?? ""}`.trim();
 
-/** Phrases the reason for a pick. For `before-end`, `times` is how many of the line's `count` occurrences preceded a crash. */
+/** Phrases the reason for a pick. For `before-end`, `times` is how many of the line's `count` occurrences came directly before a crash. */
 function reasonInEnglish({ code, values }: PickReason, { count, isError, formatTime, formatNumber }: ReasonContext): string {
   /** States in words that the pick is an error, so that colour is not the only indication. */
   const withSeverity = (text: string) => (isError ? `An error, ${text}` : capitalize(text));

@@ -1,6 +1,9 @@
 import type { Code } from "@aion/page";
 
-/** UI text for screens (the dashboards that AION generates) and charts, and the headlines about alarms and pages. */
+/**
+ * UI text for screens (the dashboards that AION generates) and charts. Also contains the headlines about alarms, and about web pages that
+ * AION can't serve.
+ */
 export const screenInEnglish = {
   /** Translations that replace the web client's English error messages. */
   clientErrors: {} as Partial<Record<Code, string>>,

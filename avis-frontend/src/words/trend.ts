@@ -1,4 +1,4 @@
-/** UI text for trends and for the list of a machine's tags. */
+/** UI text for trend charts and for the list of a machine's tags (measured fields). */
 export const trendInEnglish = {
   open: "Open the trend",
   earlier: "Earlier",
