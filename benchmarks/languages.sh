@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Builds and runs the programs in clients/LANGUAGE/benchmark. Expects `project` to be set.
-#   prepare_LANGUAGE                     builds them. Sets `skip_reason` to a message about missing tools, which callers print after any failure
+#   prepare_LANGUAGE                     builds them. Sets `skip_reason` to a note on missing tools, which callers print after a failure
 #   run_LANGUAGE PROGRAM ARGUMENT...     runs one of them
 
 bench_tools=$project/.run/bench-tools skip_reason=''

@@ -30,7 +30,7 @@ def flood(count: int, size: int) -> int:
 
 
 def main() -> None:
-    """Raises and clears an alarm five times a second during each flood."""
+    """Alternately raises and clears an alarm during each flood, with a pause of 0.2 s before each change."""
     time.sleep(30)  # AION creates the queues, and its start-up work ends
     channel = pika.BlockingConnection(RABBITMQ).channel()
     events = channel.consume("before.bell.001", auto_ack=True, inactivity_timeout=60)

@@ -125,6 +125,7 @@ def main() -> None:
             # Skip the parts until the first one passes, which shows that the line is running.
             next(part for part in parts if part.outcome == "passed")
             seconds = [part.seconds for part in itertools.islice(parts, BASELINE_PARTS)]
+            # Here `part` is the /proc folder of a process.
             peak_kib = max(int(re.findall(r"VmHWM:\s*(\d+)", (part / "status").read_text())[0]) for part in find_processes("inspect"))
             print(
                 f"| what | value |\n|---|---|\n| from trigger to verdict | median {statistics.median(seconds):.2f} s, at most {max(seconds):.2f} s |"

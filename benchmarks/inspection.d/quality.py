@@ -24,6 +24,7 @@ def evaluate(seed: int, good: list[np.ndarray], bad: list[np.ndarray]) -> str:
     good = random.Random(seed).sample(good, len(good))
     judge = Judge(functools.reduce(GoodPictures.adding, good[:TRAINING_PICTURES], GoodPictures()))
     good_scores, bad_scores = (np.array([judge.score(features)[0] for features in group]) for group in (good[TRAINING_PICTURES:], bad))
+    # AUROC is the area under the ROC curve. `judge.false_rejects` is the share of good parts that `inspect` expects to reject.
     return f"{auroc(good_scores.tolist(), bad_scores.tolist()):.3f} | {np.mean(bad_scores > judge.limit):.0%} | {np.mean(good_scores > judge.limit):.1%} | {judge.false_rejects:.0%}"
 
 

@@ -10,7 +10,7 @@ SCRIPTS = Path(__file__).parents[2] / "scripts"
 
 
 class AionRun:
-    """An AION whose services.yml and state are in one folder. The kill methods return once AION is running again."""
+    """An AION whose services.yml and state are in one folder. Each kill method restarts the killed process before it returns."""
 
     def __init__(self, folder: Path, first_port: int) -> None:
         self._file, self._state = folder / "services.yml", folder / "state"
@@ -22,6 +22,7 @@ class AionRun:
         subprocess.run(["env", f"STATE={self._state}", SCRIPTS / "aionctl", "apply", "-f", self._file], stdout=sys.stderr, check=True)
 
     def kill_rabbitmq(self) -> None:
+        # RabbitMQ's process is `beam`, the Erlang VM.
         self._kill("beam")
         subprocess.run([SCRIPTS / "servers", "up", *self._options], stdout=subprocess.DEVNULL, check=True)
 

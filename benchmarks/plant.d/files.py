@@ -27,7 +27,7 @@ microservices:
     readyMade:
       sql: {url: "postgresql://127.0.0.1:%d/postgres", username: postgres, table: aion, perTag: yes, columns: {plc: "{machine.name}"}}
 """
-# The JavaScript of Node-RED's three function nodes.
+# The JavaScript of the three kinds of function node in the Node-RED flow.
 READ_SCRIPT = """
 let client = context.get("client");
 if (!client) {

@@ -85,7 +85,10 @@ class OutageRun:
         return time.monotonic() - start
 
     def pad_spill(self, readings: int) -> Iterator[Footprint]:
-        """Pads the spill queue with copies of its oldest pack. Producing that many real readings would take seven hours."""
+        """Pads the spill queue with copies of its oldest pack, and yields the footprint at intervals.
+
+        The copies hold about `readings` readings. Producing that many real readings would take seven hours.
+        """
         with connect(self.disk.parent) as connection:
             # Closing the channel returns the unacknowledged pack to the queue.
             with connection.channel() as peek_channel:

@@ -81,7 +81,10 @@ def numbers_in_windows() -> list[int]:
 
 
 def check_rules() -> None:
-    """Checks the stored windows and alarms. A reading that a cut left unconfirmed may be lost, but then both must lack it."""
+    """Checks the stored windows and alarms.
+
+    A reading that a power cut left unconfirmed may be lost, but then it must be missing from both the windows and the alarms.
+    """
     wait_until("a last reading", send_reading)
     wait_until("each confirmed kanban in a window", lambda: confirmed_numbers <= set(numbers_in_windows()))
     readings = numbers_in_windows()

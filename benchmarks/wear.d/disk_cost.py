@@ -14,7 +14,7 @@ SECONDS_PER_DAY = 86_400
 
 
 class Usage(NamedTuple):
-    """The resource usage of one process since it started."""
+    """The disk writes and CPU time of one process since it started, and its current memory (proportional set size)."""
 
     name: str
     written_bytes: int  # without the file system's journal
@@ -27,7 +27,7 @@ def disk_counters(mount: Path) -> tuple[int, int]:
     subprocess.run(["sync", "--file-system", mount], check=True)
     device = mount.stat().st_dev
     fields = Path(f"/sys/dev/block/{os.major(device)}:{os.minor(device)}/stat").read_text().split()
-    # Field 6 is the number of sectors written, and field 15 the number of flushes.
+    # Counting from 0, field 6 is the number of sectors written, and field 15 the number of flushes.
     return int(fields[6]) * SECTOR_BYTES, int(fields[15])
 
 

@@ -1,4 +1,7 @@
-"""memory_peaks.py FOLDER KANBAN: prints the table of `benchmarks/memory` for the processes that work in FOLDER."""
+"""memory_peaks.py FOLDER KANBAN: prints the table of `benchmarks/memory` for the processes that work in FOLDER.
+
+It measures until AION has counted KANBAN kanban.
+"""
 
 import sys
 import time

@@ -104,7 +104,7 @@ final class BarePair implements ClientPair {
 
     @Override
     public void send(long tag, int bytes) throws Exception {
-        // The first 8 bytes hold the tag.
+        // The first 8 bytes hold the tag, which is the message's serial number.
         byte[] body = new byte[Math.max(8, bytes)];
         Arrays.fill(body, (byte) 'x');
         ByteBuffer.wrap(body).putLong(tag);

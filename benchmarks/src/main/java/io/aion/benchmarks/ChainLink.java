@@ -66,7 +66,7 @@ final class ChainLink {
             }
         });
         remainingKanban.await();
-        // The next process is still measuring, and printing would disturb it.
+        // B must not print while C is still measuring, because that would disturb C.
         TimeUnit.SECONDS.sleep(1);
         StringBuilder lines = new StringBuilder();
         for (long latency : latenciesMicros) {

@@ -20,6 +20,9 @@ interface ClientPair extends AutoCloseable {
     /** Publishes a message of about {@code bytes} bytes. Blocks while too many messages are unconfirmed. */
     void send(long tag, int bytes) throws Exception;
 
-    /** Waits until all sent messages are confirmed. */
+    /**
+     * Waits for the confirms of the sent messages. {@code AionPair} waits only for the last message's confirm, so
+     * callers must also check the receiver's count.
+     */
     void awaitConfirms() throws Exception;
 }

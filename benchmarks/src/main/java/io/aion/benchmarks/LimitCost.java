@@ -28,7 +28,9 @@ public final class LimitCost {
 
     private static final int ROWS = 2_000;
     private static final int WORD_BITS = 16;
+    /** The number of 16-bit PLC words that hold one bit for each row. */
     private static final int WORDS = ROWS / WORD_BITS;
+
     private static final int WARM_UP_ROUNDS = Integer.getInteger("warmup", 2);
     private static final int ROUNDS = Integer.getInteger("rounds", 5);
     private static final int READINGS_PER_ROUND = 500;
@@ -37,7 +39,9 @@ public final class LimitCost {
     private final RuleRunner rule;
     private final byte[] readingJson;
     private final MetricSamples ruleMicros = new MetricSamples();
+    /** The time per reading in the rule and in decoding the reading's JSON, together. */
     private final MetricSamples totalMicros = new MetricSamples();
+
     private long simulatedMillis = 1_800_000_000_000L;
 
     /**

@@ -133,8 +133,8 @@ final class TraceBenchmark {
     }
 
     /**
-     * Returns a label for the table: whether the query behind a trace uses an index, scans all documents, or has no
-     * plan that the server reports.
+     * Returns a label for the table that says whether the query behind a trace uses an index or scans all documents.
+     * Other labels mean that the server reports neither, or can't explain the query.
      */
     private String describeQueryPlan() {
         try (MongoClient client = MongoClients.create(databaseUrl)) {
