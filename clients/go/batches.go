@@ -23,7 +23,7 @@ const (
 	inMemoryPrefetch = 256
 )
 
-// logCopy is the kanban log's copy of a kanban that was sent in memory.
+// logCopy is the kanban log's copy of an in-memory kanban. Such a kanban is sent as a transient message that bypasses the log.
 type logCopy struct {
 	key      string
 	message  amqp.Publishing
@@ -171,7 +171,8 @@ func batchBody(copies []logCopy) []byte {
 	return body
 }
 
-// appendTrail encodes a trail by hand. It avoids the cost of encoding/json, because a batch must be written between two cycles.
+// appendTrail encodes a trail by hand. It avoids the cost of encoding/json, because a microservice that sends at a short fixed interval
+// must encode a batch between two sends.
 func appendTrail(buf []byte, key string, message *amqp.Publishing) []byte {
 	buf = appendText(append(buf, `{"key":`...), key)
 	buf = appendText(append(buf, `,"id":`...), message.MessageId)

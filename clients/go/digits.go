@@ -13,8 +13,8 @@ type numberKey struct {
 	value float64
 }
 
-// asWritten records the original spellings of received numbers, in order. It covers spellings that a float64 can't distinguish, such as 1.0
-// and 1. The difference can matter to a microservice in another language, so a number that is forwarded under the same name keeps its
+// asWritten records the original spellings of received whole numbers, in order. A float64 can't distinguish spellings such as 1.0 and 1.
+// The difference can matter to a microservice in another language, so a whole number that is forwarded under the same name keeps its
 // spelling.
 type asWritten map[numberKey][]string
 

@@ -50,8 +50,8 @@ func (r record) encode() []byte {
 	return append(text, '\n')
 }
 
-// journal is the append-only file that stores an instance's state. A record survives a process kill as soon as it is appended, and survives
-// a power cut from one second later. A journal is not safe for concurrent use.
+// journal is the append-only file that stores an instance's state. A record survives a process kill as soon as it is appended. It survives
+// a power cut once it has been synced, about one second later. A journal is not safe for concurrent use.
 type journal struct {
 	path                string
 	log                 *Logger
@@ -112,7 +112,8 @@ func (j *journal) append(r record) error {
 	return nil
 }
 
-// compact replaces the file with these records once it exceeds twice its last compacted size plus compactionSlackBytes.
+// compact replaces the file's content with the result of records, once the file exceeds twice its last compacted size plus
+// compactionSlackBytes.
 func (j *journal) compact(records func() []record) {
 	if j.size <= 2*j.compactedSize+compactionSlackBytes {
 		return

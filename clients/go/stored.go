@@ -8,7 +8,7 @@ import (
 const (
 	maxStateNames = 10_000   // applies to entries and to timers separately
 	maxStateBytes = 16 << 20 // total size of all values as JSON
-	// The number of handled ids kept to detect redeliveries. It equals the largest prefetch, which bounds the redeliveries after a crash.
+	// The number of handled ids kept to detect redeliveries. It must be at least the prefetch, which bounds the redeliveries after a crash.
 	maxHandledIDs = 2_000
 )
 

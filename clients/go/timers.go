@@ -14,7 +14,8 @@ const (
 	timerPollInterval = 200 * time.Millisecond
 )
 
-// newLocalKanban creates an empty kanban that did not come from a queue. It represents a timer call, or the input of stored outputs.
+// newLocalKanban creates an empty kanban that did not come from a queue. It represents a timer call, or stands in for the original input
+// when stored outputs are resent.
 func (r *receiver) newLocalKanban(id, flow string, headers amqp.Table) *held {
 	d := amqp.Delivery{ContentType: jsonType, MessageId: id, CorrelationId: flow, AppId: r.env.Service, Headers: headers, Body: []byte("{}")}
 	// Mark it as redelivered (repeated) until this process has committed a record, because the next timer may be what crashed the previous
@@ -82,7 +83,7 @@ func (r *receiver) catchUp(until int64) bool {
 // pending reports whether there are stored outputs to resend, or timers.
 func (r *receiver) pending() bool { return len(r.unsent) > 0 || len(r.stored.sortedTimers) > 0 }
 
-// watchClock starts the goroutine that fires timers by the wall clock, if any work is pending. A dry run (Trial) never uses it.
+// watchClock starts the goroutine that fires timers by the wall clock, if any work is pending. It does nothing in a dry run (Trial).
 func (r *receiver) watchClock() {
 	if r.watching || r.env.Trial || !r.pending() {
 		return

@@ -11,7 +11,7 @@ const MARKED_NUMBER = new RegExp(`"${NUMBER_MARKER}([^"]*)"`, 'g');
 
 /**
  * Records the original spellings of received numbers, in order. JavaScript would otherwise round integers beyond 2^53, and write 1.0 as 1.
- * A number that is forwarded under the same name keeps its spelling.
+ * Such a number keeps its spelling if it is forwarded under the same name.
  */
 export class Digits {
   /** The spellings, keyed by value and JSON name. List elements use the name of their list. */

@@ -36,8 +36,8 @@ export interface Unsent {
 }
 
 /**
- * The append-only file that stores an instance's state. A record survives a process kill as soon as it is appended, and survives a power
- * cut from one second later.
+ * The append-only file that stores an instance's state. A record survives a process kill as soon as it is appended. It survives a power cut
+ * once it has been synced, about one second later.
  */
 export class Journal {
   readonly #path: string;
@@ -98,7 +98,10 @@ export class Journal {
     }
   }
 
-  /** Replaces the file with these records once it exceeds twice its last compacted size plus COMPACTION_SLACK_BYTES. */
+  /**
+   * Replaces the file's content with the result of `records`, once the file exceeds twice its last compacted size plus
+   * COMPACTION_SLACK_BYTES.
+   */
   compact(records: () => readonly JournalRecord[]): void {
     if (this.#size <= 2 * this.#compactedSize + COMPACTION_SLACK_BYTES) return;
     try {

@@ -7,7 +7,7 @@ import { KnownIds } from './window.js';
 const MAX_NAMES = 10_000;
 /** Maximum total size of all values as JSON. */
 const MAX_BYTES = 16 * 1024 * 1024;
-/** The number of handled ids kept to detect redeliveries. It equals the largest prefetch, which bounds the redeliveries after a crash. */
+/** The number of handled ids kept to detect redeliveries. It must be at least the prefetch, which bounds the redeliveries after a crash. */
 const MAX_HANDLED_IDS = 2_000;
 
 /** A scheduled call of the handler. */

@@ -18,7 +18,7 @@ const DEFAULT_MESSAGES = {
 const CODE_BY_STATUS = { 400: "invalid", 401: "signIn", 403: "forbidden", 404: "invalid", 413: "tooLarge", 421: "forbidden", 429: "busy" };
 /** Connection timeout: three heartbeats. It is needed because losing the network does not close a socket. */
 const HEARTBEAT_TIMEOUT_MS = 15000;
-/** An outdated page reloads after this time without user input. */
+/** If AION reports a new version of the page, the page reloads after this time without user input. */
 const RELOAD_IDLE_MS = 30000;
 const SESSION_KEY = "aion.session";
 const TIME_FIELDS = new Set(["at", "since", "from", "to"]);
@@ -114,7 +114,7 @@ function connect(options = {}) {
   let [position, round, failures, maxSize, upToDateAt, isSubscribeQueued] = [0, 0, 0, Infinity, Date.now(), false];
   let [lastMessageAt, lastInputAt, version, revision, isOutdated] = [Date.now(), 0, "", "", false];
 
-  // Calls wait until AION is reading the log for this page, so that listeners don't miss the kanban that a call causes.
+  // Calls wait up to 3 s until AION is reading the log for this page, so that listeners don't miss the kanban that a call causes.
   /** @type {(value?: unknown) => void} */
   let markStarted = () => {};
   const started = new Promise((resolve) => (markStarted = resolve));

@@ -20,7 +20,7 @@ export interface Kanban {
   service: string;
   /** The number of the sending instance, from 1. */
   number: number;
-  /** The routing key, which selects the next microservices in services.yml. */
+  /** The key that selects the next microservices, under `nextService` in services.yml. */
   connectionKey: string;
   metadata: Metadata;
   /** The first 100 files of the kanban's `fileList`. */
@@ -100,10 +100,10 @@ export interface TrendQuestion extends MachineName {
   step?: number;
 }
 
-/** A page of alarm events, in no particular order. It contains all events from the time `reached` on. Times are on AION's clock. */
+/** One part of the alarm history. It contains all events from the time `reached` on, in no particular order. Times are on AION's clock. */
 export interface AlarmHistory {
   events: AlarmEvent[];
-  /** The start of the time range that this page covers. For older events, ask again with this time as `to`. */
+  /** The start of the time range that this part covers. For older events, ask again with this time as `to`. */
   reached: number;
   /** The time of the oldest entry in the log. */
   oldest: number;
@@ -119,7 +119,10 @@ export interface AlarmEvent extends Pick<ShowAlarm, "id" | "service" | "by" | "s
   state: "raised" | "cleared" | "seen" | "shelved" | "unshelved";
   user: string;
   reason: string;
-  /** The query for the tag that raised the alarm, if the page may read that trend. `value` is JSON text, or empty. */
+  /**
+   * The query for the tag that raised the alarm, if the page may read that trend. `raised` is when the tag was measured. `value` is the
+   * tag's value as JSON text, or empty.
+   */
   trend: (TrendQuestion & { raised: number; value: string }) | null;
 }
 
@@ -383,7 +386,10 @@ export interface ConnectOptions {
   sentences?: Partial<Record<Code, string>>;
   /** Whether to reload the page, after 30 s without user input, when its HTML, scripts or styles have changed. Defaults to true. */
   reload?: boolean;
-  /** Whether the times of `show` and `history` stay on AION's clock, so that a browser with a wrong clock can print them. */
+  /**
+   * Whether the times from `show.follow`, `show.tags` and `history` stay on AION's clock, so that a browser with a wrong clock can print
+   * them.
+   */
   deviceClock?: boolean;
 }
 

@@ -53,7 +53,7 @@ func main() {
 func send(link transport, cycle time.Duration, count int) {
 	due := time.Now()
 	for i := 0; i < count; i++ {
-		// Skip missed cycles, as the "cycle" template does.
+		// Skip missed cycles instead of catching up, as aionctl's project template "cycle" does.
 		if due = due.Add(cycle); time.Until(due) < 0 {
 			due = time.Now()
 		}

@@ -49,7 +49,8 @@ class DurableState:
     def due(self, until: int) -> Delivery | None:
         """Returns the delivery that calls the handler for the earliest timer, if that timer is due by ``until`` (epoch milliseconds)."""
         timer = self.stored.due(until)
-        # The last argument marks the call as redelivered, because after a restart the timer may be what crashed the previous process.
+        # Until this process first commits (`restarted`), mark the call as redelivered, because the timer may be what crashed the previous
+        # process.
         return local(self._environment, timer.id, {TIMER: timer.name}, self.stored.restarted) if timer else None
 
     def commit(self, delivery: Delivery, work: Work, entered: int, left: int) -> None:

@@ -21,7 +21,7 @@ log = logging.getLogger("aion")
 class Journal:
     """The journal file of one instance. Not thread-safe.
 
-    A record survives a process kill as soon as it is appended, and survives a power cut from one second later.
+    A record survives a process kill as soon as it is appended. It survives a power cut once it has been synced, about one second later.
     """
 
     def __init__(self, folder: Path) -> None:
@@ -73,7 +73,7 @@ class Journal:
             self._sync_timer.start()
 
     def compact(self, records: Callable[[], Iterable[Record]]) -> None:
-        """Replaces the file with these records once it exceeds twice its last compacted size plus 1 MiB."""
+        """Replaces the file's content with the result of ``records``, once the file exceeds twice its last compacted size plus 1 MiB."""
         if self._size <= 2 * self._compacted_size + MIB:
             return
         temp_path = self._path.with_suffix(".new")

@@ -111,8 +111,8 @@ class Batch:
 class LogBatches:
     """Collects the log's copies of in-memory kanban, and sends them in batches.
 
-    A batch is sent when it is full, or ``LINGER_SECONDS`` after the previous one. A batch that is not urgent waits up to
-    ``LONG_LINGER_SECONDS``. The first kanban after a pause is logged immediately.
+    A batch is sent as soon as it is full. Otherwise an urgent batch (see ``_can_wait``) is sent at most ``LINGER_SECONDS`` after the
+    previous batch, and any other at most ``LONG_LINGER_SECONDS`` after it. The first kanban after a pause is therefore logged immediately.
     """
 
     def __init__(self, environment: Environment, now: Callable[[], int]) -> None:

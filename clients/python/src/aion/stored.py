@@ -14,7 +14,7 @@ from aion.journal import Journal, Record
 
 MAX_NAMES = 10_000  # applies to entries and to timers separately
 MAX_BYTES = 16 * MIB  # total size of all values as JSON
-# The number of handled ids kept to detect redeliveries. It equals the largest prefetch, which bounds the redeliveries after a crash.
+# The number of handled ids kept to detect redeliveries. It must be at least the prefetch, which bounds the redeliveries after a crash.
 MAX_HANDLED_IDS = 2_000
 
 log = logging.getLogger("aion")

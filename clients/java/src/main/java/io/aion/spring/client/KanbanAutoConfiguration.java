@@ -55,6 +55,7 @@ public class KanbanAutoConfiguration {
     @ConditionalOnMissingBean
     InstanceEnvironment instanceEnvironment(ConfigurableEnvironment environment) {
         boolean isTest = TestIsolation.isRunningInTest();
+        // A test sees no environment variables unless it opts in, so that it does not connect to a live pipeline.
         boolean useAllProperties =
                 !isTest || environment.getProperty("aion.microservice.connect-in-tests", Boolean.class, false);
         PropertyResolver properties = useAllProperties ? environment : TestIsolation.propertiesForTest(environment);

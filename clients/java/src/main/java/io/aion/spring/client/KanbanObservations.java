@@ -44,7 +44,8 @@ final class KanbanObservations {
      * outside a trace.
      */
     String observeSend() {
-        // A span that was started directly on a Tracer has no observation, but Spring Boot puts its id into the MDC.
+        // Return early outside a trace. A span that was started directly on a Tracer has no observation, so also look
+        // for the trace id that Spring Boot puts into the MDC.
         if (registry.get().getCurrentObservation() == null && MDC.get("traceId") == null) {
             return "";
         }

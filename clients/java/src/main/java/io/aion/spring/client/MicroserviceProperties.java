@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * environment variables that AION sets.
  *
  * @param attempts how often the listener is called for one kanban before it is dead-lettered. The default of 5 bridges
- *     a short outage of a dependency, and blocks the queue for a few seconds at most
+ *     a short outage of a dependency, and its pauses block the queue for only 1.5 s
  * @param firstPause the pause between the first and the second attempt. It doubles with each further attempt
  * @param longestPause the upper limit for the pause between attempts
  * @param stopWait how long a running listener may continue during shutdown. AION allows 10 s for the whole shutdown
