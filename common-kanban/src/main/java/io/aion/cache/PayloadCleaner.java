@@ -23,7 +23,7 @@ final class PayloadCleaner implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PayloadCleaner.class);
 
-    /** The queue capacity: a few seconds of work, at a few hundred bytes per task. */
+    /** The queue capacity. A full queue is a few seconds of work, and each task takes a few hundred bytes of memory. */
     private static final int MAX_QUEUED_TASKS = 1_000;
 
     private static final Duration THREAD_KEEP_ALIVE = Duration.ofSeconds(10);

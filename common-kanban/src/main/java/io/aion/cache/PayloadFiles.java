@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  */
 final class PayloadFiles {
 
-    /** Limits each read and write, because Java copies the data through a native buffer of the same size. */
+    /** The maximum size of one read or write, because Java copies the data through a native buffer of the same size. */
     private static final int CHUNK_BYTES = 1024 * 1024;
 
     private final Path dataFolder;

@@ -111,7 +111,8 @@ public final class MicroserviceClient implements AutoCloseable {
 
     /**
      * Connects with the settings in the environment. Returns immediately, and keeps retrying if RabbitMQ is
-     * unreachable. SIGTERM or Ctrl-C closes the client gracefully, and a second signal exits immediately.
+     * unreachable. SIGTERM or Ctrl-C closes the client gracefully, and a repetition of the same signal exits
+     * immediately.
      *
      * @throws IllegalArgumentException if a variable is missing or invalid
      */
@@ -172,8 +173,8 @@ public final class MicroserviceClient implements AutoCloseable {
                 .withMarks(environment.dataPath().resolve(".in-hand"));
         ReaderSettings reader =
                 settings.reader().withDeviceName(environment.deviceName()).withFolder(environment.dataPath());
-        // Processes that share a queue prefetch one kanban each, so that no kanban waits behind a busy process.
-        // In-memory queues override this with a larger prefetch.
+        // Processes that share a queue prefetch one kanban each, so that no kanban waits behind a busy process. If
+        // AION_IN_MEMORY has any entry, the larger prefetch for in-memory queues applies instead.
         int prefetch = environment.multiple() ? 1 : reader.maxPrefetch();
         return settings.withReader(
                 reader.withMaxPrefetch(environment.inMemory().isEmpty() ? prefetch : OutputSender.IN_MEMORY_PREFETCH));
@@ -324,8 +325,9 @@ public final class MicroserviceClient implements AutoCloseable {
     }
 
     /**
-     * Stops consuming. Gives the handler up to 10 s to finish its current kanban, and acknowledges that kanban. Sending
-     * works until {@link #close}, so a program can finish its other work in between. Receiving cannot be restarted.
+     * Stops consuming. Gives the handler up to 10 s (by default) to finish its current kanban, and acknowledges that
+     * kanban. Sending works until {@link #close}, so a program can finish its other work in between. Receiving cannot
+     * be restarted.
      */
     public void stopReceiving() {
         KanbanReceiver current = receiver();
@@ -335,8 +337,8 @@ public final class MicroserviceClient implements AutoCloseable {
     }
 
     /**
-     * Gives the handler up to 10 s to finish its kanban, acknowledges that kanban, waits for pending confirms, and
-     * closes.
+     * Gives the handler up to 10 s (by default) to finish its kanban, acknowledges that kanban, waits for pending
+     * confirms, and closes.
      */
     @Override
     public void close() {

@@ -29,8 +29,8 @@ import java.util.stream.Collectors;
 
 /**
  * The HTTP client for static kanban: values that AION's service status-kanban retains under a topic until they are
- * deleted. Requests time out after 10 s. A topic name has at most 255 bytes, and by default a topic holds at most 1,000
- * values.
+ * deleted. Requests other than {@link #follow} time out after 10 s. A topic name has at most 255 bytes, and by default
+ * a topic holds at most 1,000 values.
  */
 public final class StaticKanban implements AutoCloseable {
 

@@ -84,10 +84,14 @@ public final class KanbanCodec {
     }
 
     /**
-     * Decodes a body according to its content type. A body is foreign if it is JSON without any field of
-     * {@code StatusKanban}, or is in another format. Extra JSON members are added to the metadata, as
-     * docs/clients/amqp.md specifies. Throws {@link BadKanban} if the body does not match its content type, exceeds a
-     * limit, or has a field of the wrong type.
+     * Decodes a body according to its content type. Extra JSON members are added to the metadata, as
+     * docs/clients/amqp.md specifies.
+     *
+     * <p>A body is foreign if it is in another format, or is JSON without any field of {@code StatusKanban}. JSON is
+     * also foreign if it has both an invalid field and an extra member.
+     *
+     * <p>Throws {@link BadKanban} if the body does not match its content type, exceeds a limit, or has a field of the
+     * wrong type and no extra member.
      */
     public static DecodedBody decode(@Nullable String contentType, byte[] body, KanbanLimits limits) {
         return decode(contentType, body, limits, false);

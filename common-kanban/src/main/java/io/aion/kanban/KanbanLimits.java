@@ -1,7 +1,8 @@
 package io.aion.kanban;
 
 /**
- * The size limits of a kanban. They are checked during parsing, before memory is allocated.
+ * The size limits of a kanban. They are checked during encoding and parsing, so that parsing stops before an oversized
+ * kanban fills the memory.
  *
  * @param maxBytes the encoded size of a whole kanban
  * @param maxDepth the nesting depth of objects and lists, including the outermost object

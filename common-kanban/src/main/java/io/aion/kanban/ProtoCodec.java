@@ -218,7 +218,7 @@ final class ProtoCodec {
             };
         }
 
-        /** Converts an integral double to a long, so that 1 arrives as 1 and not as 1.0. */
+        /** Converts an integral double of up to 2^53 to a long, so that 1 arrives as 1 and not as 1.0. */
         private static Object readNumber(String key, double number) {
             if (!Double.isFinite(number)) {
                 throw new BadKanban("metadata '" + key + "' is " + number + "; a kanban has finite numbers only");

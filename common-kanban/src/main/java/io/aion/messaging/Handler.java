@@ -8,8 +8,9 @@ public interface Handler {
      * Handles one kanban. Calls are never concurrent. When this method returns, its outputs are published, and the
      * kanban is acknowledged once they are confirmed.
      *
-     * <p>If it throws, it is retried after a pause. After the last attempt, or immediately for {@link GiveUp}, the
-     * kanban moves to the dead-letter queue with the exception as the reason.
+     * <p>If this method throws, it is called again after a pause. After the last attempt, the kanban moves to the
+     * dead-letter queue with the exception as the reason. {@link GiveUp}, {@link KanbanRefused} and {@code PayloadGone}
+     * move the kanban there without a retry.
      *
      * <p>A handled kanban may be delivered again after a restart. {@link Work#repeated()} is then true, and the outputs
      * get the same IDs as before.

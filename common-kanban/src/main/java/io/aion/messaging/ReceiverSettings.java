@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param scale the number of instances. It is the highest {@code processNumber} that an output may have. 0 means
  *     unknown, and allows only {@code number}
  * @param exchange the exchange for outputs; {@code after.<service>} by default
- * @param attempts how often the handler is called before a kanban moves to the dead-letter queue. The default of 5,
- *     with pauses from 0.1 s up to 5 s, bridges a short outage and blocks the queue for only a few seconds
+ * @param attempts how often the handler is called before a kanban moves to the dead-letter queue. The default of 5
+ *     bridges a short outage. The default pauses between these attempts block the queue for only 1.5 s
  * @param firstPause the pause before the second attempt, which doubles for each further attempt
  * @param longestPause the maximum pause
  * @param maxOutputs the maximum number of outputs per kanban, which stay in memory until the handler returns

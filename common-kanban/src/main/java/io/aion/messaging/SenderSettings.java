@@ -14,7 +14,7 @@ import java.time.Duration;
  * @param waitForExchange whether to wait for a missing or unbound exchange instead of refusing the kanban. A
  *     microservice waits, because AION's service broker will declare its exchange
  * @param firstPause the pause before resending a kanban that a full queue has rejected. It grows tenfold with each
- *     retry, so a minute of retries sends 14 copies instead of hundreds
+ *     retry, up to {@code longestPause}. With the defaults, a minute of retries sends 14 copies instead of hundreds
  * @param longestPause the maximum pause between resends, and between attempts to connect
  * @param widenAfter the number of consecutive confirms after which the in-flight limit is restored. After a full queue
  *     has rejected a kanban, the sender sends one kanban at a time until it has this many confirms

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Names {
 
-    /** The stream that holds a copy of every finished kanban. */
+    /** The stream that holds the kanban log: a copy of every kanban that a microservice has sent as an output. */
     public static final String LOG_STREAM = "kanban.log";
     /** The exchange and queue for kanban that match no entry of their sender's {@code nextService}. */
     public static final String UNROUTED = "unrouted";
@@ -131,9 +131,9 @@ public final class Names {
      * Returns the queue that takes new kanban while the given queue has a {@link #spillQueue}:
      * {@code before.a.001.next} for {@code before.a.001}, and {@code device.d%next.a.001} for {@code device.d.a.001}.
      *
-     * <p>These names make a downgrade safe. An older release of AION never reads an intake queue, so the queue would
-     * fill up and block its senders. With these names, that release treats it as a {@link #secondQueue} or as the queue
-     * of a removed device, and unbinds it.
+     * <p>These names make a downgrade safe. A release of AION that predates spills never reads an intake queue, so the
+     * queue would fill up and block its senders. With these names, that release treats the intake queue as a
+     * {@link #secondQueue} or as the queue of a removed device, and unbinds it.
      */
     public static String intakeQueue(String queue) {
         int deviceNameEnd = (queue + ".").indexOf('.', DEVICE_PREFIX.length());

@@ -30,7 +30,7 @@ public record ManagementAddress(URI url) {
         return "Basic " + Base64.getEncoder().encodeToString(decoded);
     }
 
-    /** Returns the address without credentials. */
+    /** Returns {@link #apiUrl}, which has no credentials. */
     @Override
     public String toString() {
         return apiUrl().toString();

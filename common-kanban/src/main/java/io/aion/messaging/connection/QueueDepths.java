@@ -23,8 +23,8 @@ public final class QueueDepths {
     /** Stays below the 250 ms after which RabbitMQ reports an unresponsive queue as empty. */
     private static final long SLOW_REPLY_NANOS = Duration.ofMillis(200).toNanos();
     /**
-     * How long a connection counts as new. In measurements, queues looked empty for up to 0.4 s after a RabbitMQ
-     * restart. The limit leaves a margin for slower devices.
+     * How long a connection counts as new after {@link #read} first uses it. In measurements, queues looked empty for
+     * up to 0.4 s after a RabbitMQ restart. The limit leaves a margin for slower devices.
      */
     private static final long NEW_CONNECTION_NANOS = Duration.ofSeconds(2).toNanos();
 

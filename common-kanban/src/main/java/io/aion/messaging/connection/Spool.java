@@ -81,8 +81,8 @@ public final class Spool {
         default void release() {}
 
         /**
-         * Abandons a body that another thread may still be reading. The body's file stays open until it is
-         * garbage-collected.
+         * Abandons a body that another thread may still be reading. If the body is in a file, that file stays open
+         * until the garbage collector closes it.
          */
         default void abandon() {}
 

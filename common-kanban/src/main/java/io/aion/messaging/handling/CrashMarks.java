@@ -27,7 +27,10 @@ final class CrashMarks {
         this.folder = folder;
     }
 
-    /** Marks a kanban, and returns how many processes have died while handling it. */
+    /**
+     * Marks a redelivered kanban, and returns how many processes have died while handling it. The count includes the
+     * delivery before the first mark, which is assumed to have ended in a crash.
+     */
     int markAndCountCrashes(String id) {
         if (folder == null) {
             return 0;

@@ -136,7 +136,7 @@ final class DurableState {
         List<StoredOutput> outputs = attempt.finishedOutputs().stream()
                 .map(output -> new StoredOutput(output.target().routingKey(), new String(output.body(), UTF_8)))
                 .toList();
-        // Store the input's ID to detect a redelivery. A timer call is never redelivered, so it stores none.
+        // Store the input's ID to detect a redelivery. A timer call does not come from RabbitMQ, so it needs no ID.
         storedState.commit(changes.withHandled(
                 kanban.isLocal() ? "" : trail.id(),
                 new UnsentOutputs(trail.id(), trail.flow(), trail.traceparent(), startMicros, endMicros, outputs)));

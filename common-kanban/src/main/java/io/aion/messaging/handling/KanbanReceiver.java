@@ -104,7 +104,8 @@ public final class KanbanReceiver implements AutoCloseable {
     }
 
     /**
-     * Starts handling kanban in the background, and waits for RabbitMQ and the queue if necessary.
+     * Starts handling kanban in the background. If RabbitMQ or the queue is unavailable, the receiver keeps retrying in
+     * the background.
      *
      * @param connection the connection for receiving
      * @param sender sends the outputs on another connection; it should wait for missing exchanges

@@ -11,8 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The headers that record why a kanban is in the dead-letter queue. The body is unchanged, so the kanban can be resent
- * by publishing it without these headers to the queue that {@link #QUEUE} names.
+ * The headers that record why a kanban is in the dead-letter queue. The kanban can be resent by publishing it without
+ * these headers to the queue that {@link #QUEUE} names. Its body is unchanged, unless RabbitMQ rejected the body as too
+ * large and it was moved to a file.
  */
 public final class DeadHeaders {
 

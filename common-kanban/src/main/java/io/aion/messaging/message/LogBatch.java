@@ -114,7 +114,10 @@ public final class LogBatch {
         return entries;
     }
 
-    /** The first of a kanban's two lines. A JSON field of the wrong type counts as absent. */
+    /**
+     * The first of a kanban's two lines. A scalar of the wrong type counts as absent, except that a time may be a
+     * numeric string. An object or array as a value makes the batch malformed.
+     */
     private static final class TrailLine {
         String routingKey = "";
         String id = "";

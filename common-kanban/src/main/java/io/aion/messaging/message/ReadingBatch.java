@@ -14,13 +14,13 @@ import java.util.Map;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Unpacks a message that carries up to 64 kanban with readings from machines. Its format is a gzipped {@link LogBatch}.
+ * Unpacks a message that carries up to 64 kanban with readings from machines. The body is a gzipped {@link LogBatch}.
  *
  * <p>The IDs in a batch differ only in the leading timestamp and in the last two hexadecimal digits, which number the
  * kanban from 0. A receiver that remembers IDs to detect duplicates therefore needs only one entry per batch.
  */
 public final class ReadingBatch {
-    /** The tag of a consumer that unpacks batches. */
+    /** The consumer tag that tells the service broker that a consumer can unpack batches. */
     public static final String CONSUMER_TAG = "aion-batches";
 
     private static final String CONTENT_TYPE = LogBatch.CONTENT_TYPE + "+gzip";

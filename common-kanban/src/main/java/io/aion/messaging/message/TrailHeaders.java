@@ -138,7 +138,7 @@ public final class TrailHeaders {
     /**
      * Reads a trail from separate properties, as the management API or Spring AMQP provides them.
      *
-     * @param headers the values from AMQP or JSON; a value of the wrong type counts as absent
+     * @param headers the values from AMQP or JSON. A numeric header that holds no number is read as 0
      */
     public static Trail read(
             @Nullable String messageId,

@@ -49,8 +49,8 @@ final class DeadLetterPublisher {
     private final ReentrantLock publishLock = new ReentrantLock(true);
 
     /**
-     * The latch of the newest dead letter, which opens after the first attempt to publish it. The next dead letter
-     * waits for this latch, so that dead letters stay in order.
+     * The latch of the newest dead letter, which opens after the first attempt to publish that letter. The next dead
+     * letter waits for this latch, so dead letters stay in order unless an attempt fails.
      */
     private final AtomicReference<CountDownLatch> latestAttemptLatch = new AtomicReference<>(new CountDownLatch(0));
 

@@ -17,7 +17,7 @@ public interface Delivery {
 
     /**
      * Returns the kanban. Its {@code processNumber} is the receiving instance's number, and its {@code nextDeviceName}
-     * is this device.
+     * is this device's name. If the reader does not know one of these values, that field is left as sent.
      */
     Kanban kanban();
 

@@ -329,7 +329,7 @@ public final class KanbanReader implements AutoCloseable {
         return KanbanCodec.decode(properties.getContentType(), body, settings.limits());
     }
 
-    /** Overwrites {@code processNumber} and {@code nextDeviceName} with this reader's values. */
+    /** Overwrites {@code processNumber} and {@code nextDeviceName} with this reader's values, where it has them. */
     private Kanban withLocalAddress(Kanban kanban) {
         Kanban numbered = instance.number() == 0 ? kanban : kanban.withProcessNumber(instance.number());
         return settings.deviceName().isEmpty() ? numbered : numbered.withNextDeviceName(settings.deviceName());

@@ -9,8 +9,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A received kanban, which its consumer must settle with {@link #acknowledge}, {@link #deadLetter} or {@link #requeue}. The
- * {@link ReceiveWindow} tracks the kanban until then.
+ * A received kanban. Its consumer must either settle it, with {@link #acknowledge} or {@link #deadLetter}, or call
+ * {@link #requeue}. The {@link ReceiveWindow} tracks the kanban until then.
  */
 public final class QueueDelivery implements Delivery {
 

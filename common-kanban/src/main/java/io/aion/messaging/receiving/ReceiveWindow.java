@@ -197,8 +197,8 @@ final class ReceiveWindow {
     }
 
     /**
-     * Waits until a delivery is acknowledged. Does not wait for dead-lettering, because a full dead-letter queue must
-     * not block this queue.
+     * Waits until a delivery has left the window and all pending acknowledgements are written, or until the reader is
+     * closing. Does not wait for dead-lettering, because a full dead-letter queue must not block this queue.
      */
     synchronized void awaitSettled(WindowSlot slot) {
         waiterCount++;
@@ -259,7 +259,10 @@ final class ReceiveWindow {
         }
     }
 
-    /** Waits until the window has been empty for the given time. Returns false if the reader closes first. */
+    /**
+     * Waits until the reader has been reading with an empty window for the given time. Returns false if the reader
+     * closes first.
+     */
     synchronized boolean awaitIdle(Duration idleTime) throws InterruptedException {
         while (!closing) {
             boolean isEmpty = isReading && unsettled.isEmpty();
@@ -273,7 +276,10 @@ final class ReceiveWindow {
         return false;
     }
 
-    /** Returns whether the window has been empty for the given time. */
+    /**
+     * Returns whether the reader has been reading with an empty window for the given time, and has written all
+     * acknowledgements.
+     */
     synchronized boolean isIdle(Duration idleTime) {
         return isReading
                 && unsettled.isEmpty()

@@ -91,7 +91,8 @@ public final class KanbanSender implements AutoCloseable {
      *
      * @param trail the kanban's ID, origin and timing. A send time of 0 is replaced by the current time
      * @return completes when RabbitMQ has confirmed the kanban, on a thread that must not be blocked. Fails with
-     *     {@link KanbanRefused} if no queue takes it, and with {@link NotConfirmed} if the sender is closed first
+     *     {@link KanbanRefused} if no queue takes it (unless the setting {@code waitForExchange} is on), and with
+     *     {@link NotConfirmed} if the sender is closed first
      * @throws KanbanRefused if it is too large or can't be encoded
      * @throws IllegalStateException if the sender is closed
      */

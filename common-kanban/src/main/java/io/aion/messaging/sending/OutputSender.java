@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OutputSender implements AutoCloseable {
 
-    /** How long log entries are collected into one message in in-memory mode. */
+    /** The maximum time for which copies of in-memory kanban are collected into one log batch. */
     public static final Duration LOG_BATCH_DELAY = LogBatchSender.LINGER;
 
     /**
@@ -31,7 +31,8 @@ public final class OutputSender implements AutoCloseable {
      * The result of sending a kanban.
      *
      * @param confirmed completes when the kanban is in the receivers' queues
-     * @param logged completes when the kanban is also in the log
+     * @param logged completes when RabbitMQ has also taken the copy for the log, or has refused that copy's batch for
+     *     good
      */
     public record SendResult(CompletableFuture<Void> confirmed, CompletableFuture<Void> logged) {}
 

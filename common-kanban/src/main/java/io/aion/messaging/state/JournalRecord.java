@@ -11,9 +11,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of the journal, the file that stores a handler's values and timers. Each handler call writes a record with
- * its changes and its outputs. When RabbitMQ has confirmed the outputs, a second record marks them as sent. See
- * docs/clients/amqp.md for the format.
+ * One line of the journal, the file that stores a handler's values and timers. A handler call that uses the state or
+ * comes from a timer writes a record with its changes and its outputs. When RabbitMQ has confirmed the outputs, a
+ * second record marks them as sent. See docs/clients/amqp.md for the format.
  *
  * @param state the changed values as JSON, by name. A null value deletes the entry
  * @param timers the changed timers by name, each as a UUIDv7 that encodes its due time. A null value deletes the timer
