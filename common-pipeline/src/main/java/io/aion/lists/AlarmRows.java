@@ -113,7 +113,7 @@ final class AlarmRows {
         }
         if (limit.isEmpty()) {
             // A row without a limit is a bit alarm. It is raised when the tag differs from 0 or, for an "off" mode,
-            // equals 0. The operand of an = or != comparison is always stored in the column "high".
+            // equals 0. The 0 to compare with goes into the column "high".
             cells.put("high", "0");
             return operator.isEmpty() && !needsLimit && !modeWord.equals("analog")
                     ? Optional.of(RAISED_AT_ZERO_MODES.contains(modeWord) ? Comparison.EQUAL : Comparison.UNEQUAL)

@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
  * list has one row per alarm; see {@link AlarmRows}. This class maps the headers to column keys, such as "high" or
  * "trip low".
  *
- * <p>A row applies to the machine that it names, or else to all machines. It may have two levels: the warning limits,
- * and the more extreme trip limits.
+ * <p>A row applies to the machine that it names, or else to all machines. It may have two levels: the ordinary
+ * (warning) limits, and the more extreme trip limits.
  */
 public final class LimitsFile extends ListFile {
 
@@ -301,7 +301,7 @@ public final class LimitsFile extends ListFile {
         }
     }
 
-    /** Validates a row and adds up to two limits: the ordinary level and the more severe trip level. */
+    /** Validates a row and adds up to two limits: the warning level and the more severe trip level. */
     private void addRow(Row row) {
         Map<String, String> cells = row.cells();
         String tag = cells.getOrDefault("tag", "");

@@ -26,7 +26,10 @@ public final class LimitsReader {
         return MachineList.of(name, readBytes(folder, name), connector).names();
     }
 
-    /** Returns the content of a connector's list file, or an empty array if it can't be read. */
+    /**
+     * Returns the content of a connector's list file, cut off at {@link LimitsFile#MAX_BYTES}. Returns an empty array
+     * if the file can't be read.
+     */
     static byte[] readBytes(Path folder, String name) {
         try (InputStream in =
                 Files.newInputStream(folder.resolve(name.replace("$(" + NamedFiles.DIR_VARIABLE + ")", ".")))) {

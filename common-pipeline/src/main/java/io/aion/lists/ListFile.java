@@ -63,7 +63,7 @@ public abstract class ListFile {
         this.name = name;
     }
 
-    /** Returns all errors and warnings in the format {@code NAME:LINE: error: TEXT}. */
+    /** Returns all errors and warnings, each as {@code NAME:LINE: error: TEXT} or {@code NAME:LINE: warning: TEXT}. */
     public List<String> faults() {
         return List.copyOf(faults);
     }

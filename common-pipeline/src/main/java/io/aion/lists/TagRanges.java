@@ -73,7 +73,7 @@ public final class TagRanges extends ListFile {
     /** Returns the sides of a limit, {@code low} or {@code high}, that no value of its tag can violate. */
     public List<String> unreachableSides(Limit limit) {
         String type = typeByField.getOrDefault(limit.field(), "");
-        // A tag such as "faults bit 3" selects one bit of an integer, which PLCs call a word. Its values range from
+        // A tag such as "faults bit 3" selects one bit of an integer, which PLCs call a word. Such a tag ranges from
         // false to true. A bit beyond the width of the word is never set.
         if (type.isEmpty() && limit.path().word() instanceof TagPath word && isNumber(word.field())) {
             return limit.path().bit() < bitWidth(typeByField.getOrDefault(word.field(), ""))

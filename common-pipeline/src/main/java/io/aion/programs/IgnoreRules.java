@@ -7,9 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The patterns of a {@code .dockerignore}, so that files excluded from a microservice's image are not sent to workers
- * either. As in Docker, a pattern is relative to the folder and also matches everything below it, and the last match
- * wins.
+ * The patterns of a {@code .dockerignore}, so that files excluded from a microservice's image are not sent to other
+ * devices either. As in Docker, a pattern is relative to the folder and also matches everything below it, and the last
+ * match wins.
  */
 final class IgnoreRules {
 

@@ -33,8 +33,8 @@ final class AlarmReading {
     record MachineTime(StateEntry clockEntry, long time, boolean clockJumped, boolean isOvertaken) {}
 
     /**
-     * How long a sensor fault must last to raise the alarm. This delay ignores a single failed reading. It replaces the
-     * limit's own delay, which may be long.
+     * How long a sensor fault must last to raise the alarm. A single failed reading thus raises no alarm if the next
+     * good reading follows within this time. This delay replaces the limit's own delay, which may be long.
      */
     private static final long SENSOR_FAULT_DELAY_MILLIS = 5_000;
 

@@ -71,8 +71,8 @@ final class CounterIncrease {
     }
 
     /**
-     * Handles a repeated value. It confirms a preceding reset, since a machine may be idle after a reset. A repeated 0
-     * confirms nothing, because a disconnected meter also reads 0.
+     * Handles a repeated value. The repetition confirms a preceding reset, since a machine may be idle after a reset. A
+     * repeated 0 confirms nothing, because a disconnected meter also reads 0.
      */
     private static Change handleRepeat(Number value, Map<String, @Nullable Object> state) {
         BigDecimal unconfirmedGain = Decimals.readStored(state, UNCONFIRMED_GAIN_KEY);

@@ -29,7 +29,8 @@ public record Coverage(int limits, List<BlindSpot> blind) {
      * Limits of one machine that are not being checked.
      *
      * @param machine the machine's name; empty if the rule has only one
-     * @param tag the tag; empty if the entry covers several limits
+     * @param tag the limit's tag, followed by its level if it has one, as in {@code heat (trip)}; empty if the entry
+     *     covers several limits
      * @param limits the number of limits that the entry covers
      * @param cause {@code unheard} (the machine never sent a reading), {@code silent} (it stopped sending),
      *     {@code waiting} (for its next full reading), {@code missing} (its readings lack the tag), {@code invalid}

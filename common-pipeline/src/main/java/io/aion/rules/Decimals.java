@@ -11,8 +11,8 @@ final class Decimals {
     private Decimals() {}
 
     /**
-     * Converts a number to a decimal. Only integer types get the scale 0. A sum therefore has the scale 0, and becomes
-     * an integer again, only if all its values were integers.
+     * Converts a number to a decimal. Only a Long or a BigInteger gets the scale 0. A sum therefore has the scale 0,
+     * and becomes an integer again, only if all its values were integers.
      */
     static BigDecimal of(Number number) {
         return switch (number) {

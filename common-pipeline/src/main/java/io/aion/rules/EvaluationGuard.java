@@ -122,8 +122,8 @@ final class EvaluationGuard {
     }
 
     private void enter(Symbol node) {
-        // Apply the corrections here too, because the nodes that $eval has just created lack them. Such nodes count as
-        // not optional.
+        // Correct the node as Expression does after parsing (see JsonataCorrections), because the nodes that $eval
+        // creates at run time are not corrected yet. Such nodes count as not optional.
         JsonataCorrections.apply(node, false);
         openNodes.push(node);
         retainedBytesOnEntry.push(retainedBytes);

@@ -97,8 +97,8 @@ final class Expression {
     /**
      * Copies a result to plain JSON values.
      *
-     * @param count a one-element array that counts the copied values. They are limited, because lists that contain the
-     *     same inner list repeatedly can expand to billions of values
+     * @param count a one-element array that counts the copied values. Their number is limited, because lists that
+     *     contain the same inner list repeatedly can expand to billions of values
      */
     private @Nullable Object toJson(@Nullable Object value, int[] count) {
         if (++count[0] > EvaluationGuard.MAX_ELEMENTS) {

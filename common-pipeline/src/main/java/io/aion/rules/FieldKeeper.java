@@ -265,9 +265,9 @@ final class FieldKeeper {
         }
 
         /**
-         * Reports the fields that the input set or changed to the {@link MixingDetector}, which warns if the values of two
-         * machines get mixed. This applies only to a rule without {@code by}. A field that an expression has reset to
-         * its initial value is not reported.
+         * Tells the {@link MixingDetector} which fields the input has set or changed. The detector warns if the values
+         * of two machines get mixed. This applies only to a rule without {@code by}. A field that an expression has
+         * reset to its initial value is not reported.
          */
         void recordOrigin(RuleInput input) {
             if (!initialValues.isEmpty()

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param delayMillis how many milliseconds the limit must be violated before the alarm is raised
  * @param priority empty to use the rule's priority. The same applies to {@code text}
  * @param level distinguishes several limits of one tag. It is empty for the ordinary limit, and {@code trip} for the
- *     outer bounds (low-low and high-high). For any additional row with the same tag, it includes that row's
- *     {@link #triggerText}
+ *     outer bounds (low-low and high-high). For an equality test, and for any additional row with the same tag, it
+ *     includes that row's {@link #triggerText}
  * @param terms the kind of comparison, and the dependencies on other tags
  */
 public record Limit(
@@ -177,7 +177,7 @@ public record Limit(
 
     /** Returns the limit with the higher priority, or this one if they are equal. */
     Limit moreUrgent(Limit other) {
-        // An empty priority stands for the rule's priority.
+        // An empty priority stands for the rule's priority, which is not known here. It ranks between high and normal.
         List<String> mostUrgentFirst = List.of("high", "", "normal", "low");
         return mostUrgentFirst.indexOf(other.priority) < mostUrgentFirst.indexOf(priority) ? other : this;
     }
@@ -239,8 +239,8 @@ public record Limit(
             return Double.isFinite(high) && (number == high) == (terms.comparison() == Comparison.EQUAL) ? HIGH : OK;
         }
         // A boolean's bound is inclusive, because alarm lists write High = 1 for a boolean that raises its alarm when
-        // true. The exception is a row with both Low = 0 and High = 1. It merely states the boolean's range, so its
-        // bounds stay exclusive.
+        // true. The exception is a row with both bounds, such as Low = 0 and High = 1. Such a row merely states the
+        // boolean's range, so its bounds stay exclusive.
         boolean isInclusive = terms.comparison() == Comparison.AT_OR_BEYOND
                 || (value instanceof Boolean isTrue && Double.isInfinite(isTrue ? low : high));
         if (number > (raisedSide.equals(HIGH) ? highClear : high) || (isInclusive && number == high)) {

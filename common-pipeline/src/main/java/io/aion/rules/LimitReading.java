@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Checking a value against a limit gives its <em>side</em>: OK, LOW, HIGH or INVALID. An alarm is pending during its
  * delay, then raised, and finally "clearing" during its clear delay. Its shelf is a separate state entry that exists
- * while an operator suppresses the alarm. An alarm with an {@link Expiry} is removed at that time.
+ * while an operator suppresses the alarm. An alarm may also have an {@link Expiry}, the time at which it is removed.
  *
  * <p>Each limit also gets a mark, a {@link LastReading} constant that says whether the limit could be checked:
  *
  * <ul>
  *   <li>CHECKED: it was checked.
- *   <li>SUPPRESSED: it is off, because its row is disabled or its {@code while} condition is false.
+ *   <li>SUPPRESSED: it is off, because its {@code while} condition is false.
  *   <li>NULL, INVALID: the value is null, or it is non-numeric or reported as bad.
  *   <li>WAITING: no reading has included the tag since the limits changed.
  *   <li>MISSING, STALE: the readings lack the tag, or the tag has stopped arriving.

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param priority {@code high}, {@code normal} or {@code low}
  * @param text the alarm's message
  * @param since the start time, at which the alarm's condition began to hold
- * @param by the rule's grouping field with its value, such as the machine's name; empty for a rule without {@code by}
+ * @param by the fields that identify the alarm within its rule: the grouping field or the machine's name, and with
+ *     {@code limits} also the tag and level. Empty if the rule has a single alarm
  * @param seen the operator's acknowledgement; null if there is none
  * @param shelved the details of the shelving; null unless the alarm is shelved
  * @param sender the microservice whose kanban raised the alarm; empty if unknown

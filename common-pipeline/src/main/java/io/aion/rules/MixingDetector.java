@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class MixingDetector {
 
     /**
-     * How long the alert lasts after a single change of origin. It expires, because the change may only be a renamed
-     * machine.
+     * How long the alert lasts after a single change of origin. The alert expires, because the change may only be a
+     * renamed machine.
      */
     private static final long ALERT_DURATION_MILLIS = 600_000;
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * separate state for each value of that field, such as one alarm per fridge. A <em>group</em> is a map from the field
  * to one such value.
  *
- * @param by the group to act on, such as {@code fridge=f07}; empty for a rule without {@code by}
+ * @param by the group to act on, such as {@code fridge=f07}; may be empty for a rule without {@code by}
  * @param since the start time of the alarm to acknowledge, so that a newer alarm stays unacknowledged; empty to
  *     acknowledge any alarm
  * @param user the operator, or empty if unknown

@@ -61,7 +61,10 @@ public record Origin(String machine, String camera, String topic) {
                 topic);
     }
 
-    /** Returns the name of the reading's camera or MQTT device, or an empty text. */
+    /**
+     * Returns the name of the reading's camera. Without a camera, returns the name of its MQTT device, unless the
+     * reading identifies a machine. Otherwise returns an empty text.
+     */
     static String deviceName(Map<String, @Nullable Object> metadata) {
         String camera = cameraName(metadata);
         return camera.isEmpty() && MachineId.of(metadata, "").isEmpty() ? mqttDevice(metadata) : camera;

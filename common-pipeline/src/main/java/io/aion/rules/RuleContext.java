@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /**
  * The information from the rest of {@code services.yml} that a rule depends on. A rule is a built-in processing step,
- * such as an alarm. It must be recreated when this information changes.
+ * such as an alarm. The rule must be recreated when this information changes.
  *
  * @param timeZone the file's time zone, if any
  * @param triggersQuery whether the rule's output triggers a database query. If so, a {@code schedule} rule delays its

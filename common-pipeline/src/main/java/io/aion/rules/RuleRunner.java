@@ -20,7 +20,7 @@ public final class RuleRunner {
 
     /**
      * Starts from the state of a rule of the same kind. Outputs caused by a change of settings are discarded. With an
-     * empty state, the timers of {@code schedule} and {@code silence} rules count from now.
+     * empty state, the timers of a {@code schedule} and of an alarm on {@code silence} count from now.
      */
     public RuleRunner(Rule rule, Map<String, StateEntry> entries, long now) {
         this.rule = rule;

@@ -8,15 +8,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A source is the microservice at which the kanban originate, typically a connector that reads one or more machines.
  * A sender is a microservice that sends directly to the rule. In {@code plc -> convert -> alarm}, the alarm's source is
- * {@code plc}, and its sender is {@code convert}. A machine's ID starts with the name of its source.
+ * {@code plc}, and its sender is {@code convert}. Unless a machine has an explicit name, its ID starts with the name of
+ * its source.
  *
  * @param hasSeveralOrigins whether there is more than one source or machine
- * @param groupingByField maps each field that an upstream rule keeps or aggregates to the grouping field of that rule (its
- *     setting {@code by}), which may be empty
+ * @param groupingByField maps each field that an upstream rule keeps or aggregates to the grouping field of that rule
+ *     (its setting {@code by}), which may be empty
  * @param sourceBySender the source of each sender that has only one source
  * @param formerNames the previous name of each renamed source
- * @param maxGapMillisBySender for each sender with a known sending interval, the milliseconds without a kanban after which its
- *     machine counts as silent
+ * @param maxGapMillisBySender for each sender with a known sending interval, the milliseconds without a kanban after
+ *     which its machine counts as silent
  */
 public record RuleSources(
         boolean hasSeveralOrigins,

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The aggregation windows of one <em>series</em>: the kanban that share a value of the grouping field {@code by}. The
  * constructor makes a mutable copy of an entry in the rule's state, and {@link #toStoredValue} returns the entry to
- * store. Its keys are persisted and must not change.
+ * store. The entry's keys are persisted and must not change.
  *
  * <p>An entry contains everything that its outputs need. Its windows therefore still close after the settings
  * {@code every}, {@code cron}, {@code by} or {@code time} have changed.

@@ -92,8 +92,8 @@ final class WindowSettings {
     }
 
     /**
-     * Returns whether the named state entry was created with the current settings. Older entries only close their open
-     * windows.
+     * Returns whether the named state entry was created with the current settings. An entry from previous settings
+     * takes no new kanban, and only closes its open windows.
      */
     boolean isCurrent(String entryName) {
         return entryName.startsWith(entryPrefix + series.entryPrefix());
@@ -106,7 +106,8 @@ final class WindowSettings {
 
     /**
      * Checks the durations against each other. Computing the real lengths of cron windows is slow. Since those windows
-     * last at least a minute, it is skipped unless {@code wait} exceeds {@link #MAX_OPEN_WINDOWS} minutes.
+     * last at least a minute, their lengths are not computed unless {@code wait} exceeds {@link #MAX_OPEN_WINDOWS}
+     * minutes.
      *
      * @param lengthMillis the fixed window length, or {@link Long#MAX_VALUE} if there is none
      */

@@ -61,7 +61,7 @@ final class WindowStateMigration {
     }
 
     /**
-     * Moves the last values of an entry from earlier settings to its successor. The entry keeps its open windows until
+     * Moves the last values of an entry from previous settings to its successor. The entry keeps its open windows until
      * they close.
      */
     private void retire(String name) {

@@ -71,7 +71,8 @@ final class WindowStep {
         maxWaitingWindows = state.hasSpareCapacity() ? MAX_WAITING_WINDOWS : 2;
         this.settings = settings;
         windows = new WindowEntry(state.value(entryName), settings.waitMillis);
-        // An entry from earlier settings only closes its open windows.
+        // An entry from previous settings, or that of an earlier series (see WindowRule), emits no empty windows and no
+        // interim results.
         boolean isCurrent = settings.isCurrent(entryName);
         emitsEmptyWindows = isCurrent && settings.emitsEmptyWindows;
         interimIntervalMillis = isCurrent ? settings.interimIntervalMillis : 0;

@@ -45,7 +45,10 @@ public record Device(
                 + ", maxRate=" + maxRate + "]";
     }
 
-    /** Returns whether a name is a pattern for a group of workers, such as {@code cell-*}. */
+    /**
+     * Returns whether a name is a pattern for a group of workers (devices that this one manages), such as
+     * {@code cell-*}.
+     */
     public static boolean isGroup(String name) {
         return name.contains("*");
     }

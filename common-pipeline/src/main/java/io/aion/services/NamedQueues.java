@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  *
  * @param url its {@code RABBITMQ_URL} as written, or the URL formed from its {@code RMQ_*} variables, including the
  *     password; empty to use AION's RabbitMQ
- * @param virtualHost the virtual host in that URL; empty for AION's own
+ * @param virtualHost the virtual host in that URL; empty for AION's own, and also if the URL is invalid or contains a
+ *     secret reference
  * @param from the queues that it reads, by variable
  * @param to the queues that it writes, by variable
  */

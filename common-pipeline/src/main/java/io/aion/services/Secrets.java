@@ -22,7 +22,7 @@ public final class Secrets {
             List.of("PASSWORD", "PASSWD", "PASSPHRASE", "SECRET", "TOKEN", "CREDENTIAL");
 
     private static final Pattern SECRET_KEY_NAME = Pattern.compile("(API|PRIVATE|SYMMETRIC)[_-]?KEY");
-    /** Matches the suffixes PASS and PWD, but not in terms such as LOW_PASS. */
+    /** Matches the suffixes PASS and PWD after '_', '.' or '-', but not in terms such as LOW_PASS. */
     private static final Pattern PASSWORD_SUFFIX = Pattern.compile("(?<!LOW|HIGH|BAND|BY|TWO|MULTI)[_.-](PASS|PWD)$");
     /** Matches the credentials in a URL up to the last '@', because a password may contain that character. */
     private static final Pattern URL_CREDENTIALS = Pattern.compile("://\\S*@");
@@ -61,8 +61,8 @@ public final class Secrets {
     }
 
     /**
-     * Returns the value with secrets masked. A {@code ${secret:name}} reference is not masked, since it only names a
-     * secret.
+     * Returns the value with secrets masked. A value that consists only of a {@code ${secret:name}} reference is not
+     * masked, since it only names a secret.
      */
     public static String mask(String key, String value) {
         if (value.isEmpty() || SECRET_REFERENCE.matcher(value).matches()) {

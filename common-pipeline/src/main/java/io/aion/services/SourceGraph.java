@@ -128,8 +128,9 @@ public record SourceGraph(ServicesFile file) {
                     .mapToLong(SourceGraph::maxIntervalMillis)
                     .sorted()
                     .toArray();
-            // An unknown interval (-1) sorts first. If all intervals are known, a machine counts as silent after twice
-            // the longest interval plus the grace time.
+            // An unknown interval (-1) sorts first. If all intervals are known and none of the sender's origins is a
+            // rule, a machine counts as silent after twice the longest interval plus the grace time. Only a rule that
+            // has limits or holds values needs this time.
             if ((hasLimits || holdsValues)
                     && intervals[0] >= 0
                     && senderOrigins.stream().noneMatch(Microservice::isRule)) {

@@ -8,9 +8,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A strict replacement for JSONata's comparison operators. JSONata returns false if an operand is undefined or the
- * types differ, so an alarm would silently never be raised. This class throws {@link UncomputableException} in both
- * cases, except where the expression expects a missing value.
+ * A strict replacement for JSONata's comparison operators. JSONata reports no error if an operand is undefined, or if
+ * an equality test compares different types, so an alarm would silently never be raised. This class throws
+ * {@link UncomputableException} in both cases, except where the expression expects a missing value.
  *
  * @param operator one of the {@link #OPERATORS}
  * @param allowsUndefined whether an operand may be undefined, as inside {@code $exists(...)}

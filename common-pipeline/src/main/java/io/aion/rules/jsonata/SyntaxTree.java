@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and modifies the syntax tree of a JSONata expression by reflection, because the library's node fields are
- * package-private. ExpressionTest fails if a new version renames one.
+ * package-private. ExpressionTest fails if a new version of the library renames one of these fields.
  */
 public final class SyntaxTree {
 
@@ -37,7 +37,10 @@ public final class SyntaxTree {
         }
     }
 
-    /** Returns a node and its descendants as an identity set. */
+    /**
+     * Returns a node and its descendants as an identity set. The argument may also be a list of nodes, or null for
+     * none.
+     */
     public static Set<Symbol> subtree(@Nullable Object node) {
         Set<Symbol> nodes = Collections.newSetFromMap(new IdentityHashMap<>());
         collect(node, nodes);

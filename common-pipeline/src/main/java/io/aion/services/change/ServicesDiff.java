@@ -29,7 +29,10 @@ public final class ServicesDiff {
 
     private ServicesDiff() {}
 
-    /** Returns the differences in file order, or an empty list if the files are equivalent. */
+    /**
+     * Returns the differences, or an empty list if the files are equivalent. Changes to top-level keys come first, then
+     * those to devices, microservices, pinned programs and pages.
+     */
     public static List<Change> between(ServicesFile before, ServicesFile after) {
         ServicesDiff diff = new ServicesDiff();
         diff.diffValues("file", "", fileValues(before), fileValues(after));

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  */
 public final class OptionChecks implements ServicesCheck {
 
-    /** A process takes longer to start than an interval below this value. */
+    /** An {@code interval} below this value gets a warning, because a process takes longer than that to start. */
     private static final long SHORT_INTERVAL_MILLIS = 100;
 
     /** The lowest allowed {@code maxRate}. */

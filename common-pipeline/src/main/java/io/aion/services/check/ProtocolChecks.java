@@ -56,8 +56,8 @@ final class ProtocolChecks {
                 && inlineMachines.invalidKeys().isEmpty()) {
             faults.errorIfNew(machines.keyPosition(), "'machines' has no entries", "list them, or name a CSV file");
         }
-        // The modbus JSON Schema can't express this: it can have only one 'not', which already forbids 'host' together
-        // with 'serial'.
+        // For modbus, 'machines' excludes 'host', 'serial' and 'units'. Its JSON Schema can't express that: the schema
+        // can have only one 'not', which already forbids 'host' together with 'serial'.
         Stream.of("host", "serial", "units")
                 .filter(key -> connector.equals("modbus") && FieldValues.has(settings, key))
                 .forEach(key -> faults.errorIfNew(

@@ -58,8 +58,9 @@ final class GuessedKeys implements KeyHints {
     private GuessedKeys() {}
 
     /**
-     * Creates a group (a YAML mapping with predefined keys) that rejects the guessed keys, and only warns about other
-     * unknown ones.
+     * Creates a group (a YAML mapping with predefined keys) that rejects the guessed keys. Most other unknown keys
+     * cause only a warning. The exceptions are typos of known keys, and nearly all unknown keys on a target in
+     * {@code nextService}.
      */
     static Group group(String title, List<Key> keys) {
         return new Group(title, keys, false, new GuessedKeys());

@@ -22,14 +22,14 @@ import java.util.List;
  * {@code Key.required} has no default.
  *
  * <p>A group is a YAML mapping with predefined keys. {@link GuessedKeys#group} creates one that rejects unsupported
- * keys that users often try, such as {@code when}. Other unknown keys cause only a warning.
+ * keys that users often try, such as {@code when}. Most other unknown keys cause only a warning.
  */
 public final class MicroserviceKeys {
 
     /** The maximum scale, since instance names have three digits. */
     public static final int MAX_SCALE = 999;
 
-    /** The maximum length of a command, an environment or a list of targets. */
+    /** The maximum number of entries in a list or map, such as a command, an environment or a list of targets. */
     static final int MAX_ENTRIES = 500;
 
     /** The maximum value of {@code gpu}, which is the number of GPUs in the largest machines. */

@@ -78,7 +78,7 @@ public final class ServicesParser {
     public static ParsedServices parseAccepted(byte[] content, String fileName) {
         return parseWith(
                 content,
-                // The argument 'true' keeps some newer errors as warnings, because this file was accepted before.
+                // The argument 'true' marks the file as accepted before, so Faults.errorIfNew reports only warnings.
                 new Faults(fileName, true),
                 faults -> YamlReader.read(content)
                         .map(document -> readFields(document, faults).map(fields -> validate(fields, faults)))

@@ -146,7 +146,8 @@ public final class IndentationCheck {
 
     /** Reports an entry that belongs in a mapping that ends just before it. Returns whether it reported an error. */
     private boolean checkUnderIndented(NodeTuple entry, Level current, List<Level> openMappings) {
-        // A key without a value fits almost anywhere, so try only the nearest mapping for it.
+        // A key without a value fits almost anywhere, so try only the outermost open mapping, whose indentation is
+        // nearest.
         for (Level owner : ShapeMatcher.isEmpty(entry.getValueNode()) ? nearest(openMappings) : openMappings) {
             boolean fits = matcher.belongsIn(entry, owner.shape()) || matcher.hasAbsorbedSiblings(entry, owner.shape());
             // Don't suggest a move that would duplicate a key with a plain value.

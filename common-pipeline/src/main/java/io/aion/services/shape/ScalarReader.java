@@ -23,7 +23,8 @@ import org.yaml.snakeyaml.nodes.Tag;
 
 /**
  * Parses and validates scalar values. If a value is invalid, the method reports it and returns empty. The parameter
- * {@code label} is the value's key, which messages show. Messages never show a value that may be a secret.
+ * {@code label} is the value's key, which messages show. Messages mask the secrets that {@code Secrets} recognizes in a
+ * value.
  */
 public final class ScalarReader {
 

@@ -71,8 +71,8 @@ final class DeviceLinks {
     }
 
     /**
-     * Returns the devices to which a target leads. An explicit {@code device} wins. Without it, the kanban stays on the
-     * sender's device if the target runs there. If not, it goes to every device that runs the target.
+     * Returns the devices to which a target leads. An explicit {@code device} wins. Otherwise the kanban stays on the
+     * sender's device if the target runs there or is unknown, and else goes to every device that runs the target.
      */
     private List<String> receivingDevices(Node next, String from, Faults faults) {
         String name = YamlNodes.textAt(next, "name");
@@ -98,7 +98,10 @@ final class DeviceLinks {
         return List.of(to);
     }
 
-    /** Records an edge between two devices, and checks that one of them can connect to the other. */
+    /**
+     * Records an edge between two devices. If this file also defines what runs on the receiver, checks that one of the
+     * two can connect to the other.
+     */
     private void addLink(String from, String to, Node next, Faults faults) {
         linksOf(from).computeIfAbsent(to, _ -> new TreeSet<>());
         if (!isManaged(to)) {

@@ -29,7 +29,7 @@ public final class ServiceImages {
 
     /**
      * Returns the images as {@code NAME:TAG}, without the repository prefix. The file is not fully validated, since
-     * only a master can do that.
+     * that requires knowing which other devices its device manages.
      *
      * @throws IllegalArgumentException with a message for the user, if the file is not YAML, has no microservices, or
      *     has an invalid name or tag

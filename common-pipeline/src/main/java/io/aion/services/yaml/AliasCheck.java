@@ -15,9 +15,12 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
  */
 final class AliasCheck {
 
-    /** The maximum number of expanded values, twice what the largest file can hold without aliases. */
+    /** The maximum number of values after all aliases are expanded. Keys, lists and mappings count as values too. */
     private static final long MAX_VALUES = 400_000;
-    /** The maximum nesting depth, including levels reached through aliases. */
+    /**
+     * The maximum depth of the traversal. A node that is reached again through an alias is not traversed again, so its
+     * levels do not count there.
+     */
     private static final int MAX_DEPTH = 300;
 
     private final Map<Node, Long> expandedSizes = new IdentityHashMap<>();

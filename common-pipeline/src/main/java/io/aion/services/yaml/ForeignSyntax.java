@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * @param index its index in the examined text
  * @param description a description of it
  * @param remedy what to do
- * @param correctedText the text with all such syntax corrected
+ * @param correctedText the text with this comment or fence replaced by '#', or else with all lookalikes replaced
  */
 public record ForeignSyntax(int index, String description, String remedy, String correctedText) {
 
@@ -25,7 +25,7 @@ public record ForeignSyntax(int index, String description, String remedy, String
     /** Matches the start of a YAML comment, whose content is ignored. */
     private static final Pattern YAML_COMMENT = Pattern.compile("(?<!\\S)#");
 
-    /** Returns the first occurrence in a line of the file. */
+    /** Searches a line of the file. A code fence or comment takes precedence over the first lookalike. */
     static Optional<ForeignSyntax> findInLine(String line) {
         Matcher comment = YAML_COMMENT.matcher(line);
         String content = comment.find() ? line.substring(0, comment.start()) : line;
@@ -38,7 +38,7 @@ public record ForeignSyntax(int index, String description, String remedy, String
         return marker.find() ? Optional.of(ofComment(content, marker)) : find(content);
     }
 
-    /** Returns the first occurrence in a key or value. */
+    /** Searches a key or value. A comment takes precedence over the first lookalike. */
     public static Optional<ForeignSyntax> find(String text) {
         Matcher marker = INLINE_COMMENT.matcher(text);
         if (marker.find()) {

@@ -63,7 +63,7 @@ public final class Scalars {
         }
     }
 
-    /** Parses a duration such as {@code 60s} or {@code 1.5 min}. */
+    /** Parses a duration such as {@code 60s} or {@code 1.5 min}, and returns it in milliseconds. */
     public static OptionalLong parseMillis(String text) {
         Matcher duration = DURATION.matcher(text.toLowerCase(Locale.ROOT));
         if (!duration.matches()) {
@@ -81,7 +81,7 @@ public final class Scalars {
                 .longValue());
     }
 
-    /** Returns whether the text is a number, even if it is too large or has a fraction. */
+    /** Returns whether the text is a decimal number, even if it is too large or has a fraction. */
     public static boolean isNumber(String text) {
         return FLOAT.matcher(text.replace("_", "")).matches();
     }

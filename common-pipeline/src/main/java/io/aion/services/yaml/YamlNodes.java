@@ -174,7 +174,10 @@ public final class YamlNodes {
                 Tag.INT, Integer.toString(number), origin.getStartMark(), origin.getEndMark(), ScalarStyle.PLAIN);
     }
 
-    /** Serializes a node without comments or aliases, so that the text depends only on the content. */
+    /**
+     * Serializes a node without comments or aliases. Lists and mappings are always in block style, but scalars keep
+     * their quoting.
+     */
     public static String write(Node root) {
         DumperOptions options = new DumperOptions();
         options.setSplitLines(false);
