@@ -59,8 +59,8 @@ public final class LogEntry {
         this.deliveryTag = deliveryTag;
         this.properties = properties;
         // Batches of machine readings are published to a common exchange, with the routing key <service>.<number>.
-        // Convert the exchange and the key to the form that any other batch from that sender has. The key looks like an
-        // output's <connectionKey>.<number>, so connectionKey() returns the service's name here.
+        // Convert the exchange and the key to the form that any other batch from that sender has. The key is parsed
+        // like an output's <connectionKey>.<number>, so sender.connectionKey() is the service's name.
         OutputRoutingKey sender = exchange.equals(Names.BATCH_EXCHANGE)
                 ? OutputRoutingKey.parse(routingKey).orElse(null)
                 : null;
@@ -145,7 +145,10 @@ public final class LogEntry {
         return exchange;
     }
 
-    /** Returns the original routing key, usually {@code <connectionKey>.<number>}. */
+    /**
+     * Returns the routing key, usually {@code <connectionKey>.<number>}. A batch of machine readings reports the key
+     * that any other batch from its sender has.
+     */
     public String routingKey() {
         return routingKey;
     }

@@ -46,8 +46,8 @@ public final class LogFollower implements AutoCloseable {
         this.backoff = new Backoff(
                 reader.settings().initialBackoff(), reader.settings().maxBackoff(), 2);
         this.clock = clock;
-        // Use a platform thread. On a virtual thread, a long computation would block a carrier thread that rules and
-        // HTTP requests need.
+        // Use a platform thread. On a virtual thread, a long computation would block a carrier thread that other
+        // services and HTTP requests need.
         this.thread = Thread.ofPlatform().daemon().name(reader.name()).unstarted(this::run);
     }
 
@@ -180,7 +180,7 @@ public final class LogFollower implements AutoCloseable {
         };
     }
 
-    /** Lets the handler finish its current entries, and then closes the connection. */
+    /** Gives the handler up to five seconds to finish its current entries, and then closes the connection. */
     @Override
     public void close() {
         closeSignal.countDown();

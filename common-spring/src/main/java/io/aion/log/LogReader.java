@@ -158,7 +158,8 @@ public final class LogReader implements AutoCloseable {
     }
 
     /**
-     * Returns the first offset of the stream's last chunk, which is near its end. Returns empty without a connection.
+     * Returns the first offset of the stream's last chunk, which is near its end. Returns empty if there is no
+     * connection, or if no entry arrives in time.
      */
     public OptionalLong endOffset() throws LogUnavailableException, InterruptedException {
         Optional<Connection> connection = connection();

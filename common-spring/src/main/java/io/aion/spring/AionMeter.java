@@ -301,7 +301,7 @@ public enum AionMeter {
         return kind;
     }
 
-    /** Returns the base unit, or an empty string for a count. */
+    /** Returns the base unit, or an empty string if the metric declares none. */
     public String unit() {
         return unit;
     }

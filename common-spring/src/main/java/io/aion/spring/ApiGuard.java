@@ -16,8 +16,8 @@ import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
  * Guards the HTTP API. {@code Host} and {@code Origin} must be a loopback name or an allowed host, so that a foreign
- * web page cannot call the API through a browser. A modifying request also needs a body within the size limit, and the
- * API token. Only an {@link OpenPath} needs no token.
+ * web page cannot call the API through a browser. A modifying request must also keep its body within the size limit. It
+ * needs the API token too, unless it goes to an {@link OpenPath}.
  */
 public final class ApiGuard extends OncePerRequestFilter {
 

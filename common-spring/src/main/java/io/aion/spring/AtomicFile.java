@@ -82,7 +82,7 @@ public final class AtomicFile {
         return Objects.requireNonNull(file.toAbsolutePath().getParent());
     }
 
-    /** Returns the content, or an empty string if the file does not exist. */
+    /** Returns the content, cut off after 16 MiB, or an empty string if the file does not exist. */
     public String read() throws IOException {
         try (var in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
             return new String(in.readNBytes(MAX_READ_BYTES), StandardCharsets.UTF_8);
@@ -99,8 +99,8 @@ public final class AtomicFile {
     /** Replaces the content, and returns once it is on disk. */
     public void write(byte[] content) throws IOException {
         Files.createDirectories(folder());
-        // A shared file may have concurrent writers, so each write needs its own temporary name. Otherwise one name is
-        // reused, so that the next write removes a temporary file that a crash has left.
+        // A shared file may have concurrent writers, so each write needs its own temporary name. Any other file reuses
+        // one name, so that the next write removes a temporary file that a crash has left.
         Path temp = file.resolveSibling("." + file.getFileName() + (isShared ? UUID.randomUUID() : "") + ".new");
         Files.deleteIfExists(temp);
         try {

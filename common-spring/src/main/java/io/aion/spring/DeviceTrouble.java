@@ -8,7 +8,8 @@ import java.util.Objects;
  * A health alert of a device.
  *
  * @param code the kind of alert, such as {@code down}; docs/operating/trouble.md lists all codes
- * @param worker the affected worker; empty for the reporting device itself
+ * @param worker the affected worker, which is a device that the reporting device manages; empty for the reporting
+ *     device itself
  * @param subject the affected microservice, page or server; empty for the whole device
  * @param text a short English summary
  * @param reason the observed details, at most 300 characters; may be empty
@@ -16,9 +17,10 @@ import java.util.Objects;
  * @param since the start time, in ISO 8601. For most kinds, this is the first observation since AION started
  * @param cure the suggested fix; empty for an event
  * @param cause a code from docs/reference/explain.md, or the main cause of late cycles; may be empty
- * @param figures the numeric details, by name. An alert about a microservice has {@code number}, {@code affected} and
- *     {@code instances}. One about a cycle has {@code onTime} and {@code goal}, in percent. One about a disk has
- *     {@code percent} or {@code hours}, and one about the log has {@code seconds}
+ * @param figures the numeric details, by name. An alert about a microservice's instances has the {@code number} of the
+ *     worst one, the count of {@code affected} ones, and the total of {@code instances}. One about a cycle has
+ *     {@code onTime} and {@code goal}, in percent. One about a disk has {@code percent} or {@code hours}, and one about
+ *     the log has {@code seconds}
  */
 public record DeviceTrouble(
         String code,

@@ -55,7 +55,7 @@ public final class EventSubscribers {
     }
 
     /**
-     * Serves a subscriber until it disconnects.
+     * Serves a subscriber until it disconnects or the service stops.
      *
      * @throws ProblemException if there are already {@link #MAX_SUBSCRIBERS} subscribers
      */

@@ -34,7 +34,7 @@ public final class NamedQueueFile {
      *
      * <p>When nobody reads an instance's input queue, AION normally forwards its kanban to the named queue. Some
      * programs read both queues, and must not get forwarded kanban while they restart. AION recognizes such a program
-     * by {@code program}.
+     * by the hash in the component {@code program}.
      *
      * @param first whether it is the queue's first reader in services.yml. If several instances share the queue, its
      *     messages are attributed to that reader

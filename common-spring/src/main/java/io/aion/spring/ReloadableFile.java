@@ -55,7 +55,7 @@ public final class ReloadableFile<T> {
     private String lastReadError = "";
 
     /**
-     * Starts with the last valid content if the file exists, and otherwise with the fallback.
+     * Starts with the content of {@code lastValidCopy} if {@code file} exists, and otherwise with the fallback.
      *
      * @param lastValidCopy stores a copy of the last valid file
      * @param parser parses the content, and must not throw

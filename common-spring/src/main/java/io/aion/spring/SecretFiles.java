@@ -46,7 +46,7 @@ public final class SecretFiles {
         locationHint = environment.get("SECRETS_PLACE");
     }
 
-    /** Returns the names of all secrets, or none if the folder is unreadable. */
+    /** Returns the names of all secrets. An unreadable folder is skipped. */
     public Set<String> names() {
         return searchFolders.stream()
                 .flatMap(dir -> Stream.ofNullable(dir.toFile().listFiles(File::isFile)))
@@ -74,9 +74,9 @@ public final class SecretFiles {
     }
 
     /**
-     * Reads a secret in UTF-8 or UTF-16, without a byte order mark or trailing whitespace.
+     * Reads a secret file in UTF-8 or UTF-16, and removes its byte order mark and trailing whitespace.
      *
-     * @throws IOException with advice, if the secret is missing, unreadable or not text
+     * @throws IOException with advice, if the secret is missing, unreadable, larger than 64 KiB or not text
      */
     public String read(String name) throws IOException {
         Path file = searchFolders.stream()

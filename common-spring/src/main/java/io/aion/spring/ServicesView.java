@@ -73,8 +73,9 @@ public final class ServicesView {
     }
 
     /**
-     * Returns the file name of the revision in {@link #current}, or an empty string until there is a valid file. During
-     * a reload, the name may briefly be that of the previous revision.
+     * Returns the file name of the revision in {@link #current}, or an empty string until there is a valid file. While
+     * there is no revision, this is the name of services.yml itself. During a reload, the name may briefly be that of
+     * the previous revision.
      */
     public String revision() {
         return revision;
@@ -110,7 +111,7 @@ public final class ServicesView {
         }
     }
 
-    /** Returns whether a newer revision is pending. This reads the folder. */
+    /** Returns whether the newest revision is pending. Each call lists the folder of the revisions. */
     public boolean hasPending() {
         return RevisionHistory.revisionNames(revisionsFolder())
                 .max(Comparator.naturalOrder())

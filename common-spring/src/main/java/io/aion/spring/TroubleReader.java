@@ -23,7 +23,7 @@ public final class TroubleReader {
      * Creates a reader.
      *
      * @param baseUrl provides the base URL of {@code /api/health}; it is empty during startup, and no alerts are
-     *     fetched until then
+     *     fetched while it is empty
      */
     public TroubleReader(Supplier<Optional<URI>> baseUrl) {
         this.baseUrl = baseUrl;

@@ -45,6 +45,7 @@ public final class AuditLog {
 
     /**
      * The daily limit per kind of entry, so that a looping program cannot fill the disk or crowd out users' actions.
+     * Each process counts on its own, and starts again at 0 after a restart.
      */
     static final int MAX_PER_DAY = 5_000;
 

@@ -33,7 +33,7 @@ public record ErasureCriteria(
      * record and returns {@link ErasureResponse}.
      */
     public static final String STATIC_KANBAN_PATH = "/api/erasures/static";
-    /** The path for erasing the states of rules. */
+    /** The path for erasing the stored states of rules, which are built-in microservices such as alarms. */
     public static final String RULE_STATES_PATH = "/api/erasures/rules";
     /** The path for erasing dead and unrouted kanban. */
     public static final String PARKED_PATH = "/api/erasures/parked";
