@@ -41,7 +41,10 @@ public final class Eraser implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Eraser.class);
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
-    /** The initial retry delay. Later, the delay is a quarter of the request's age, up to {@link #MAX_RETRY_DELAY}. */
+    /**
+     * The initial retry delay, unless the retention interval is shorter. Later, the delay is a quarter of the request's
+     * age, up to {@link #MAX_RETRY_DELAY}.
+     */
     private static final Duration MIN_RETRY_DELAY = Duration.ofMinutes(1);
 
     private static final Duration MAX_RETRY_DELAY = Duration.ofHours(1);

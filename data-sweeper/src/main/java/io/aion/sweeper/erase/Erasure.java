@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored state of a request to erase the data of a person, or of a microservice in a time range. It contains
- * nothing that identifies a person. If both {@code person} and {@code span} are null, the erasure is for kanban that
- * another device has erased.
+ * The stored state of a request to erase the data of a person, or of a microservice in a time range. A person's ID is
+ * stored only as a keyed hash. If both {@code person} and {@code span} are null, the erasure is for kanban that another
+ * device has erased.
  *
  * @param asked the request time
  * @param person the hashed ID of the person

@@ -173,9 +173,9 @@ final class ErasureAttempt {
     }
 
     /**
-     * Erases a batch of logged kanban. First erases their dead letters and files. If all files of a kanban are gone,
-     * reports the kanban to the other devices and removes it from the log. The remaining kanban are only marked, for
-     * the next attempt.
+     * Erases a batch of logged kanban. First erases their parked copies and their files. If all files of a kanban are
+     * gone, reports the kanban to the other devices and removes it from the log. The remaining kanban are only marked,
+     * for the next attempt.
      */
     private void eraseBatch(List<Item> batch) throws IOException {
         remote.eraseParked(criteria.forKanban(batch.stream().map(Item::id).toList()));

@@ -45,7 +45,8 @@ record HandlerJournals(Path dataFolder) {
             JsonFactory.builder().disable(StreamReadFeature.AUTO_CLOSE_SOURCE).build();
 
     /**
-     * Erases all sent outputs from the journals that may hold matching data.
+     * Erases all sent outputs, whether or not they match. For a time range, only that microservice's journals are
+     * affected; otherwise all journals are. A dry run changes nothing.
      *
      * @param onUnerasable receives a message for each journal in which matching data may remain
      */
@@ -69,7 +70,10 @@ record HandlerJournals(Path dataFolder) {
         }
     }
 
-    /** Erases the sent outputs of one journal, and returns whether matching data may remain. */
+    /**
+     * Erases the sent outputs of one journal, and deletes any {@code journal.damaged}. Returns whether matching data
+     * may remain.
+     */
     private static boolean erase(Path folder, ErasureCriteria criteria) throws IOException {
         if (!criteria.dryRun()) {
             Files.deleteIfExists(folder.resolve("journal.damaged"));

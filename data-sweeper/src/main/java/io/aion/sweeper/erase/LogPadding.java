@@ -29,7 +29,7 @@ final class LogPadding {
     /**
      * Creates an instance.
      *
-     * @param marker the file whose modification time records the last padding
+     * @param marker the file whose modification time records the last daily run, even if that run needed no padding
      */
     LogPadding(AtomicFile marker, ErasureClient client, LogStreamCleaner logStream) {
         this.marker = marker;

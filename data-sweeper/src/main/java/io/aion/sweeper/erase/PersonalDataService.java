@@ -7,7 +7,7 @@ import java.util.Optional;
 public enum PersonalDataService {
     /** Stores dead and unrouted kanban. */
     SERVICE_BROKER("service-broker"),
-    /** Stores static kanban and the states of rules. */
+    /** Stores static kanban (values stored under a topic) and the states of rules, such as alarms. */
     STATUS_KANBAN("status-kanban"),
     /** Stores the kanban log. */
     KANBAN_REPLICATOR("kanban-replicator"),

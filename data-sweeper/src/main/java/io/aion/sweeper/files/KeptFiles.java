@@ -86,7 +86,8 @@ public final class KeptFiles {
 
     /**
      * Returns whether a folder or one of its ancestors is protected. If the folder is at the top level, such as
-     * {@code Data}, this method first reloads the list. Every directory walk therefore starts with the current list.
+     * {@code Data}, this method first reloads the list. A walk that starts at the top level therefore uses the current
+     * list.
      */
     public boolean protectsFolder(String path) {
         String folder = UnicodeNames.composed(path);

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * The links and mounts that the sweeper follows, so that users can move data to another disk. The folder of a
  * microservice instance, such as {@code Data/camera_1}, may be a link. Its subfolders {@code received} and
- * {@code payload} may be links or mounts. The sweeper follows no other link and enters no other mount.
+ * {@code payload} may be links or mounts. Below {@code Data}, a sweep follows no other link and enters no other mount.
  *
  * <p>Folders that overlap are skipped. A file in both would have two paths, and a sweep could delete it under one path
  * while a kanban needs it under the other.

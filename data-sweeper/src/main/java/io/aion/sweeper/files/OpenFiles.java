@@ -22,7 +22,10 @@ public final class OpenFiles {
     private static final Path PROC_DIR = Path.of("/proc");
     /** How long a scan stays valid. A scan takes about 10 ms with 20 services, and a large sweep takes many seconds. */
     private static final long SCAN_TTL_NANOS = Duration.ofSeconds(5).toNanos();
-    /** Limits the set to about 10 MB. A typical device has a few thousand open files. */
+    /**
+     * Limits the set to about 10 MB. Open files beyond this limit are not detected. A typical device has a few thousand
+     * open files.
+     */
     private static final int MAX_FILES = 100_000;
 
     private Set<FileId> openIds = Set.of();

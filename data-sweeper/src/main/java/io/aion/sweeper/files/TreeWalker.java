@@ -147,7 +147,7 @@ public final class TreeWalker<F> {
             return kind == Kind.LINK;
         }
 
-        /** Returns the length, or the allocated size if that is smaller, as for a sparse file. */
+        /** Returns the length, or the allocated size if that is known and smaller, as for a sparse file. */
         public long bytes() {
             return bytes;
         }

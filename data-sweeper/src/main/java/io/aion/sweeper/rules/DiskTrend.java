@@ -40,7 +40,10 @@ public final class DiskTrend {
         samples.add(new Sample(time, usage));
     }
 
-    /** Returns the hours until bytes or inodes run out at the current rate, or empty if the disk is not filling. */
+    /**
+     * Returns the hours until bytes or inodes run out at the current rate. Returns empty if the disk is not filling, if
+     * it would take over a year, or if there are too few samples.
+     */
     public OptionalDouble hoursUntilFull() {
         double hours = Math.min(hoursUntilExhausted(DiskUsage::freeBytes), hoursUntilExhausted(DiskUsage::freeInodes));
         return hours <= MAX_HOURS ? OptionalDouble.of(hours) : OptionalDouble.empty();

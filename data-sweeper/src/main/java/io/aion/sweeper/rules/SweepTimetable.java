@@ -37,7 +37,7 @@ public final class SweepTimetable {
     }
 
     /**
-     * Returns the indexes of the rules that are due.
+     * Returns the indexes of the rules that are due. A rule without an age, count or size limit is never due.
      *
      * @param wallNow the current wall-clock time
      * @param monotonicNow the current time on a monotonic clock
@@ -45,8 +45,8 @@ public final class SweepTimetable {
     public Set<Integer> dueRules(List<SweepRule> rules, Instant wallNow, Instant monotonicNow) {
         Duration newOffset = Duration.between(monotonicNow, wallNow);
         boolean hasJumped = newOffset.minus(clockOffset).abs().compareTo(JUMP_THRESHOLD) > 0;
-        // A daily rule is due if its time of day lies between the last check and now. At the first check, or after a
-        // change of the clock, that period is empty.
+        // A daily rule is due if its time of day lies between the last check and now. That period is empty at the first
+        // check, after a jump, and if the clock now shows a time before the last check.
         Instant since = hasJumped || lastCheck.isAfter(wallNow) ? wallNow : lastCheck;
         lastCheck = wallNow;
         clockOffset = newOffset;

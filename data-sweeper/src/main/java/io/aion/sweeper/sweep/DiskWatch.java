@@ -130,7 +130,8 @@ public final class DiskWatch implements AutoCloseable {
 
     /**
      * Returns whether the last sweep of a full disk freed enough, so that the next sweep is expected to succeed too.
-     * Enough is half of the space between the two thresholds: with 80% and 70%, that is 5% of the disk.
+     * This method does not check which disk that sweep was for. Enough is half of the space between the two thresholds:
+     * with 80% and 70%, that is 5% of the disk.
      */
     private boolean didLastSweepFreeEnough(DiskUsage usage, List<SweepResult> sweeps) {
         double minFreedFraction = (settings.fullPercent() - settings.targetPercent()) / 100 / 2;

@@ -6,8 +6,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks whether files with personal data lie behind a link that leads out of {@code Data}. AION does not delete such
- * files, but tells the user about them.
+ * Checks whether files with personal data lie behind a link that an erasure does not follow, such as one that leads out
+ * of {@code Data}. AION does not delete such files, but tells the user about them.
  */
 final class LinkTargetScan implements TreeWalker.Visitor<String> {
 
@@ -31,7 +31,10 @@ final class LinkTargetScan implements TreeWalker.Visitor<String> {
         this.filter = filter;
     }
 
-    /** Returns a message if a matching file exists or a folder was unreadable, and otherwise an empty string. */
+    /**
+     * Returns a message if a matching file exists, or if a folder was unreadable or a mount. Otherwise returns an empty
+     * string.
+     */
     String message() {
         return message;
     }

@@ -29,7 +29,7 @@ public record SweepPlan(
      * A group of files with the same rule and verdict.
      *
      * @param rule the matching rule; empty if none matches
-     * @param goes whether the files would be deleted
+     * @param goes whether the verdict is to delete the files; also true for a dry-run rule, which deletes nothing
      * @param reason the reason for the verdict
      * @param files number of files
      * @param bytes total size of the files

@@ -38,7 +38,7 @@ public record SweepResult(
         return files > 0 || cause == Cause.asked;
     }
 
-    /** Formats a line for the history file. Omits the failures, because they contain file names. */
+    /** Formats a line for the history file. Omits the failure messages, because they contain file names. */
     String toLine() {
         return String.join(
                 "\t",

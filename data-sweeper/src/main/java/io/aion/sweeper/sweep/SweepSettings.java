@@ -8,7 +8,7 @@ import java.time.Duration;
  * @param fullPercent disk usage, in percent, above which the sweeper frees space
  * @param targetPercent disk usage, in percent, at which the sweeper stops freeing space
  * @param checkInterval interval between checks of disks and rules
- * @param fullDiskPause minimum pause between two sweeps of a full disk
+ * @param fullDiskPause minimum pause between two sweeps of a full disk, unless the disk fills further
  * @param minAge age below which no file is deleted
  * @param payloadMinAge age after which no kanban needs a payload file
  */

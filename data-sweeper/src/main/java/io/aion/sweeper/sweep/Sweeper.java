@@ -165,7 +165,7 @@ public final class Sweeper implements AutoCloseable {
         return plan;
     }
 
-    /** Returns the most recent sweeps, newest first. */
+    /** Returns the most recent sweeps that deleted a file or were requested, newest first. */
     public List<SweepResult> history() {
         return history.all();
     }

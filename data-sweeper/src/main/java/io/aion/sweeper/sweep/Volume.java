@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param folders the folders, relative to AION's home
  * @param spaceToFree the space to free on this file system
- * @param links all instance folders that are links or mounts, including those on other file systems
+ * @param links all linked or mounted folders of microservice instances, including those on other file systems
  */
 record Volume(List<String> folders, DiskUsage usage, SpaceToFree spaceToFree, LinkedFolders links) {
 

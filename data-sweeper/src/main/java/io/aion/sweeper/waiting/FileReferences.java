@@ -34,10 +34,10 @@ public record FileReferences(List<Path> dataFolders, Map<String, Path> linkTarge
     }
 
     /**
-     * Returns all files and folders that the kanban refers to.
+     * Returns the files and folders in {@code Data} that the kanban may refer to.
      *
-     * @param instanceFolder the sender's folder in {@code Data}, used as the base if {@code dataPath} is empty; empty if
-     *     unknown
+     * @param instanceFolder the sender's folder in {@code Data}, used as the base if {@code dataPath} is empty; empty
+     *     if unknown
      */
     public Set<String> pathsOf(Kanban kanban, String instanceFolder) {
         Set<String> paths = new LinkedHashSet<>();

@@ -63,7 +63,10 @@ public final class QueueTracker {
         return queue <= ONE_UNKNOWN_QUEUE;
     }
 
-    /** Returns the number of a queue, and assigns it on first use. */
+    /**
+     * Returns the number of a queue, and assigns it on first use. Once all numbers are taken, a new queue gets
+     * {@link #ANY_QUEUES}.
+     */
     public int numberOf(String queue) {
         Integer number = numbers.get(queue);
         if (number != null) {

@@ -84,7 +84,8 @@ public final class WaitingKanbanIndex {
     /**
      * Creates an empty index.
      *
-     * @param onReleased receives the hash of each path that a kanban no longer needs; see {@link LastUses#recordUse}
+     * @param onReleased receives the hash of each path that a kanban no longer needs, unless the use ends within the
+     *     grace period after the file's write; see {@link LastUses#recordUse}
      */
     public WaitingKanbanIndex(QueueTracker queues, LongConsumer onReleased) {
         this(queues, onReleased, MAX_ENTRIES);

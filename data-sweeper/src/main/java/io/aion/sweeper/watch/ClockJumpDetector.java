@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 /** Detects changes of the system clock. All times are in milliseconds. Not thread-safe. */
 final class ClockJumpDetector {
 
-    /** The smallest change that is reported. No rule is more precise than a minute. */
+    /** The smallest change that is reported. No deletion rule is more precise than a minute. */
     private static final long MIN_JUMP_MILLIS = 60_000;
     /** Small changes add up only within this period, so that nightly corrections do not accumulate into a jump. */
     private static final long DRIFT_WINDOW_MILLIS = 3_600_000;

@@ -120,7 +120,7 @@ public final class DataPaths {
 
     /**
      * Returns the paths of {@link #pathsOf} with their write times in epoch milliseconds. The time is 0 for a folder or
-     * an unreadable file.
+     * an unreadable file, and far in the future for a missing file.
      */
     Map<String, Long> writeTimesOf(Kanban kanban, String instanceFolder) {
         Map<String, Long> writeTimes = new LinkedHashMap<>();

@@ -95,8 +95,8 @@ final class QueueDrainWatch {
     }
 
     /**
-     * Returns the queues that are empty according to AMQP. The statistics alone do not prove this, because they are a
-     * few seconds old.
+     * Returns the queues that have no ready messages according to AMQP. The statistics alone do not prove this, because
+     * they are a few seconds old.
      */
     private Set<String> confirmEmpty(Collection<String> names) {
         Set<String> empty = new HashSet<>();

@@ -27,10 +27,10 @@ public record WatchSettings(
             Duration.ofSeconds(5), new SafetyMargins(30_000, 30_000), Duration.ofMinutes(1), Duration.ofMinutes(5));
 
     /**
-     * The settings of the log reader. It may delay reads by 100 ms to form batches, because no file is deleted before
-     * it is a minute old. It waits 20 s for the first entry, which is ample: an available stream responds within
-     * milliseconds. It prefetches 64 messages, and a batch is full at 500 kanban or 1 MiB. The retry delay grows from
-     * 100 ms to 10 s.
+     * The settings of the log reader. It may delay reads by 100 ms to form batches, because by default no file is
+     * deleted before it is a minute old. It waits 20 s for the first entry, which is ample: an available stream
+     * responds within milliseconds. It prefetches 64 messages, and a batch is full at 500 kanban or 1 MiB. The retry
+     * delay grows from 100 ms to 10 s.
      */
     static final LogReaderSettings LOG_READER = new LogReaderSettings(
             Names.LOG_STREAM,
