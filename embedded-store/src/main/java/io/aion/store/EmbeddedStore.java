@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EmbeddedStore implements AutoCloseable {
 
-    /** A command blocks its worker thread. With several threads, a long scan does not delay writes. */
+    /**
+     * A command blocks its worker thread. With several threads, a long query need not delay writes on other
+     * connections.
+     */
     private static final int WORKER_THREADS = 8;
 
     private final StoreFile file;

@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
  */
 record IndexScan(StoreIndex index, List<Range> ranges, boolean isOrdered, boolean isReversed) {
 
-    /** The maximum number of {@code $in} values that are looked up individually. */
+    /**
+     * The maximum number of key ranges. A scan has one range for each combination of the {@code $in} values of the
+     * index's leading fields.
+     */
     private static final int MAX_RANGES = 10_000;
     /** If the best index yields more candidates than this, the plan prefers an index that makes sorting unnecessary. */
     private static final int MAX_CANDIDATES_TO_SORT = 10_000;

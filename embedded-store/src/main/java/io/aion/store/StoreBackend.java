@@ -53,7 +53,7 @@ final class StoreBackend extends AbstractMongoBackend {
     @Override
     public Document handleCommand(Channel channel, String databaseName, String command, Document query) {
         if (command.equals("hello")) {
-            // Spring Boot's health indicator sends "hello", which the library knows only as "isMaster".
+            // Spring Boot's health indicator sends "hello", which mongo-java-server knows only as "isMaster".
             return super.handleCommand(channel, databaseName, "isMaster", query).append("isWritablePrimary", true);
         }
         if (command.equals("holdFile")) {

@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The H2 MVStore file that holds all maps. Writes run one at a time, and reads take no lock. A commit stores all maps
- * at one version, and happens only between writes. After a crash, the file therefore holds a prefix of the writes, with
- * every index consistent with its documents.
+ * at one version, and happens only between writes, or between the batches of a large deletion. After a crash, the file
+ * therefore holds a prefix of the writes, with every index consistent with its documents.
  */
 final class StoreFile implements AutoCloseable {
 
