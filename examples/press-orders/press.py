@@ -10,6 +10,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 from typing import Any
 
 SECONDS_PER_PART = 0.02
+# The press reports one scrap part for this many good parts.
 PARTS_PER_SCRAP = 40
 
 jobs: queue.Queue[dict[str, Any]] = queue.Queue()

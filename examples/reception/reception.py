@@ -13,7 +13,7 @@ people = json.loads(Path(__file__).with_name("people.json").read_bytes())
 
 
 def handle(work: aion.Work) -> None:
-    """Starts a visit for `{"name": ...}`, and ends it for `{}`."""
+    """Starts a visit for `{"name": ...}` with a name from people.json. Any other request, such as `{}`, ends the visit."""
     name = work.kanban.metadata.get("name")
     if person := next((entry for entry in people if entry["name"] == name), None):
         publish("visit", {"id": work.flow, "name": name})

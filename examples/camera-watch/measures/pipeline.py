@@ -79,7 +79,9 @@ def _start_frames(device: Device) -> None:
 
 
 def _cpu_seconds(device: Device) -> dict[str, dict[str, float]]:
-    """Returns the CPU seconds so far, by process and step. A server's whole time counts as AION."""
+    """Returns the CPU seconds so far, by process and step. A server's whole time counts as AION. A program's entry also has its frame
+    count, under "frames".
+    """
     found: dict[str, dict[str, float]] = {}
     for program in PROGRAMS:
         figures = device.recorded_figures(f"{program}_1")

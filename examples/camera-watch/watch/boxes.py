@@ -73,7 +73,7 @@ def is_inside(box: Box, region: Region) -> bool:
 
 
 def best_boxes(candidates: Candidates, labels: Sequence[str], min_score: float) -> list[Box]:
-    """Returns the best boxes with a score of at least ``min_score``, up to the limit MOST. Duplicates come last, marked as dropped."""
+    """Returns up to MOST (300) of the best boxes that reach ``min_score``. Duplicates come last, marked as dropped."""
     kept_rows, duplicate_rows = best_rows(candidates, min_score)
     rows = (kept_rows + duplicate_rows)[:MOST]
     sides = np.clip(candidates.corners[rows], 0, 1).tolist()

@@ -1,9 +1,9 @@
-"""Runs the model again on crops of the picture in which something moves. The setting CLOSER_LOOKS is the number of crops per frame.
+"""Runs the model again on crops of the picture in which something moves. The setting CLOSER_LOOKS is the maximum number of crops per frame.
 
 A model scales its input down to 300 or 640 pixels, which makes distant people too small to detect in the full frame.
 
 A `Region` is given as left, top, width and height, in fractions of the picture. A box is one detection. A dropped box stays in the result,
-marked with the reason. To find motion, the picture is divided into a grid of cells.
+marked with the reason, unless its score is also too low. To find motion, the picture is divided into a grid of cells.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ from watch.pictures import SUFFICIENT_RESOLUTION, scale
 
 GRID_SIZE = 32, 18  # columns and rows of the motion grid
 EPSILON = 1e-6  # tolerance for rounding errors, in cells
-CELL_PIXELS = 4  # width and height of a cell, in pixels
+CELL_PIXELS = 4  # width and height of a cell, in pixels of the scaled-down picture
 NOISE_THRESHOLD = 12  # a brightness change up to this value (of 256) is noise
 CROP_FRACTION = 0.5  # a crop's shorter side, as a fraction of the picture's shorter side
 FAST_FRAME_SECONDS = 0.35  # if frames are at most this far apart, full frame and crops alternate
@@ -61,7 +61,7 @@ class CroppingModel(InspectableModel):
         return self._examine(picture, True, self._choose_crops(picture), min_score)
 
     def detect_next(self, picture: np.ndarray, min_score: float, timestamp: float) -> tuple[list[Box], list[Region]]:
-        """Examines the next frame of the video. At high frame rates, full frame and crops alternate, which halves the latency.
+        """Examines the next frame of the video. At high frame rates, full frame and crops alternate, which lowers the latency.
 
         Returns the boxes and the examined regions: the crops, plus WHOLE_FRAME if the full frame was examined too. An empty list of regions
         means that only the full frame was examined.
@@ -149,7 +149,7 @@ def drop_low_scores(boxes: Iterable[Box], min_score: float, confirmed: Sequence[
     return [
         box if box.score >= min_score or matches_any(box, confirmed) else box.drop(LOW_SCORE)
         for box in boxes
-        # Omit weak boxes that another rule has already dropped: they are no help in choosing the minimum score.
+        # Omit low-scoring boxes that were already dropped for another reason: they would not help the user to tune `min_score`.
         if box.score >= min_score or not box.drop_reason
     ]
 

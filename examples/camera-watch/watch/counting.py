@@ -33,7 +33,7 @@ class CountResult:
     boxes: list[Box]
     """The boxes of the tracked objects, except those that the model has just missed."""
     counts: dict[str, int]
-    """By label: the number of objects in this frame, or the total that have crossed the line."""
+    """By label: the number of objects now in the area. With a line, the total number that have crossed it."""
     changes: dict[str, tuple[int, int]]
     """By label: the previous and the new count, for each lasting change."""
     dropped: Sequence[Box] = ()

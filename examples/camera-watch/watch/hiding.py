@@ -32,8 +32,8 @@ class PersonBlurrer:
     def update(self, boxes: Iterable[Box], timestamp: float, regions: Sequence[Region] = (), cut_off_boxes: Iterable[Box] = ()) -> list[Box]:
         """Tracks the people of one frame, and returns the boxes to blur.
 
-        The model has examined only the given ``regions`` (see ``CroppingModel.detect_next``). ``cut_off_boxes`` are the boxes that the
-        border of a crop cut off.
+        The model has examined only the given ``regions`` (see ``CroppingModel.detect_next``). ``cut_off_boxes`` (also called fragments) are
+        the boxes that are cut off by the border of such a region.
         """
         if self._mode == "none":
             return []

@@ -36,7 +36,7 @@ class InspectableModel:
     """Base class for models that can also return the boxes that were filtered out ("dropped"), such as duplicates."""
 
     useful_side_pixels = 0.0
-    """The largest useful length of a picture's shorter side, or 0 if unknown."""
+    """The length of a picture's shorter side beyond which the model gains no detail, or 0 if unknown."""
     aspect_ratio = 1.0
     """The width of the model's input divided by its height."""
 

@@ -49,7 +49,8 @@ def shorter_side(data: bytes) -> int:
 
 
 def scale(picture: np.ndarray, width: int, height: int) -> np.ndarray:
-    """Resizes the picture. To avoid aliasing, it is first halved as often as the target size allows.
+    """Resizes the picture. To avoid aliasing, it is first halved for as long as both sides stay at least SUFFICIENT_RESOLUTION times the
+    target size.
 
     OpenCV's INTER_AREA is fast only for exact halving. Using it for the whole reduction takes 10 to 20 times as long.
     """

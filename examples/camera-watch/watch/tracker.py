@@ -1,8 +1,8 @@
 """Tracks objects from frame to frame, so that each person and car is counted once.
 
-The method is that of ByteTrack (Zhang et al., "ByteTrack: Multi-Object Tracking by Associating Every Detection Box", ECCV 2022): boxes
-with a high score are matched first, and boxes with a low score may only continue existing tracks. A smoothed velocity replaces the
-Kalman filter, and greedy matching replaces the Hungarian method. That is enough for a few dozen boxes.
+The method is that of ByteTrack (Zhang et al., "ByteTrack: Multi-Object Tracking by Associating Every Detection Box", ECCV 2022): boxes with
+a high score ("strong") are matched first, and boxes with a low score ("weak") may only continue existing tracks. A smoothed velocity
+replaces the Kalman filter, and greedy matching replaces the Hungarian method. That is enough for a few dozen boxes.
 
 The model examines the full frame, or crops of it, which reveal small objects. The foot of a box is the middle of its bottom edge.
 """
@@ -26,6 +26,7 @@ MAX_SIZE_FACTOR = 2.0  # a box's size may change by this factor between frames
 # A track counts after it was detected in CONFIRM_FRAMES frames. A track that has not moved also needs that many high scores among its last
 # SCORE_HISTORY detections, because a stone that resembles a person scores high now and then.
 CONFIRM_FRAMES, SCORE_HISTORY = 3, 15
+# SURE_SCORE is the counter's setting for the score that a box needs to start a track.
 BELOW_SURE_SCORE, TOO_FEW_FRAMES = "new, and below SURE_SCORE", "new, in too few frames"  # the reasons why a box does not count yet
 MAX_MISSED_FRAMES = 2  # consecutive frames in which the model may miss an object
 MAX_UNSEEN_FRAMES = 12  # consecutive frames for which a small object still counts although no crop has covered it
@@ -61,6 +62,7 @@ class Track:
     """Frames since the last detection in which the model examined the object's position."""
     unseen_frames: int = 0
     """All frames since the last detection."""
+    # Whether the model has so far detected the object only in crops. If so, its absence from the full frame is not a miss.
     only_in_crops: bool = False
     velocity: Point = (0.0, 0.0)
     last_step: tuple[Point, Point] = ((0.0, 0.0), (0.0, 0.0))

@@ -1,6 +1,7 @@
-"""Backpressure from the detector to the camera: at most one frame is queued, so frames do not become stale.
+"""Backpressure from the detector to the camera: normally at most one frame is queued, so frames do not become stale.
 
-The detector writes the id of each frame that it takes to a file in the camera's data folder. Only then is the next frame sent.
+The detector writes the id of each frame that it takes to a file in the camera's data folder. The camera sends the next frame when that file
+has the id of the last frame, or after a timeout.
 """
 
 from __future__ import annotations
@@ -8,7 +9,7 @@ from __future__ import annotations
 import os
 from pathlib import Path
 
-INITIAL_TIMEOUT_SECONDS, MAX_TIMEOUT_SECONDS = 10.0, 60.0  # the last frame is assumed lost after the timeout, which doubles each time
+INITIAL_TIMEOUT_SECONDS, MAX_TIMEOUT_SECONDS = 10.0, 60.0  # the wait before a frame counts as lost; it doubles with each loss in a row
 
 
 class FrameGate:

@@ -43,6 +43,7 @@ class Packer:
             self.good_packs += packs
 
     def registers(self) -> list[int]:
+        """Returns the Modbus registers: status code, good packs, bad packs, and the latest weight in tenths of a gram."""
         return [self.status_code, int(self.good_packs), int(self.bad_packs), round(self.grams * 10)]
 
 

@@ -64,7 +64,10 @@ function markUnanswered() {
 /** Starts or ends a visit. The screen shows the visit that AION stores as a static kanban, so a reload and other tabs show the same. */
 const updateVisit = (metadata) => ask("reception", metadata);
 
-/** Sends a request, and resolves with the reply's metadata. On failure, shows the error and resolves with undefined. */
+/**
+ * Sends a request, and resolves with the reply's metadata. On failure, shows the error and resolves with undefined. While another request
+ * is pending, sends nothing and resolves with undefined.
+ */
 async function ask(service, metadata) {
   if (isSending) return;
   isSending = true;
@@ -79,7 +82,10 @@ async function ask(service, metadata) {
   }
 }
 
-/** Keeps the second tap of a double tap from pressing a button on the next screen. */
+/**
+ * Keeps the second tap of a double tap from pressing a button on the next screen. Just after a screen change, the Cancel/Done button
+ * (`#end`) ignores every tap, even on another spot.
+ */
 function ignoreDoubleTap(event) {
   if (event.detail === 0) return; // triggered by the keyboard
   const sameSpot = lastTap && Math.hypot(event.clientX - lastTap.clientX, event.clientY - lastTap.clientY) < SAME_SPOT_PX;
