@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  * @param changed whether the file differs from the previous one
  * @param faults the errors and warnings; if there is an error, nothing was changed
  * @param changes the changes to devices, microservices and edges; empty if only comments or layout differ. Each
- *     {@linkplain WorkerChanges affected worker} adds one summary entry, whose key is {@code part}
+ *     {@linkplain WorkerChanges affected worker} adds one entry with the key {@code part}, which gives the number of
+ *     changes on that worker
  * @param workers the changes on each affected worker
  * @param pipelineBefore the microservices of the previous file; empty without changes
  * @param pipelineAfter the microservices of the new file; empty without changes
@@ -61,7 +62,10 @@ public record ApplyResult(
      */
     public record WorkerChanges(String name, List<Change> changes, boolean endsEverything) {}
 
-    /** Compares two valid files, each split into this device's own part and the parts of its workers. */
+    /**
+     * Compares two valid files, each split into this device's own part ({@code masterFile}) and the parts of its
+     * workers.
+     */
     static ApplyResult between(SplitFile before, SplitFile after, boolean changed, List<Fault> warnings) {
         List<Change> changes = new ArrayList<>(ServicesDiff.between(
                 before.masterFile().orElse(ServicesFile.empty()),

@@ -147,7 +147,7 @@ public final class DesiredFile implements DesiredState, PendingFile, AutoCloseab
         runningFile.awaitNoPendingFile(timeout);
     }
 
-    /** Returns the last valid file, after applying any change of workers or rollback of a roll-out. */
+    /** Calls {@link #syncWithFleet}, and then returns the last valid file, even if that file is still pending. */
     public synchronized FileInEffect inEffect() {
         syncWithFleet();
         return new FileInEffect(
@@ -188,7 +188,7 @@ public final class DesiredFile implements DesiredState, PendingFile, AutoCloseab
 
     /**
      * Returns the current text of the source, even if it is invalid. Falls back to the last valid text if the source is
-     * missing, empty or too large.
+     * missing, empty, unreadable or too large.
      */
     public byte[] sourceText() {
         return ServicesText.readIfUsable(source, maxBytes).orElseGet(this::validText);

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** Creates and formats the errors and warnings about services.yml that do not come from parsing it. */
 final class FileFaults {
 
-    /** aionctl recognises the warning by these words. */
+    /** Starts the warning that a file removes all microservices. aionctl recognises the warning by these words. */
     private static final String REMOVES_ALL_PREFIX = "THIS FILE ENDS EVERY MICROSERVICE THAT RAN BEFORE: ";
 
     private static final int MAX_LISTED_NAMES = 10;

@@ -151,7 +151,8 @@ final class Revisions {
     }
 
     /**
-     * Stores a file unless it equals the newest revision, and deletes the oldest revisions.
+     * Stores a file as a new revision, and deletes the oldest revisions. If the file equals the newest revision, only
+     * updates that revision's part, and removes its marker if it is no longer pending.
      *
      * @param ownPart this device's part of a file for several devices. It can also change when a worker joins
      * @param isPending whether the previous revision stays in effect for now

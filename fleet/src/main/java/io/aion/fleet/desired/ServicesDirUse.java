@@ -7,7 +7,7 @@ import java.util.List;
  * user's copies are in another folder.
  *
  * @param folder the value of that variable; empty if the file needs nothing from it
- * @param paths the paths, relative to the folder and in file order
+ * @param paths the paths, relative to the folder: first those of the microservices, then those of the pages
  * @param missing the paths that a {@code command} on this device names, but that do not exist
  */
 public record ServicesDirUse(String folder, List<String> paths, List<String> missing) {

@@ -61,7 +61,7 @@ final class SourceReader {
         }
     }
 
-    /** Returns the text that was last read, in UTF-8. */
+    /** Returns the text that was last read, in UTF-8. Returns empty if the source is missing or unreadable. */
     Optional<byte[]> lastText() {
         return Optional.ofNullable(lastBytes).map(bytes -> ServicesText.toUtf8(bytes, maxBytes));
     }

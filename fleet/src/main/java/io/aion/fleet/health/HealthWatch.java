@@ -34,7 +34,10 @@ public final class HealthWatch {
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
-    /** Older reports are withheld, because the master assumes that each new report is fresh. */
+    /**
+     * {@link #latestAndRefresh} withholds a result of this age, because the master (the device that manages this one)
+     * assumes that each report it receives is fresh.
+     */
     private static final Duration MAX_AGE = Duration.ofSeconds(5);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);

@@ -60,7 +60,8 @@ final class Troubles {
      * Returns the alerts of this device and then those of its workers, the most severe first.
      *
      * @param homeAlerts the alerts from {@link HomeWatch}
-     * @param previousAlerts the previous result. An alert keeps its start time, and persists while its source is unavailable
+     * @param previousAlerts the previous result. An alert that is still present keeps its start time. The alerts in
+     *     {@link #LIVE_STATUS_CODES} are carried over while the live status is unavailable
      */
     static List<DeviceTrouble> evaluate(
             HealthFacts facts, List<DeviceTrouble> homeAlerts, List<DeviceTrouble> previousAlerts, Instant now) {
@@ -149,7 +150,8 @@ final class Troubles {
         for (Instance worstInstance : worstInstances(facts)) {
             String name = worstInstance.service();
             PipelineTrouble kind = kindOf(worstInstance);
-            // Rules run inside status-kanban. If that service is down, its own alert already covers them.
+            // Rules (built-in processing steps) run inside status-kanban. If status-kanban is down, the alert about it
+            // already covers the rules.
             boolean isSecondary = worstInstance.cause().equals("rule-not-run")
                     && facts.silent().containsKey("status-kanban");
             if (kind != PipelineTrouble.NONE && !isSecondary) {

@@ -40,7 +40,10 @@ public final class EventPlanner {
 
     private final Map<String, TrackedAlert> trackedAlerts = new HashMap<>();
 
-    /** Emits an Event when an alert starts, and another when it ends. If the sink throws, the next call retries. */
+    /**
+     * Emits an Event when an alert has lasted for {@link #DEBOUNCE_MS}. For an ongoing alert, repeats the Event
+     * periodically, and emits another when the alert ends. If the sink throws, the next call retries.
+     */
     public void update(List<DeviceTrouble> troubles, long now, Consumer<DueEvent> sink) {
         Set<String> clearedKeys = new HashSet<>(trackedAlerts.keySet());
         for (DeviceTrouble trouble : troubles) {

@@ -28,6 +28,7 @@ final class OpenTroubles {
     /** Limits the alerts that accumulate while no kanban can be sent. */
     private static final int MAX_OPEN_ALERTS = 500;
 
+    /** The debounce group of the alerts about a server, which is RabbitMQ, Redis or one of AION's own services. */
     private static final String SERVER_GROUP = "servers";
 
     private final Map<List<String>, TrackedTrouble> openAlerts = new LinkedHashMap<>();
@@ -184,8 +185,9 @@ final class OpenTroubles {
     }
 
     /**
-     * Returns whether another alert explains this one. Server failures break microservices, and failing microservices
-     * produce dead letters.
+     * Returns whether another alert explains this one, which then has to wait. Server failures break microservices, so
+     * an alert about a microservice waits until the server alerts of its device are raised. Failing microservices
+     * produce dead letters, so a dead-letter alert waits while its microservice is down or slow.
      */
     private boolean isSecondary(DeviceTrouble trouble) {
         if (trouble.subject().isEmpty() || !trouble.at().isEmpty() || isServerAlert(trouble, trouble.worker())) {

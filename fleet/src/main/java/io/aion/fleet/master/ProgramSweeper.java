@@ -27,8 +27,8 @@ public final class ProgramSweeper implements AutoCloseable {
     private static final Duration SWEEP_INTERVAL = Duration.ofMinutes(10);
 
     /**
-     * Younger versions are kept even if unused. A version is stored before a revision refers to it, and an interrupted
-     * fetch needs its files to resume.
+     * A version younger than this is kept even if unused. A version is stored before a revision refers to it, and an
+     * interrupted fetch needs its files to resume.
      */
     private static final Duration MIN_AGE = Duration.ofDays(1);
 

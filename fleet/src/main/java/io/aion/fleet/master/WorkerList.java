@@ -72,7 +72,11 @@ final class WorkerList {
         }
     }
 
-    /** Replaces the joined workers. The aion-core workers stay, unless a joined worker has the same name. */
+    /**
+     * Replaces the joined workers. The aion-core workers stay, unless a joined worker has the same name.
+     *
+     * @param joinedNames the names of all joined devices, including those that are not workers
+     */
     synchronized void replaceJoined(Collection<Worker> joinedWorkers, Set<String> joinedNames) throws IOException {
         joinedDevices = Set.copyOf(joinedNames);
         mergeAndStore(joinedWorkers, whereRunsOriginal(true));
@@ -83,7 +87,9 @@ final class WorkerList {
         mergeAndStore(originalWorkers, whereRunsOriginal(false));
     }
 
-    /** Merges the two lists and stores the result if it is new. If both lists have a name, {@code updatedWorkers} wins. */
+    /**
+     * Merges the two lists and stores the result if it is new. If a name is in both lists, {@code updatedWorkers} wins.
+     */
     private void mergeAndStore(Collection<Worker> updatedWorkers, List<Worker> others) throws IOException {
         Map<String, Worker> byName = new TreeMap<>();
         Stream.concat(others.stream(), updatedWorkers.stream()).forEach(worker -> byName.put(worker.name(), worker));

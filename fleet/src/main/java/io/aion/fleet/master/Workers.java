@@ -212,8 +212,8 @@ public final class Workers {
     /**
      * Changes the state of the roll-out for an operator.
      *
-     * @param requestedState the new state. {@code RUNNING} restarts after a rollback, and {@code PROMOTED} sends the change to
-     *     all workers now
+     * @param requestedState the new state. {@code PAUSED} pauses the roll-out. {@code RUNNING} resumes it, or starts it
+     *     anew after a rollback. {@code UNDONE} rolls it back. {@code PROMOTED} sends the change to all workers now
      * @throws ProblemException if the current state does not allow the change
      */
     public synchronized RolloutView changeRollout(Rollout.State requestedState) {

@@ -25,8 +25,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Installs files from the program store in {@code AION_SERVICES_DIR}, and keeps a list of the installed files there.
- * Replaces or deletes a file only if this class installed it and nobody has modified it. Any other file belongs to the
+ * Copies files from the program store into {@code AION_SERVICES_DIR}, and keeps a list of the installed files in that
+ * folder. An existing file that already has the desired content also counts as installed.
+ *
+ * <p>Replaces or deletes a file only if it is on that list and nobody has modified it. Any other file belongs to the
  * user.
  */
 public final class DeliveredFiles {

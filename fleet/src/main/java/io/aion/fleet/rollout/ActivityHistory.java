@@ -129,7 +129,7 @@ public final class ActivityHistory {
         return version;
     }
 
-    /** Returns whether the last report has a health alert. */
+    /** Returns whether the last complete health report has an alert. */
     public boolean hasAlert() {
         return lastHealth != null && !lastHealth.trouble().isEmpty();
     }

@@ -96,7 +96,7 @@ public record Rollout(
         return state == State.STOPPED || state == State.UNDONE;
     }
 
-    /** Returns whether the last step, which includes all workers, has been reached. */
+    /** Returns whether the last step, which takes all remaining workers, has been reached. */
     public boolean atLastStep() {
         return current == steps.size() - 1;
     }

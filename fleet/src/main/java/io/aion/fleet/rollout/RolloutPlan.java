@@ -45,7 +45,10 @@ public final class RolloutPlan {
 
     /** The phase of the current step. The step's timer restarts when its phase or its devices change. */
     public enum Phase {
-        /** Every affected worker is unreachable or held. The cause may be the master, so nothing is concluded. */
+        /**
+         * No affected worker is {@linkplain AffectedWorker#isAvailable available}: each is unreachable, held, upgrading
+         * or without metrics. The cause may be the master, so nothing is concluded.
+         */
         ALL_AWAY,
         /** The part is being delivered to a worker of the step. */
         DELIVERING,
@@ -55,7 +58,9 @@ public final class RolloutPlan {
         UNTRIED,
         /** A worker of the step runs the change, has processed kanban, and is reporting. */
         WATCHING,
-        /** All workers that received the change are unreachable or report no metrics. */
+        /**
+         * All workers of the step that received the change are unreachable, are still upgrading, or report no metrics.
+         */
         SILENT
     }
 
@@ -246,10 +251,10 @@ public final class RolloutPlan {
     }
 
     /**
-     * Adds {@code count} workers to the current step, or all remaining workers to the last step. Prefers, in this
-     * order: the operator's choice, healthy workers, workers with a set of microservices that no step has covered yet,
-     * and busy workers. A worker that has refused the part comes last. It is not excluded, because it may accept the
-     * part by now.
+     * Adds up to {@code count} available workers to the current step, or all remaining workers to the last step.
+     * Prefers, in this order: the operator's choice, healthy workers, workers with a set of microservices that no step
+     * has covered yet, and busy workers. A worker that has refused the part comes last. It is not excluded, because it
+     * may accept the part by now.
      */
     private static Rollout addWorkers(Rollout rollout, List<AffectedWorker> workers, int count) {
         Set<String> reachedWorkers = new HashSet<>();

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param secondsLeft the time until the current step may end
  * @param steps the steps in order
  * @param evidence the compared metrics, regressions first
- * @param givenUp the dead-letter counts: the number of kanban that have failed since the change, by device
+ * @param givenUp the dead-letter counts: the number of kanban that have failed under the change in the last few
+ *     minutes, by device
  * @param away the unavailable workers: those that the change affects, but that are disconnected, upgrading or not
  *     sending metrics. Excludes held workers
  * @param held the workers on hold, which keep their current configuration regardless of the roll-out

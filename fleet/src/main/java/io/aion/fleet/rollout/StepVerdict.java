@@ -15,8 +15,8 @@ import java.util.TreeSet;
  * @param evidence the compared metrics, regressions first
  * @param enough whether the sample is large enough: the changed workers have handled enough kanban to reveal a
  *     regression
- * @param givenUp the dead-letter counts: the number of kanban that have failed since the change, for each worker that
- *     has any
+ * @param givenUp the dead-letter counts: for each worker that has any, the number of kanban that have failed under the
+ *     change in the last few minutes (the period that {@link ActivityHistory} retains)
  */
 public record StepVerdict(List<Evidence> evidence, boolean enough, Map<String, Long> givenUp) {
 

@@ -22,7 +22,10 @@ public final class DeviceCalls {
     /** The timeout for querying all devices. It is half of aionctl's timeout. */
     private static final Duration BROADCAST_TIMEOUT = Duration.ofSeconds(5);
 
-    /** The size limit that all responses share, so that a hundred of them fit into the master's heap. */
+    /**
+     * The size limit that the workers' responses share equally, so that a hundred of them fit into the master's heap.
+     * Each worker still gets at least {@link #MIN_BYTES_PER_DEVICE}.
+     */
     private static final int MAX_TOTAL_RESPONSE_BYTES = 8 << 20;
 
     private static final int MIN_BYTES_PER_DEVICE = 64 << 10;

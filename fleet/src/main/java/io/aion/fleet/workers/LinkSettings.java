@@ -7,7 +7,8 @@ import java.time.Duration;
  *
  * @param connectTimeout the connection timeout
  * @param idleTimeout idle time after which a connection counts as lost
- * @param maxBackoff the maximum delay between two attempts
+ * @param maxBackoff the maximum delay between a worker's attempts to connect. The master also waits this long before it
+ *     resends a worker's services.yml
  */
 public record LinkSettings(Duration connectTimeout, Duration idleTimeout, Duration maxBackoff) {
 

@@ -121,7 +121,10 @@ public final class MasterLink implements AutoCloseable {
         thread.start();
     }
 
-    /** Sets a listener that runs about once a second after a connection to the master has lasted 30 s. */
+    /**
+     * Sets a listener for a stable connection. Once a connection to the master has lasted 30 s, the listener runs about
+     * every second.
+     */
     public void setStableListener(Runnable listener) {
         onStable = listener;
     }

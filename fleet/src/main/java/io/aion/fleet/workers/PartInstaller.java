@@ -89,7 +89,7 @@ final class PartInstaller implements AutoCloseable {
         wakeUp.run();
     }
 
-    /** Drops a pending part, which may be outdated by the next connection. */
+    /** Drops the offered part, because it may be outdated by the time this worker can install it. */
     void discardOffer() {
         pendingOffer.set(null);
     }
