@@ -13,7 +13,7 @@ import org.springframework.util.unit.DataSize;
  * @param prefetch number of messages that RabbitMQ may send ahead. The default of 64 keeps the stream flowing
  * @param gather the read delay: a pause before each read, which lets messages accumulate. Under low load, the delay is
  *     up to five times as long. The default of 5 ms batches the reads, and lets a kanban reach its receiver before it
- *     is logged. It still allows 12,800 messages per second
+ *     is logged. With a {@code prefetch} of 64 messages per read, it still allows 12,800 messages per second
  * @param batchKanban maximum number of kanban in a batch. The default is 500, because a larger batch is no faster
  * @param batchBytes maximum size of a batch. The default is 1 MB, because a decoded batch takes up to ten times its
  *     size

@@ -25,8 +25,9 @@ import org.slf4j.spi.LoggingEventBuilder;
 import org.springframework.dao.DataAccessException;
 
 /**
- * Copies the kanban log from RabbitMQ's stream to the store, flushing every few seconds. After any failure it resumes
- * from the stored position, and duplicates are dropped by ID.
+ * Copies the kanban log from RabbitMQ's stream to the store. The store buffers the kanban in memory, and is flushed
+ * after about 10 s or when its buffer is full. After any failure, reading resumes from the stored position, and
+ * duplicates are dropped by ID.
  */
 public final class Replicator implements AutoCloseable {
 

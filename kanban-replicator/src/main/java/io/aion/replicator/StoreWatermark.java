@@ -1,9 +1,10 @@
 package io.aion.replicator;
 
 /**
- * Tracks how far the replicator has copied RabbitMQ's log stream into the database. All kanban sent before the
- * watermark, in epoch microseconds, are stored. During a backlog, the watermark follows the stored kanban. At the end
- * of the stream, it follows the clock. Only one thread updates it.
+ * Tracks how far the replicator has copied RabbitMQ's log stream into the database. The watermark is the send time, in
+ * epoch microseconds, up to which the stream counts as stored. That includes kanban that are still in the store's
+ * memory buffer. During a backlog, the watermark follows the stored kanban. At the end of the stream, it follows the
+ * clock. Only one thread updates it.
  */
 final class StoreWatermark {
 

@@ -40,11 +40,11 @@ import java.util.stream.Stream;
 public final class LogErasure {
 
     private static final int PAGE_SIZE = 500;
-    /** The number of matches after which a search returns. */
+    /** The number of matches after which a call of the first phase returns. It is checked after each page. */
     private static final int MAX_MATCHES = 200;
     /**
-     * The total size of matches after which a search returns. It is checked after each page, so a result can be twice
-     * as large.
+     * The total size of matches after which a call of the first phase returns. It is checked after each page, and a
+     * page can by default be just as large, so the matches can reach twice this size.
      */
     private static final long MAX_BYTES = 8 << 20;
     /**
@@ -52,7 +52,7 @@ public final class LogErasure {
      * remaining descendants.
      */
     private static final int MAX_DESCENDANTS = 5_000;
-    /** The time limit of one search. The next call continues where the search stopped. */
+    /** The time limit for one call of the first phase. The next call continues where the search stopped. */
     private static final long TIME_LIMIT_NANOS = Duration.ofSeconds(2).toNanos();
 
     /** The cursor prefix of the second phase, which pages through the erased kanban: {@code later ID}. */

@@ -41,8 +41,8 @@ public final class KanbanLog {
      */
     private static final Duration TIME_LIMIT = Duration.ofSeconds(2);
     /**
-     * The total size of matches after which a search returns. It is checked after each page, so a result can be twice
-     * as large.
+     * The total size of matches after which a search returns. It is checked after each page, and a page can by default
+     * be just as large, so a result can reach twice this size.
      */
     private static final long MAX_BYTES = 8 << 20;
 
@@ -202,8 +202,8 @@ public final class KanbanLog {
     /**
      * Returns the part of the log to search for missing parents. A kanban's second and later parents may be anywhere in
      * the log. Its first parent is normally in the same flow. If a first parent is missing, it was usually deleted or
-     * is on another device. To keep such traces fast, first parents are searched only within a minute of the trace's
-     * start.
+     * is on another device. To keep such traces fast, the search is limited to a minute before and after the trace's
+     * start if only first parents are missing.
      */
     private static LogSelection parentRange(List<StoredKanban> trace, Set<String> missingIds) {
         if (trace.stream().flatMap(kanban -> kanban.parents().stream().skip(1)).anyMatch(missingIds::contains)) {

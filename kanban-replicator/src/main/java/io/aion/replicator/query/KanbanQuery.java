@@ -78,8 +78,8 @@ record KanbanQuery(LogSelection selection, KanbanFilter filter, PageCursor curso
             }
         }
         if (to == null && !parameters.containsKey("flow")) {
-            // Exclude kanban with future times, because they would fill the first page and hide the current kanban. A
-            // single flow is small enough to show in full.
+            // Exclude kanban that are dated more than MAX_CLOCK_SKEW in the future, because they would fill the first
+            // page and hide the current kanban. A single flow is small enough to show in full.
             selection = selection.before(ChronoUnit.MICROS.between(Instant.EPOCH, now.plus(MAX_CLOCK_SKEW)));
         }
         return new KanbanQuery(withTimeRange(selection, from, to), new KanbanFilter(text, key), cursor, limit);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The path of a flow, as returned by {@code GET /api/trace/{flow}}.
  *
  * @param hops its kanban and those of linked flows, in the order in which they were sent
- * @param complete false if the flow has more kanban than a trace can show
+ * @param complete false if the trace was cut off by a limit on its kanban, their size or its linked flows
  */
 public record Trace(String flow, List<Hop> hops, boolean complete) {
 

@@ -27,8 +27,9 @@ public final class RetentionTask implements AutoCloseable {
 
     private static final int BATCH_SIZE = 1_000;
     /**
-     * The maximum number of batches in each of a sweep's two passes. It covers twice a minute's input at 5,000
-     * kanban/s.
+     * The maximum number of batches in each pass of a sweep. The first pass removes expired kanban, and the second
+     * removes those beyond the count and size limits. A pass thus covers 600,000 kanban, which is two minutes of input
+     * at 5,000 kanban/s.
      */
     private static final int MAX_BATCHES = 600;
 

@@ -12,7 +12,10 @@ public final class KanbanFields {
     public static final String FLOW = "flow";
     /** The IDs of the parent kanban. */
     public static final String PARENTS = "parents";
-    /** The parents other than the first, through which other flows may join. This field is indexed. */
+    /**
+     * The parents other than the first, through which other flows may join. The header of the bucket that stores the
+     * kanban indexes these IDs.
+     */
     public static final String LINKS = "links";
 
     /** The microservice that sent the kanban. */

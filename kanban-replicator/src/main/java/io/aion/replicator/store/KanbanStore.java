@@ -249,7 +249,10 @@ public final class KanbanStore implements AutoCloseable {
         return total.get();
     }
 
-    /** Returns the timestamp of the oldest kanban, or empty if the log is empty. */
+    /**
+     * Returns the timestamp of the oldest kanban, or empty if the log is empty. The result can be up to a minute too
+     * late, because buckets may overlap.
+     */
     public Optional<Instant> oldestTime() {
         return Stream.concat(readBuffer().stream().map(RawKanban::at), bucketSearch.oldestTime().stream())
                 .min(Long::compare)

@@ -44,7 +44,8 @@ public final class OtlpSpanExporter implements SpanSink {
     private boolean isFailureLogged;
 
     /**
-     * The buffer sizes and timeouts. The defaults match OpenTelemetry's batch span processor.
+     * The buffer sizes and timeouts. Their defaults, in {@code KanbanReplicatorProperties.Traces}, match
+     * OpenTelemetry's batch span processor.
      *
      * @param queueCapacity the maximum number of queued spans
      * @param maxBatchSize the maximum number of spans per request

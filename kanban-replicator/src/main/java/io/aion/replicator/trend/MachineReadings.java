@@ -42,7 +42,8 @@ final class MachineReadings {
 
     /**
      * Returns the key of the {@link LogSection}, the partition of the log, that holds this machine's readings. The log
-     * is partitioned by machine name. Without a name, the list is empty, which means all partitions.
+     * is partitioned by machine name. The list is empty, which means all partitions, if no name is given or the machine
+     * is selected by another field.
      */
     List<String> sectionKeys() {
         return groupField.equals(LimitTable.MACHINE_FIELD) && !groupValue.isEmpty()

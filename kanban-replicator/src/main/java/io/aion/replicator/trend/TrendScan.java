@@ -123,8 +123,9 @@ final class TrendScan implements LogScan {
             return false;
         }
         int limit = query.exact() ? MAX_EXACT_SAMPLES : MAX_SAMPLES;
-        // End a page when its time slice is over. The next page reads the last minute again, so a page must cover more
-        // than a minute to make progress.
+        // End a page when its time slice is over. A scan starts a minute after its range ends, to catch delayed
+        // readings, so the next page reads this page's oldest minute again. A page must therefore cover more than a
+        // minute to make progress.
         if (!isPageEnded
                 && query.step() > 0
                 && budget.isSliceOver()
