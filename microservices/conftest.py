@@ -102,7 +102,8 @@ class Proxy:
 
     def __init__(self, port, host="127.0.0.1"):
         self._target = (host, port)
-        self._listener = socket.create_server(("127.0.0.1", free_port()))  # Linux would release an ephemeral port in `refusing`
+        # The port is fixed, because Linux would release an ephemeral port when `refusing` shuts the listener down.
+        self._listener = socket.create_server(("127.0.0.1", free_port()))
         self._sockets = []
         self.port = self._listener.getsockname()[1]
         self.is_unreachable = False

@@ -16,7 +16,9 @@ from readymade.retry import TryLater
 HUB_API_VERSION, PROVISIONING_API_VERSION = "2021-04-12", "2019-03-31"
 KEEP_ALIVE_SECONDS = 60  # the hub allows up to 1,177
 TOKEN_SECONDS = 86_400  # the hub disconnects when the token expires; each connection creates a new one
-LONG_TOKEN_SECONDS = 400 * 86_400  # a token lifetime that still works if the device's clock is behind; beyond it, TLS rejects the hub's certificate
+# A token lifetime that still works if the device's clock is behind. If the clock is behind by more than this, TLS rejects the hub's
+# certificate anyway.
+LONG_TOKEN_SECONDS = 400 * 86_400
 AUTH_FAILURES = (134, 135)  # MQTT reason codes: bad user name or password, not authorized
 
 log = logging.getLogger("readymade")

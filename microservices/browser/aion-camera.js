@@ -194,7 +194,8 @@
   }
 
   /**
-   * Builds a binary message: one letter for the type, followed by the data.
+   * Builds a binary message: one letter for the type, followed by the data. The letters are F for a JPEG frame, S for audio samples, and M
+   * for a JSON message.
    *
    * @param {string} letter
    * @param {Uint8Array} bytes
@@ -208,7 +209,13 @@
 
   const contextOf = (/** @type {HTMLCanvasElement} */ canvas) => /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d"));
 
-  /** @param {HTMLVideoElement} video @param {HTMLCanvasElement} canvas @param {number} pixels */
+  /**
+   * Returns the video's current frame as JPEG bytes.
+   *
+   * @param {HTMLVideoElement} video
+   * @param {HTMLCanvasElement} canvas
+   * @param {number} pixels the maximum length of the picture's longer side
+   */
   function captureJpeg(video, canvas, pixels) {
     const scale = Math.min(1, pixels / Math.max(video.videoWidth, video.videoHeight));
     canvas.width = Math.round(video.videoWidth * scale);

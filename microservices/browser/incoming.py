@@ -20,7 +20,7 @@ from sockets import SignallingError, race
 JPEG_QUANTIZER = 4  # roughly a browser's JPEG quality of 0.8
 MAX_BUFFERED = 1500  # audio packets (30 s) or messages buffered for RabbitMQ
 MAX_GAP_SECONDS = 2.0  # the most lost audio to fill with silence
-STALL_SECONDS = 1.0  # the delay after which a track counts as stalled
+STALL_SECONDS = 1.0  # a track counts as stalled when its next frame is this much overdue
 
 
 class IncomingMedia:

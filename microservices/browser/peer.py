@@ -18,8 +18,8 @@ from sockets import SignallingError
 from udp_port import Address, SessionTransport, UdpPort, host_candidate
 
 SUPPORTED_CODECS = {"video": "VP8, or H.264 with the Baseline profile and packetization-mode=1", "audio": "Opus, G.722, PCMU or PCMA"}
-IDLE_TIMEOUT_SECONDS = 12.0  # time without a datagram until the peer counts as gone; ICE checks it every 4 to 6 s
-MAX_UNDECODED_FRAMES = 150  # aiortc would queue them without a limit
+IDLE_TIMEOUT_SECONDS = 12.0  # time without a datagram until the peer counts as gone; ICE checks the connection every 4 to 6 s
+MAX_UNDECODED_FRAMES = 150  # a longer decoder queue ends the session; aiortc itself sets no limit
 POLL_INTERVAL_SECONDS = 0.25  # time between checks of the connection
 LOOKUP_TIMEOUT_SECONDS = 0.5  # time allowed for resolving the name in the Host header
 CANDIDATE_LINES = re.compile(r"^a=(?:candidate:|end-of-candidates).*\n?", re.MULTILINE)
@@ -64,7 +64,7 @@ class Peer:
             raise SignallingError(HTTPStatus.BAD_REQUEST, f"The offer is not the SDP of a WebRTC connection: {one_line(error)}.") from None
 
     def receive(self, kind: str, required: bool) -> MediaStreamTrack | None:
-        """Returns the peer's track of this kind. Raises SignallingError if a required track has no supported codec.
+        """Returns the peer's track of this kind, or None. Raises SignallingError if a required track has no supported codec.
 
         The caller must read even a track that it does not need, because aiortc buffers every frame until it is read.
         """

@@ -15,11 +15,13 @@ class BrowserSettings(TypedDict):
     microphone: bool
     # The length of one audio clip, in milliseconds.
     soundLength: int
+    # Whether each message that a browser sends starts a flow.
     messages: bool
-    # Whether the page keeps showing the last frame until the next one arrives, instead of live video.
+    # Whether the last frame stays on screen until the next one arrives. Otherwise it is shown only while it is recent.
     hold: bool
     # Whether each received kanban is forwarded to the next service.
     handOn: bool
+    # The local address to listen on.
     address: str
     token: NotRequired[str]
     origins: NotRequired[list[str]]

@@ -29,7 +29,7 @@ def _host_score(text: str, position: int) -> int:
         return 4
     if "." in host["name"] and (host["port"] or host["next"] == "/"):
         return 3
-    # At the start, this may also be a user name whose password begins with digits: admin:123/abc@camera/stream.
+    # At position 0, the match may also be a user name and a password that begins with digits: admin:123/abc@camera/stream.
     return 2 if position and (host["port"] or host["next"] == "/") else 1
 
 

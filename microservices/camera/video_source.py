@@ -28,7 +28,7 @@ ANSWER = 10_000  # how long to wait for a network camera's answer when opening o
 FIRST_PAUSE, LONGEST_PAUSE = 1.0, 15.0  # the initial and the maximum backoff between attempts to open the camera, in seconds
 MAX_LAG_SECONDS = 1.0  # a streamed frame that is already older than this when it is read is not offered to `take`
 IDLE_REQUEST_SECONDS = 10.0  # time between requests to an HTTP camera while no pictures are needed
-CHECK_INTERVAL_SECONDS = 1.0  # time between keyframe checks while no frames are needed
+CHECK_INTERVAL_SECONDS = 1.0  # while no frames are needed, FrameCheck still gets a keyframe at this interval, to look for faults
 USUAL_RATE = 25.0  # frames per second assumed for a file that specifies no rate
 USB_RESOLUTIONS = (1920, 1080), (1280, 720), (640, 480)  # tried in order; the last is OpenCV's default, too coarse to detect distant people
 USB_RATE = 30.0  # frames per second that most USB cameras support
@@ -51,7 +51,7 @@ class Frame:
     clock: float
     """The capture time on the monotonic clock."""
     keyframe: bool = True
-    """Whether it was encoded without reference to other frames."""
+    """Whether the picture was encoded without reference to other frames. Always True if the source has no FrameCheck."""
 
 
 class Pace:
@@ -258,6 +258,7 @@ class Source:
 
 
 def _has_single_pictures(video: cv2.VideoCapture) -> bool:
+    """Returns whether the source delivers separate JPEG or PNG pictures, as an MJPEG stream or a snapshot URL does."""
     codec = (int(video.get(cv2.CAP_PROP_FOURCC)) & 0xFFFFFFFF).to_bytes(4, "little").upper()
     return codec in (b"MJPG", b"MPNG", b"PNG ") and video.get(cv2.CAP_PROP_FRAME_COUNT) <= 1
 

@@ -33,7 +33,10 @@ class Version(NamedTuple):
 
 
 def scan_versions(root: Path, pattern: str, subfolders: bool, excluded: Path, errors: list[OSError]) -> Iterator[Version]:
-    """Yields the versions of the files that match `pattern`. Appends access failures to `errors`."""
+    """Yields the versions of the files that match `pattern`. Appends access failures to `errors`.
+
+    Skips temporary files, hidden files and folders, and the subfolder `excluded`.
+    """
     for folder, children, names in os.walk(root, onerror=errors.append):
         children[:] = [name for name in children if subfolders and not name.startswith(".") and Path(folder, name) != excluded]
         for name in names:

@@ -180,7 +180,7 @@ class FlowStarter:
                 self._store.add(record)
         if record.line:
             record = record._replace(form=json.dumps(vars(all_rows.file_format)))
-        elif record.rest:  # the header can be identified only once there is a data row
+        elif record.rest:  # no row yet: hold back all lines, because the header can be identified only together with a data row
             record = record._replace(rest=self._rows_copy.read_bytes() + record.rest)
         self._store.add(record._replace(flow=""))
         if record.rest:

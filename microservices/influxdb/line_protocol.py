@@ -73,7 +73,7 @@ def point_of(settings: Options, work: aion.Work) -> Point:
     leaves = {name: part for field, value in values.items() for name, part in flatten(field, value)}
     if "fields" in settings:
         leaves = {name: part for name, part in leaves.items() if _is_listed(name, tuple(settings["fields"]))}
-        if not leaves and not machine:  # a machine's reading omits unchanged values
+        if not leaves and not machine:  # a machine's reading may lack all listed fields, because it omits unchanged values
             raise aion.GiveUp(f"the metadata has no field of 'fields': {', '.join(settings['fields'])}")
     else:
         leaves = {name: part for name, part in leaves.items() if not tags.get(name) and name != settings.get("time")}

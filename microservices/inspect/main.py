@@ -1,8 +1,8 @@
 """Learns from a folder of good pictures, and forwards each kanban with a verdict on its picture.
 
-Each product (kind of part) has a `Judge`, which scores how much a picture differs from the good ones. Those score about 1. A picture above
-`judge.limit` is a reject. A picture above `judge.usual_limit` may show a flaw, even if the tolerance lets it pass. Without the setting
-`product`, there is a single product with an empty name.
+Each product (kind of part) has a `Judge`, which scores how much a picture differs from the good ones. A good picture scores about 1. A
+picture that scores above `judge.limit` is a reject. A picture above `judge.usual_limit` may show a flaw, even if the tolerance lets it
+pass. Without the setting `product`, there is a single product with an empty name.
 
 A kanban with `teach: good` or `teach: bad` adds its picture to the examples instead, which is called a teaching. If a button on an
 operator's screen sent the kanban, the field `aionPage` names the page and the user. The field `shown` then holds the metadata that the

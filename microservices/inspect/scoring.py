@@ -93,7 +93,9 @@ class Judge:
         """The indexes of the good pictures that show something that nearly all others lack."""
 
     def score(self, patches: np.ndarray) -> tuple[float, np.ndarray]:
-        """Returns the picture's score and its anomaly map, with one value per patch."""
+        """Returns the picture's score and an anomaly map: that of the new patches or that of the missing ones, whichever has the more
+        unusual peak.
+        """
         forward, backward = _distances(patches, self._good)
         maps = self._maps(np.min(forward, axis=0), dict(enumerate(backward)))
         peaks = np.array(list(map(_peak, maps)))

@@ -56,7 +56,9 @@ class Teachings:
             return str(product)
 
     def sync_with_files(self) -> None:
-        """Brings the table in line with the files. Writes only if they differ."""
+        """Brings the table in line with the files, and deletes the oldest undone teachings beyond MAX_UNDONE. Writes only if something
+        changes.
+        """
         with self._transaction() as database:
             listed, folders = _current_kinds(database), {"": self.folder} | {entry.name: entry for entry in visible_entries(self.folder)}
             candidates = ((product, file) for product, folder in folders.items() for kind in KINDS for file in visible_entries(folder / kind))

@@ -19,7 +19,7 @@ from splitter import LineSplitter
 from texts import LineCodec
 
 QUIET_SECONDS = 0.2  # the silence that counts as a pause between two lines
-MAX_RETRY_PAUSE_SECONDS = 2.0  # time between attempts to open the port; anything scanned meanwhile is lost
+MAX_RETRY_PAUSE_SECONDS = 2.0  # the longest wait between attempts to open the port; anything scanned meanwhile is lost
 MAX_SHOWN_BYTES = 60  # the log shows this much of a line
 
 

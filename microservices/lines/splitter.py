@@ -6,7 +6,7 @@ from collections.abc import Callable
 STX, ETX = b"\2", b"\3"
 TRAILERS = b"\0\f\3"  # bytes that scales and printer ports send after a line break
 CONTROL_BYTES = bytes(range(33))  # control characters and the space
-MAX_LINE_BYTES = 65_536  # the largest QR code has 7,089
+MAX_LINE_BYTES = 65_536  # ample: the largest QR code holds 7,089 characters
 
 
 class LineSplitter:
@@ -32,7 +32,7 @@ class LineSplitter:
         return STX in self._pending or len(self._pending.strip()) > 2 if self._is_framed else bool(self._pending)
 
     def restart(self, within_line: bool) -> None:
-        """Resets for a new connection. If it may start in the middle of a line (`within_line`), skips to the first line break."""
+        """Resets for a new connection. If unframed data may start in the middle of a line (`within_line`), skips to the first line break."""
         self._pending, self._is_skipping = b"", within_line and not self._is_framed
 
     def feed(self, data: bytes) -> list[bytes]:

@@ -67,5 +67,5 @@ class Client(pylogix.PLC):
         self.Close()
 
     def _add_mod_write_service(self, ioi: bytes, data_type: int, mask_high: int, mask_low: int) -> Any:
-        # pylogix computes signed masks, even for a bit of an unsigned type.
+        # Pass the signed type of the same size, because pylogix computes signed masks even for a bit of an unsigned type.
         return super()._add_mod_write_service(ioi, SIGNED_TYPES[self.CIPTypes[data_type][0]], mask_high, mask_low)

@@ -12,11 +12,12 @@ from ethernetip.logix.tag_database import TagDatabase
 from ethernetip.protocol.eip_adapter import EipAdapter
 from readymade.simulation import TICK_SECONDS, press_values, simulate
 
+# The structure handle (the id of a structured type) and the size of Logix's STRING.
 STRING_HANDLE, STRING_BYTES = 0x0FCE, 88
 
 
 class Controller(LogixDispatcher):
-    """Adds the structure marker to responses, as a real controller does. The library sends only the structure handle."""
+    """Prefixes a structure's data with the marker A0 02, as a real controller does. The library sends only the structure handle."""
 
     def on_unhandled(self, service_code: int, path: Any, data: bytes, default_status: int | None = None) -> Any:
         answer = super().on_unhandled(service_code, path, data, default_status)

@@ -98,7 +98,7 @@ class DigestScheduler:
         try:
             self._send(to, mail)
         except aion.GiveUp:
-            self._start_interval(_group_key(to))  # one invalid address must not flood the other recipients
+            self._start_interval(_group_key(to))  # the valid recipients may have got the mail, and must not get another for every kanban
             raise
         self._start_interval(_group_key(to))
 

@@ -47,7 +47,9 @@ class MailTable:
         return f'<table style="border-collapse:collapse">\n{"".join(lines)}</table><p>{self._note}</p>'
 
     def as_csv(self) -> bytes:
-        """Returns CSV with a byte order mark, so that Excel detects UTF-8. An apostrophe before text prevents formula injection."""
+        """Returns CSV with a byte order mark, so that Excel detects UTF-8. Text that starts like a formula gets a leading apostrophe, to
+        prevent formula injection.
+        """
         file = io.StringIO()
         rows = ([f"'{text}" if not is_number and text.lstrip().startswith(FORMULA_SIGNS) else text for text, is_number in row] for row in self._cells)
         csv.writer(file, quoting=csv.QUOTE_ALL).writerows(rows)

@@ -87,7 +87,8 @@ class Mailer:
             self._refused_since.pop(address, None)
         since = {address: self._refused_since.setdefault(address, now) for address, reply in refused.items() if reply.code < 500}
         for address, reply in refused.items():
-            # Decide whether to give up on this recipient. An address that is not literally in `to` came from a field of the kanban.
+            # Decide whether to give up on this recipient. An address that is not literally in the setting `to` came from a field of the
+            # kanban.
             if not should_give_up_recipient(reply, len(refused) < len(to), address not in self._settings["to"], now - since.get(address, now)):
                 raise self._try_later(reply, f" to {address}")
         return refused

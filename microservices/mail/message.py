@@ -27,7 +27,9 @@ POLICY = policy.SMTP.clone(refold_source="none", cte_type="7bit")
 
 
 def recipients(settings: Options, work: aion.Work) -> list[str]:
-    """Returns the addresses in `to`. Skips entries that are empty because an optional field is missing."""
+    """Returns the addresses of the setting `to`, filled in from the kanban. Skips entries that are empty because an optional field is
+    missing.
+    """
     addresses = {template.fill(entry, work).strip(): entry for entry in settings["to"]}
     addresses.pop("", None)
     for address, entry in addresses.items():

@@ -58,7 +58,8 @@ def is_too_large(reply: Reply) -> bool:
 def should_give_up_recipient(reply: Reply, others_accepted: bool, from_kanban: bool, refused_for: float) -> bool:
     """Returns whether to give up on this recipient. Otherwise the mail is retried, which also delays all later mails.
 
-    `from_kanban` is true if the address came from a placeholder. `refused_for` is the seconds since its first temporary rejection.
+    `from_kanban` is true if the address came from a placeholder. `refused_for` is the seconds since the server first rejected the address
+    temporarily.
     """
     is_mailbox_error, timed_out = bool(MAILBOX_STATUS.fullmatch(reply.status)), refused_for >= RECIPIENT_RETRY_SECONDS
     if others_accepted:

@@ -49,7 +49,7 @@ class _LongTimeoutSmtpTls(_LongTimeoutSmtp, smtplib.SMTP_SSL):
 
 def connect(host: str, port: int, tls: ssl.SSLContext | None) -> smtplib.SMTP:
     """Connects and waits for the server's greeting. Raises OSError."""
-    # Pass a host name, so that smtplib skips its DNS lookup, which is slow on a device without DNS.
+    # Pass this device's host name, so that smtplib does not look it up, which is slow on a device without DNS.
     name = socket.gethostname()
     smtp = (
         _LongTimeoutSmtpTls(host, port, name, timeout=TIMEOUT_SECONDS, context=tls)

@@ -27,7 +27,8 @@ def address_parser(series: str, rows: Sequence[tags.Row]) -> tags.AddressOf:
     def address_of(row: tags.Row) -> str:
         device = row.get("address", "").upper()
         type_name = _convert_type(unicodedata.normalize("NFKC", row.get("type", "")).upper().replace(" ", ""))
-        # GX Works uses the same name for the contact and the current value of a timer or counter.
+        # GX Works uses the same name, such as T0, for the contact (TS0) and the current value (TN0) of a timer or counter. The type tells
+        # them apart.
         device = re.sub(r"^(S?T|C)(?=\d)", r"\1S" if type_name.startswith("BOOL") else r"\1N", device)
         # Only validates the address: raises ValueRefusedError if this series has no such device.
         parse_point(device.partition(" ")[0], series)

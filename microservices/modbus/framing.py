@@ -61,7 +61,7 @@ class RtuFraming:
     @property
     def is_garbled(self) -> bool:
         """Whether bytes other than an echo have arrived since the request, and do not form a valid frame."""
-        # The CRC of a valid frame is 0.
+        # A valid frame has a CRC of 0. `crc(b"")` is the result if nothing has arrived.
         return crc(self._after_echo()) not in (b"\0\0", crc(b""))
 
     def encode_request(self, unit: int, pdu: bytes, answer_size: int) -> bytes:

@@ -48,7 +48,7 @@ def write_bytes(line: Line, unit: int, table: str, start: int, data: bytes) -> N
     else:
         request = struct.pack(">BH", WRITE_REGISTER, address) + data if count == 1 else multi_write
     answer = line.ask(unit, request, WRITE_RESPONSE_BYTES)
-    # Some devices have only function 6, others only 16.
+    # Some devices have only function 6, others only 16. If 6 is refused, try 16.
     if answer == bytes([WRITE_REGISTER | EXCEPTION_FLAG, ILLEGAL_FUNCTION]):
         request, answer = multi_write, line.ask(unit, multi_write, WRITE_RESPONSE_BYTES)
     if _require_success(answer)[:3] != request[:3]:

@@ -13,6 +13,7 @@ class UnitSettings(TypedDict):
     # The default byte order, such as CDAB. A is the most significant byte.
     order: NotRequired[str]
     read: NotRequired[dict[str, str] | str]
+    # The Modbus table, such as holding, for the rows of a tag list that name none.
     table: NotRequired[str]
     # The number that a tag list gives to the first address of a table: 0 or 1.
     countsFrom: NotRequired[int]
@@ -33,6 +34,7 @@ class ModbusSettings(MachineSettings):
     units: NotRequired[list[UnitSettings]]
     # The default byte order, such as CDAB. A is the most significant byte.
     order: str
+    # The Modbus table, such as holding, for the rows of a tag list that name none.
     table: NotRequired[str]
     # The number that a tag list gives to the first address of a table: 0 or 1.
     countsFrom: NotRequired[int]

@@ -24,8 +24,8 @@ MAX_STREAMED = 64  # payloads kept for a next service that lags behind the other
 class OutgoingPayloads:
     """Prepares the outgoing payloads.
 
-    Snapshots and copies of streamed frames are kept only in the memory of Redis, even if the kanban are persistent, because only the frames
-    of alarms belong on disk.
+    Snapshots and copies of streamed frames are kept in the memory of Redis, even if the kanban are persistent, because only the frames of
+    alarms belong on disk. They go to a file only if Redis does not take them.
     """
 
     def __init__(self, here: aion.Environment, zone: Sequence[Point]) -> None:

@@ -119,7 +119,7 @@ class Inference:
                 result["boxes"] = [box for box, foot in zip(result["boxes"], feet, strict=True) if zones.inside(foot, self._zone)]
             outgoing = {} if is_last_service else self._payloads.for_output(work, image, result)
             work.finish({**metadata, **result}, success=True, files=file_list, data_path=work.kanban.data_path, payloads=outgoing)
-        # Don't dead-letter a camera's blank frames, which would flood the dead-letter queue.
+        # Dead-letter a kanban whose pictures were all blank, unless it is from a camera, whose frames would flood the dead-letter queue.
         if self._blank_sources and not work.outputs and "camera" not in metadata:
             raise aion.GiveUp(BLANK_FAULT)
 

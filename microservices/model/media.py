@@ -16,7 +16,7 @@ PAUSE_SEARCH_SAMPLES = 25 * PAUSE_SAMPLES  # the part at the end of a piece in w
 
 
 def audio_pieces(data: bytes) -> Iterator[np.ndarray]:
-    """Yields mono audio at SAMPLE_RATE, in pieces of at most PIECE_SAMPLES samples that end between words."""
+    """Yields mono audio at SAMPLE_RATE, in pieces of at most PIECE_SAMPLES samples. Cuts at a quiet moment, to avoid splitting a word."""
     buffered = np.zeros(0, np.float32)
     for samples in _samples(data):
         buffered = np.concatenate([buffered, samples])

@@ -13,7 +13,7 @@ def peak_mib() -> int:
 def available_mib() -> int:
     """Returns the machine's available memory, or the container's limit if that is lower."""
     free = _kibibytes("/proc/meminfo", "MemAvailable") // 1024
-    with contextlib.suppress(OSError, ValueError):  # no container, or 'max'
+    with contextlib.suppress(OSError, ValueError):  # the file is missing outside a container, and holds 'max' if there is no limit
         return min(free, int(Path("/sys/fs/cgroup/memory.max").read_text()) // 2**20)
     return free
 

@@ -46,6 +46,7 @@ class Runtime:
         try:
             session = onnxruntime.InferenceSession(file, options, providers=providers)
         except Exception as error:  # noqa: BLE001  Its errors have no common class. A fault of the file comes again below.
+            # Retry on the CPU. If the file itself is invalid, this attempt raises too.
             session, self._fallback_reason = onnxruntime.InferenceSession(file, options, providers=[CPU_PROVIDER]), one_line(error)
         self._sessions.append(session)
         return session

@@ -10,7 +10,7 @@ from estimator import Estimator
 from readymade import template
 from readymade.identity import machine_of
 
-MAX_MACHINES = 10_000  # the same limit as for a rule
+MAX_MACHINES = 10_000  # machines whose last values are kept, as in a rule of services.yml; the least recently read is forgotten
 REPORT_SECONDS = 3600  # how long a machine's missing values are reported after its last reading; the machine may have been removed since
 
 

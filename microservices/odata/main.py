@@ -13,7 +13,7 @@ from readymade.settings import load
 from session import Session
 from settings import ODataSettings
 
-MAX_ENTITIES = 10_000  # per kanban; more would hardly fit
+MAX_ENTITIES = 10_000  # the most entities in one result; more would hardly fit into a kanban
 
 
 def deliver(session: Session, settings: ODataSettings, work: aion.Work) -> None:

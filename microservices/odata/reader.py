@@ -58,7 +58,7 @@ def _paths_for_expand(expand: list[str], select: list[str]) -> list[str]:
 
 
 class Poller:
-    """Starts a flow for each entity that it has not seen before. Remembers entities across restarts."""
+    """Starts a flow for each new entity and, with the setting `changes`, for each changed one. Remembers entities across restarts."""
 
     def __init__(self, service: Service, session: Session, settings: ODataSettings) -> None:
         self._service = service

@@ -9,7 +9,7 @@ class WriteSettings(TypedDict):
     entitySet: str
     operation: Literal["create", "update", "delete"]
     fields: dict[str, str]
-    # The fields that identify an existing entity. If one has the same values, nothing is created.
+    # The fields that identify an entity. If an entity with the same values exists, nothing is created.
     unique: NotRequired[list[str]]
 
 

@@ -22,6 +22,7 @@ V2_PREFIXES = {"DateTime": "datetime", "DateTimeOffset": "datetimeoffset", "Guid
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 SAP_EARLIEST_MS = -62_135_769_600_000  # 0001-01-01 in the Julian calendar, two days before Python's earliest
 EXACT_DIGITS = 15  # the most digits that a number in a kanban holds exactly; a longer number stays a string
+# The precision of Decimal operations, and the largest power of ten that a number to be sent may have.
 MAX_DIGITS = 100
 _V2_TIMESTAMP = re.compile(r"/Date\((-?\d{1,20})(?:([+-]\d{1,4}))?\)/")
 _TIME_OF_DAY = re.compile(r"(\d\d):(\d\d)(?::(\d\d(?:\.\d+)?))?")
@@ -54,7 +55,9 @@ def to_json(schema: Schema, structure: Structure, fields: Mapping[str, Any]) -> 
 
 
 def from_json(schema: Schema, structure: Structure, entity: Mapping[str, Any]) -> dict[str, Any]:
-    """Converts a V2 or V4 entity to kanban metadata, with real numbers, ISO 8601 times, plain lists and no annotations."""
+    """Converts a V2 or V4 entity to kanban metadata, with plain lists, ISO 8601 times and no annotations. A number that arrives as a string
+    becomes a number, unless that would lose digits.
+    """
 
     def convert(type_name: str, value: Any) -> Any:
         if isinstance(value, Mapping):

@@ -132,7 +132,7 @@ class LatestValueNodes:
             return [machine_folder]
         if all(self._mirrored.setdefault((legacy, field), machine_folder) == machine_folder for field in values):
             return [machine_folder, legacy]
-        # Two machines share a field, so stop updating the old folder, and let its values expire at once.
+        # Two machines share a field, so stop updating the legacy folder, and let its values expire at once.
         self._retired_folders.add(legacy)
         for feed in (feed for key, feed in self._feeds.items() if key[:2] == (legacy, work.sender)):
             feed.silent_after = 0

@@ -53,7 +53,8 @@ class _ReadOnlyServer(InternalServer):
         self._settings = settings
 
     def get_user(self, _server: object, username: str | None, password: str | None, certificate: bytes | None) -> permission_rules.User | None:
-        # asyncua always accepts an unsecured channel for discovery, even if no endpoint offers one, and would allow a session on it.
+        # asyncua always accepts an unsecured channel for discovery, even if no endpoint offers one, and would allow a session on it. Only a
+        # secured channel has a client certificate.
         is_channel_allowed = certificate or self._settings["unencrypted"]
         user_ok = (username or "") == self._settings.get("username", "")
         password_ok = hmac.compare_digest((password or "").encode(), self._settings.get("password", "").encode())

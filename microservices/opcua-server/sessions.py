@@ -34,7 +34,8 @@ def throttle_logins() -> None:
 
     async def throttled(connection: UaProcessor, request: ua.NodeId, *rest: Any) -> Any:
         address = connection.name[0]
-        while request == LOGIN_REQUEST and address in paused_addresses:  # another waiting login may fail first
+        # Check again after each wait, because another login may have failed meanwhile.
+        while request == LOGIN_REQUEST and address in paused_addresses:
             await asyncio.sleep(LOGIN_PAUSE_SECONDS / 10)
         try:
             return await process(connection, request, *rest)

@@ -114,7 +114,9 @@ class _Client(Client):
 
 
 async def open_session(settings: OpcUaSettings, certificates: Certificates | None) -> Client:
-    """Returns a connected client, or raises TryLater. It never reconnects, since asyncua's reconnect can silently lose subscriptions."""
+    """Returns a connected client, or raises TryLater. The client never reconnects, since asyncua's reconnect can silently lose
+    subscriptions.
+    """
     policy = POLICIES[settings["policy"]] if certificates else security_policies.SecurityPolicyNone
     mode = ua.MessageSecurityMode[settings["mode"] if certificates else "None_"]
     endpoints = await Client(settings["url"], RESPONSE_TIMEOUT_SECONDS).connect_and_get_server_endpoints()

@@ -129,7 +129,10 @@ class BatchDispatcher:
             self._deliver_or_bisect(Batch(dict(taken)))
 
     def _await_burst(self) -> None:
-        """Sleeps until the batch is full or `linger` has passed. Waking for each kanban would cost more than writing it."""
+        """Waits until the batch is full or `linger` has passed, but only if a second kanban arrives within BURST_GAP_SECONDS.
+
+        The thread sleeps meanwhile, because waking for each kanban would cost more than writing it.
+        """
         if self._waiting.empty():
             time.sleep(BURST_GAP_SECONDS)
         self._batch_full.clear()

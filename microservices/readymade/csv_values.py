@@ -59,7 +59,11 @@ class _Column:
             self.ambiguous_cell = f"{text} in line {line}"
 
     def is_numeric(self, mark: str) -> bool:
-        """Returns whether the column is numeric. Text such as OVER may occur among decimals, but among integers it suggests identifiers."""
+        """Returns whether the column is numeric. Among decimals, up to half the cells may be text. Among integers, any text suggests
+        identifiers.
+
+        Markers of a failed reading, such as OVER, do not count as text.
+        """
         return not self.has_identifiers and (
             self.number_counts[mark] == self.filled_count or (self.fraction_counts[mark] > 0 and 2 * self.number_counts[mark] >= self.filled_count)
         )
@@ -103,7 +107,7 @@ def _decimal_marks(columns: list[_Column], decimal: str, delimiter: str) -> dict
             conflict = "" if len(column.proof) > 1 else ", against 'decimal'"
             raise UnreadableFileError(f"the column '{column.name}' has {found}{conflict}; use one decimal mark, or name the column in 'texts'")
         candidates = {decimal} if decimal else set(column.proof) or proven
-        # If the delimiter is a comma, assume a decimal point: files with decimal commas use a different delimiter.
+        # If the delimiter is a comma and the cell has none, assume a decimal point: files with decimal commas use a different delimiter.
         if len(candidates) != 1 and column.ambiguous_cell and (delimiter != COMMA or COMMA in column.ambiguous_cell):
             raise UnreadableFileError(f"{column.ambiguous_cell} may have a decimal mark or a thousands separator; set 'decimal' to point or comma")
         mark = next(iter(candidates)) if len(candidates) == 1 else POINT

@@ -11,6 +11,7 @@ from readymade.tcp import MAX_DELIVERY_SECONDS
 class _Connection(http.client.HTTPConnection):
     def connect(self) -> None:
         super().connect()
+        # Linux drops the connection if data stays unacknowledged for this long, instead of retransmitting it later.
         self.sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT, int(MAX_DELIVERY_SECONDS * 1000))
 
 

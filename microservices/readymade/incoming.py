@@ -43,7 +43,8 @@ def from_message(here: aion.Environment, body: bytes, origin: Mapping[str, Mappi
 
 
 def from_content(here: aion.Environment, content: Content, body: bytes, origin: Mapping[str, Mapping[str, Any]]) -> aion.Kanban:
-    """Creates a kanban from a message's fields. If they exceed its limits, stores the raw `body` in a file instead. Raises OSError.
+    """Creates a kanban from a message's fields. If the fields do not fit into a kanban, stores the raw `body` in a file instead. Raises
+    OSError.
 
     `origin` adds metadata about the source, such as {"mqtt": {"topic": ...}}. If the message has its own field `mqtt`, that field moves to
     `mqtt.original`.

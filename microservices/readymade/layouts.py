@@ -1,4 +1,4 @@
-"""Converts between values and the bytes of a Modbus device or an S7. Performs no I/O."""
+"""Converts between values and the bytes of a machine's memory, as in a Modbus device or an S7. Performs no I/O."""
 
 import struct
 from dataclasses import dataclass

@@ -18,7 +18,7 @@ from readymade.service import Service
 MAX_CONCURRENT_WRITES = 2_000  # the maximum prefetch count of a quorum queue
 MAX_MESSAGES_PER_PERIOD = 20
 LOG_PERIOD_SECONDS = 60.0
-MAX_NAMED_MACHINES = 5  # an outage report is limited to 200 characters
+MAX_NAMED_MACHINES = 5  # the most machines that an outage report names, because it is limited to 200 characters
 
 
 class ParallelWriter:

@@ -160,7 +160,7 @@ class BlockReader:
         elif block is not self._suspect_block:
             self._suspect_block = block
         elif self._max_gap and len(plan_blocks(dict(block), self._max_bytes, 0)) > 1:
-            # Stop reading across all gaps at once, because locating each bad gap would cost two timeouts.
+            # From now on, no block spans a gap. Finding only the bad gaps would cost two timeouts each.
             self._max_gap = 0
             self._blocks = self._plan()
         else:

@@ -11,8 +11,8 @@ from readymade.values import Reading
 class Reporting:
     """Remembers what was sent for one machine. Times are seconds on the monotonic clock.
 
-    A value is sent only if it differs from the last one sent by more than its deadband. Every `full_every` seconds, a full reading with
-    all values is sent. With `only_changes`, a reading that has no change to report produces no kanban.
+    With deadbands, a value is sent only if it differs from the last one sent by more than its deadband, and all values are sent every
+    `full_every` seconds. With `only_changes`, a reading that has no change to report produces no kanban.
     """
 
     def __init__(self, only_changes: bool, deadbands: Mapping[str, Decimal], full_every: float, minor: bool = False) -> None:
@@ -36,7 +36,10 @@ class Reporting:
         self._in_history = False
 
     def overdue_values(self, now: float) -> dict[str, object]:
-        """Returns the latest values if a full reading is due, or an empty dict. Subscriptions deliver nothing while values are constant."""
+        """Returns the latest values if a full reading is due, or an empty dict.
+
+        A connector that subscribes to values calls this, because it gets no readings while the values are constant.
+        """
         return self._latest if now >= self._next_full_at else {}
 
     def metadata(self, reading: Reading, facts: Mapping[str, object], now: float) -> dict[str, Any] | None:
@@ -66,7 +69,7 @@ class Reporting:
 
 
 def _exceeds_deadband(value: object, sent: object, deadband: Decimal) -> bool:
-    """Returns whether a value has left its deadband. For an array or a structure, one such element is enough."""
+    """Returns whether a value has left its deadband. An array or a structure has left it if any of its elements has."""
     if isinstance(value, dict) and isinstance(sent, dict) and value.keys() == sent.keys():
         return any(_exceeds_deadband(part, sent[name], deadband) for name, part in value.items())
     if isinstance(value, list) and isinstance(sent, list) and len(value) == len(sent):

@@ -32,7 +32,7 @@ def one_line(text: object) -> str:
 
 
 class Backoff:
-    """Exponential backoff that logs each outage only once."""
+    """Exponential backoff that logs an outage only when it starts or its reason changes."""
 
     _last_logged = ""  # shared by all instances, because the threads that deliver and that reconnect may see the same outage
     _outages: ClassVar[dict["Backoff", tuple[str, float]]] = {}  # the reason and expiry time of each current outage
@@ -43,7 +43,9 @@ class Backoff:
         return next((reason for reason, expiry in Backoff._outages.copy().values() if time.monotonic() < expiry), "")
 
     def __init__(self, operation: str, stopping: threading.Event, max_pause: float = MAX_PAUSE_SECONDS) -> None:
-        """`operation` names the operation in the log, such as "the delivery". Pauses grow to at most `max_pause` seconds."""
+        """`operation` names the operation in the log, such as "the delivery". Pauses grow to at most `max_pause` seconds, unless the remote
+        system requests a longer one.
+        """
         self._operation = operation
         self._stopping = stopping
         self._max_pause = max_pause

@@ -6,6 +6,7 @@ from pathlib import Path
 
 from readymade.scene_memory import SceneMemory
 
+# The time between two saves starts at one second, and doubles up to this limit.
 MAX_SAVE_INTERVAL_SECONDS = 3600
 
 

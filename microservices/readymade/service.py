@@ -67,8 +67,8 @@ class Service:
     ) -> None:
         """Runs until SIGTERM or Ctrl-C.
 
-        `deliver` sends one kanban to the remote system. It raises TryLater to be retried, after at most `max_pause` seconds, or
-        aion.GiveUp to send the kanban to the dead-letter queue.
+        `deliver` sends one kanban to the remote system. It raises TryLater to be retried, after at most `max_pause` seconds unless it
+        requests more, or aion.GiveUp to send the kanban to the dead-letter queue.
 
         `source` runs on its own thread, starts flows, and returns when `stopping` is set.
         """

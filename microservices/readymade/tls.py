@@ -38,5 +38,5 @@ def _with_certificate(context: ssl.SSLContext, settings: Mapping[str, Any]) -> s
 
 
 def _pem(text: str) -> str:
-    """Strips non-ASCII characters, such as a byte order mark or comments, which Python rejects in PEM text."""
+    """Strips non-ASCII characters, which Python rejects in PEM text. A byte order mark or a comment may bring them in."""
     return text.encode("ascii", "ignore").decode() + "\n"

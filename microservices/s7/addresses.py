@@ -7,6 +7,7 @@ from s7_layouts import BitArray, CountedText, DateAndTime, Dtl
 
 # E and A are the German names of I and Q. Siemens's LOGO! and S7-200 offer their V memory as DB1.
 AREA_SYNONYMS = {"E": "I", "A": "Q", "V": "DB1"}
+# The data type of an address that names none, by its width letter.
 DEFAULT_TYPES = {"B": "BYTE", "W": "WORD", "D": "DWORD"}
 TIME_LAYOUTS: dict[str, Layout] = {"DTL": Dtl(), "DATE_AND_TIME": DateAndTime(), "DT": DateAndTime()}
 # Matches, for example, `DB1.DBD4 REAL`, `%MW10` and `I0.3`.

@@ -32,7 +32,7 @@ def translate(address: str, row_type: str) -> str | None:
             raise ValueRefusedError(f"'{address}' names a bit that its type does not have")
         # An S7 stores the most significant byte first, so bit 0 of a word is in its last byte.
         return f"{area}X{int(byte) + size - 1 - bit // 8}.{bit % 8} {row_type or 'BOOL'}{length}"
-    # Kepware formats times as texts, and its Char is a signed number.
+    # Kepware may list a TIME or DT as a string, so use the address's type for those. Its Char is a signed number, and becomes SINT below.
     row_type = name if not row_type or (is_string and name in ("TIME", "DT")) else row_type
     width = "X" if name == "X" else {2: "W", 4: "D"}.get(size, "B")
     return f"{area}{width}{byte} {'SINT' if row_type == 'CHAR' else row_type}{length}"

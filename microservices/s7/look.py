@@ -13,12 +13,13 @@ from readymade.values import Unreadable
 SETTING_KEYS = ("host", "port", "rack", "slot", "localTsap", "remoteTsap")
 # The data types for each width letter of an address: byte, word and double word.
 TYPES_BY_WIDTH = {"B": "BYTE SINT CHAR", "W": "WORD INT", "D": "DWORD DINT REAL"}
+# The data types of more than four bytes. Their addresses use the width letter B.
 LONG_TYPES = "ULINT LINT LREAL DTL DATE_AND_TIME STRING[20] WSTRING[20]"
 _UNTYPED_ADDRESS = re.compile(r"%?(DB\d+\.DB|[IEQAMV])[XBWD]?(\d+)(?:\.[0-7])?")
 
 
 def candidates(area: str, start: str) -> dict[str, str]:
-    """Returns every interpretation of the data at this byte, as typed addresses keyed by name."""
+    """Returns the candidate interpretations of the data at this byte, as typed addresses keyed by name."""
     bits = {f"bit{bit}": f"{area}{'X' if area.startswith('DB') else ''}{start}.{bit}" for bit in range(8)}
     typed = [(width, type_name) for width, type_names in [*TYPES_BY_WIDTH.items(), ("B", LONG_TYPES)] for type_name in type_names.split()]
     return bits | {type_name.lower().partition("[")[0]: f"{area}{width}{start} {type_name}" for width, type_name in typed}

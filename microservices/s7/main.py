@@ -33,8 +33,8 @@ class S7Connection:
         target = parse_point(unit.write[name].address)
         layout, skipped_bytes = target.layout, 0
         data = layout.encode(value)
-        # Read first, to check that the PLC responds before anything is written. A string starts with its capacity, which the write must
-        # leave unchanged.
+        # Read first, to check that the PLC responds before anything is written. A string starts with its capacity, which the write leaves
+        # unchanged unless it is 0.
         if isinstance(layout, CountedText):
             skipped_bytes = layout.bytes_to_preserve(self._plc.read_bytes(target.area, target.start, 2 * layout.width), data)
         else:

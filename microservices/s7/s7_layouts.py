@@ -30,7 +30,10 @@ class BitArray:
 
 @dataclass(frozen=True)
 class CountedText:
-    """A STRING or WSTRING: capacity, length and characters. The capacity in the PLC takes precedence over that in the address."""
+    """A STRING or WSTRING: capacity, length and characters.
+
+    A written text must fit both the capacity in the address and the capacity in the PLC, unless the PLC's is still 0.
+    """
 
     capacity: int
     width: int

@@ -12,7 +12,7 @@ Value = int | float | bool | str | None
 _SIGNED = {f"Int{bits}": range(-(2 ** (bits - 1)), 2 ** (bits - 1)) for bits in (8, 16, 32, 64)}
 _UNSIGNED = {f"UInt{bits}": range(2**bits) for bits in (8, 16, 32, 64)}
 INTEGER_RANGES = _SIGNED | _UNSIGNED | {"DateTime": range(2**63)}
-# The specification numbers them from 1, in this order.
+# The specification numbers the data types from 1, in this order.
 DATATYPES = {name: number for number, name in enumerate([*_SIGNED, *_UNSIGNED, "Float", "Double", "Boolean", "String", "DateTime"], 1)}
 FLOAT_LIMITS = {"Float": 3.4028234663852886e38, "Double": math.nextafter(math.inf, 0)}
 MAX_STRING_BYTES = 65_536  # a broker disconnects if a message is too large, and every birth would repeat the value

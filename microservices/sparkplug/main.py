@@ -137,7 +137,7 @@ class EdgeNode(MqttBridge):
     def _device(self, work: aion.Work) -> str:
         if "device" not in self._settings:
             return NODE
-        machine = machine_of(work)  # a unit's identity contains a slash, which is not allowed in a device id
+        machine = machine_of(work)  # a machine's identity may be `source/unit`, but a device id allows no slash
         device = template.fill(self._settings["device"], work, lambda text: machine.text(".") if machine and text == machine.text() else text)
         if not (0 < len(device) <= MAX_DEVICE_ID_CHARS and device.isprintable()) or set(device) & set("/+#"):
             raise aion.GiveUp(f"'{one_line(device or ' ')}' is not the id of a device: 1 to {MAX_DEVICE_ID_CHARS} printable characters without / + #")

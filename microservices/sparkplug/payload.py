@@ -1,6 +1,6 @@
 """Encodes and decodes the parts of the Sparkplug B protobuf payload that an edge node needs. Performs no I/O.
 
-It is written by hand, because Google's library would require generated code for just a dozen fields.
+This module avoids Google's protobuf library, which would require generated code for just a dozen fields.
 """
 
 import math
@@ -14,7 +14,7 @@ from readymade.values import finite_float
 VARINT, FIXED_64, LENGTH_DELIMITED, FIXED_32 = 0, 1, 2, 5  # wire types
 SENT_AT, METRICS, SEQ = 1, 2, 3  # fields of a payload
 NAME, TIMESTAMP, DATATYPE, IS_NULL = 1, 3, 4, 7  # fields of a metric
-INT, LONG, FLOAT, DOUBLE, BOOLEAN, STRING = range(10, 16)  # fields of its value
+INT, LONG, FLOAT, DOUBLE, BOOLEAN, STRING = range(10, 16)  # fields of a metric's value
 TYPE_NAMES = {number: name for name, number in DATATYPES.items()}
 
 

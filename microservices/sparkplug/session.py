@@ -32,7 +32,9 @@ def topic(settings: Options, verb: str, device: str = NODE) -> str:
 
 
 class Session:
-    """Publishes in the order that the specification demands. Each call raises TryLater when the connection is lost."""
+    """Publishes in the order that the specification demands. A method that publishes or confirms raises TryLater when the connection is
+    lost.
+    """
 
     def __init__(self, settings: Options, bd_seq: int, connect: Callable[[Will], Connection]) -> None:
         self._settings = settings
@@ -46,7 +48,8 @@ class Session:
         # Whether the primary host (the main SCADA system) went offline during this session. The session must then end.
         self._has_host_left = False
         self.window = 1
-        """The number of kanban per `confirm`. It starts at 1 and doubles, so that an unstable link still gets some through."""
+        """The number of kanban per `confirm`. It starts at 1, so that an unstable link still delivers some, and doubles up to MAX_WINDOW.
+        """
         self.connection = connect(self._death)
 
     def request_rebirth(self) -> None:

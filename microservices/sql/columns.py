@@ -70,7 +70,11 @@ def kind_for(value: object) -> Kind:
 
 
 def fit_value(value: object, column: Column) -> object:
-    """Converts a value so that the database either stores it exactly or rejects it. Raises LossyValueError if it would be changed silently."""
+    """Converts a value for its column. Raises LossyValueError if the database would silently drop digits or a time zone.
+
+    Floating-point error may be rounded away. The text "NaN" becomes null, except in a TEXT or OTHER column. A DAY column gets only the date
+    of a timestamp.
+    """
     kind = column.kind
     # Fast path: nearly all of a plant's values are plain text, floats or booleans.
     if value is None or (type(value) is str and kind is Kind.TEXT and value.isascii()):

@@ -11,7 +11,7 @@ from columns import Column, Kind
 from readymade.retry import TIMEOUT_SECONDS, one_line
 
 MAX_ROWS = 10_000  # per result; more would hardly fit into a kanban
-CREATED_PREFIX = "aion_created_"  # name prefix of the constraint that marks a table as created by AION, which may then alter it
+CREATED_PREFIX = "aion_created_"  # name prefix of the constraint that marks a table as created by AION; AION alters only such tables
 STATEMENT_TIMEOUT_SECONDS = TIMEOUT_SECONDS - 5  # the database cancels a statement before the connection times out
 
 
@@ -98,6 +98,7 @@ class Database(ABC):
     """The ALTER TABLE clause that changes the type of an all-null column. Empty if columns don't need a type."""
     quoted_pattern = r"""'[^']*'|"[^"]*"|`[^`]*`"""
     """A regular expression that matches a quoted string or identifier."""
+    # Whether the database has a timestamp type. SQLite stores times as text.
     has_timestamps = True
     _connection: Any = None
 

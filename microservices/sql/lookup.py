@@ -21,7 +21,7 @@ MAX_TABLE_ROWS = 200  # enough for display on a screen
 MAX_TABLE_BYTES = 250_000  # so that the table fits into a kanban
 MAX_FILE_BYTES = 100_000_000
 FILES_KEPT = 4  # few are needed, because a browser downloads its file immediately
-MIN_FREE_BYTES = 1_500_000_000  # RabbitMQ blocks all publishers below 1 GB
+MIN_FREE_BYTES = 1_500_000_000  # RabbitMQ blocks all publishers when the disk has less than 1 GB free
 _UTC_TIMESTAMP = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{1,6})?Z")
 # Finds possible formulas. In many locales, Excel also starts a new cell after a semicolon. A negative number is not a formula.
 _FORMULA = re.compile(r"(?:^|(?<=[;\t\r\n]))(?=[ \"]*[-+=@])(?!-[\d.]+\Z)")
@@ -32,7 +32,7 @@ class Lookup:
 
     def __init__(self, query: Query, data_path: Path) -> None:
         self._query = query
-        # Downloads go into the folder `received`, which the data-sweeper empties after a day, and when the disk is full.
+        # Downloads go into the folder `received`, where the data-sweeper deletes files older than a day when the disk is full.
         self._downloads = data_path / "received"
 
     def run(self, work: aion.Work) -> None:

@@ -12,7 +12,7 @@ from retention import Retention
 from settings import SqlSettings
 from table import TableWriter
 
-BATCH_SIZE = 250  # rows; a PostgreSQL transaction takes five round trips, so a latency of 50 ms allows 1,000 rows per second
+BATCH_SIZE = 250  # kanban per transaction; PostgreSQL needs five round trips for one, so a latency of 50 ms allows 1,000 kanban per second
 LINGER_SECONDS = 0.5  # the wait for more rows; an SQLite transaction needs several disk syncs, and a plant's readings arrive in bursts
 
 

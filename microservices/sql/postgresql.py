@@ -65,7 +65,7 @@ class Postgresql(DatabaseServer):
         # Uses COPY, unless it is paused or there is only one row. Returning False makes the caller use INSERT instead.
         if time.monotonic() < self._copy_paused_until or sum(cells.counts) == 1:
             return False
-        # Assume failure, so that every early exit pauses COPY. Success resets this below.
+        # Assume failure, so that every later return or error pauses COPY. Success resets this below.
         self._copy_paused_until = time.monotonic() + COPY_PAUSE_SECONDS
         table, literal = self.identifier(*path), pg8000.native.literal
         try:

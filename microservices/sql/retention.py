@@ -31,7 +31,8 @@ class Retention:
         while not self._stopping.wait(pause):
             now = datetime.now(UTC)
             try:
-                # Use the earlier of two clock readings, so that a clock that briefly jumps years ahead can't empty the table.
+                # Use the earlier of this round's and the previous round's time, so that a clock that briefly jumps years ahead can't empty
+                # the table.
                 self.delete_before(min(previous_round, now) - self._keep)
             except TryLater as failure:
                 pause = backoff.record_failure(failure)

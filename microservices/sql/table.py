@@ -23,6 +23,7 @@ from readymade.batches import Batch
 from readymade.retry import FIRST_PAUSE_SECONDS, TryLater
 from settings import SqlSettings
 
+# The columns to write if the setting `columns` is missing or empty.
 WHOLE_METADATA = {"metadata": "{$metadata}"}
 MAX_LAYOUT_AGE_SECONDS = 60.0  # after this time, the table's layout is read again, in case it was altered
 MAX_PARAMETERS = 30_000  # per statement; SQLite allows 32,766
@@ -53,6 +54,7 @@ class TableWriter:
         self._columns: dict[str, Column] = {}
         """The columns to write, keyed by their names in the settings."""
         self._layout_read_at = 0.0
+        # Caches the rows of markers that `_parameters` builds, keyed by the number of columns.
         self._parameter_lists: dict[int, list[str]] = {}
 
     def create_placeholder(self) -> None:

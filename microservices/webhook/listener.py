@@ -185,7 +185,9 @@ class RequestHandler(BaseHTTPRequestHandler):
         self.wfile.write(text)
 
     def _discard_rest(self) -> None:
-        """Drains the request body. Closing with unread data would reset the connection before the caller sees the response."""
+        """Discards the rest of the request, up to a limit. Closing with unread data would reset the connection before the caller sees the
+        response.
+        """
         self.connection.settimeout(1)
         remaining = 4 * MAX_BODY_BYTES
         while remaining > 0 and (data := self.connection.recv(65_536)):

@@ -23,7 +23,10 @@ def url_part(text: str) -> str:
 
 
 def header_value(text: str, work: aion.Work) -> str:
-    """Fills in a header's placeholders, and percent-encodes line breaks and non-ASCII characters in their values."""
+    """Fills in a header's placeholders, and percent-encodes line breaks and non-ASCII characters in their values.
+
+    A text that contains a GUID in braces is returned unchanged.
+    """
     return text if GUID.search(text) else template.fill(text, work, lambda field: quote(field, safe=PRINTABLE_ASCII))
 
 
