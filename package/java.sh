@@ -27,7 +27,7 @@ find_jmods() {
       "    (Debian 13: apt-get download openjdk-25-jdk-headless:$processor, and dpkg-deb -x; such a package needs Debian 13 as well)"
 }
 
-# find_jlink: sets `jdk` to a JDK of the same release as the modules, because jlink rejects modules of other releases.
+# find_jlink: sets `jdk` to a JDK of the same major version as the modules, because jlink rejects modules of other major versions.
 find_jlink() {
   # shellcheck source=SCRIPTDIR/../scripts/building/tools.sh
   . "$here/building/tools.sh"
