@@ -25,8 +25,8 @@ pin_images() {
   done
 }
 
-# image_names_in TAR: prints the fully qualified image names, as containerd lists them. The first component is a registry if it has a dot or
-# a port.
+# image_names_in TAR: prints the fully qualified image names, as containerd lists them. The first component is a registry if it is
+# localhost, or has a dot or a port.
 image_names_in() {
   tar -xOf "$1" manifest.json | tr -d ' \n' | grep -o '"RepoTags":\[[^]]*' | cut -d'[' -f2 | grep -o '[^",]*' |
     sed -E '\#/#!s#^#library/#; \#^([^/]*[.:][^/]*|localhost)/#!s#^#docker.io/#'

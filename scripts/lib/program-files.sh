@@ -1,6 +1,7 @@
 # shellcheck shell=bash
-# Copies the microservices' programs from next to a services.yml to <home>/<position>/<directoryPath>. Files copied at the previous start
-# are removed first, but files that microservices wrote there are kept. Source it after common.sh.
+# Copies the microservices' programs from next to a services.yml to <home>/<position>/<directoryPath>. The last two parts are a
+# microservice's keys in services.yml. Files copied at the previous start are removed first, but files that microservices wrote there are
+# kept. Source it after common.sh.
 
 # lay_out FOLDER HOME LIST: copies the programs, and records the copied paths in the file LIST for the next start.
 lay_out() {

@@ -42,7 +42,7 @@ is_responsive() {
 }
 
 # gets_response PORT REQUEST: succeeds on a response within 5 s. The timeout includes connecting, which blocks once a stopped server's
-# backlog is full. It reads the whole response, or the server would log a connection reset.
+# backlog is full. It reads up to 4 KiB instead of one byte, because an unread response would make the server log a connection reset.
 gets_response() {
   # shellcheck disable=SC2016 # of that bash
   [ "$(within 5 bash -c 'exec 3<>"/dev/tcp/127.0.0.1/$0" && printf "$1" >&3 && exec dd bs=4096 count=1 status=none <&3' "$1" "$2" | wc -c)" -gt 0 ]
