@@ -156,6 +156,8 @@ public class SendAnythingConfiguration {
             Transfers transfers,
             MeterRegistry registry) {
         SendAnythingProperties.Device portSettings = properties.device();
+        // SendAnythingProperties documents these settings. greetWithin is the handshake timeout, silence the idle
+        // timeout, and remembered the number of kanban IDs kept to detect duplicates.
         DeviceReceiverSettings settings = new DeviceReceiverSettings(
                 properties.listenAddress(),
                 portSettings.port(),

@@ -70,9 +70,11 @@ final class SendAnythingLifecycle implements SmartLifecycle, TrustController.Dev
         servicesView.reload();
         servicesView.onChange(_ -> applyServicesFile());
         originalListener.start();
+        // fileEvery is the interval at which services.yml is checked for changes.
         long intervalMillis = properties.fileEvery().toMillis();
         scheduler.scheduleWithFixedDelay(
                 this::reloadServicesFile, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
+        // Sample the byte counts once a second, for the transfer rates.
         scheduler.scheduleAtFixedRate(() -> transfers.sample(System.nanoTime()), 1, 1, TimeUnit.SECONDS);
         running = true;
     }
@@ -128,6 +130,7 @@ final class SendAnythingLifecycle implements SmartLifecycle, TrustController.Dev
         if (servicesView.isLoaded()) {
             senders.update(servicesView.current(), device.name());
         }
+        // Make the reverse connections match the devices in services.yml.
         receiver.updateDialers();
     }
 

@@ -87,7 +87,7 @@ public record SendAnythingProperties(
      *     that a full queue blocks only its own senders
      * @param buffer maximum total size of the received kanban that RabbitMQ has not confirmed. The default of 12 MB is
      *     three times a sender's {@code window-bytes}. A device's share may not exceed the buffer's remaining free
-     *     space, so that one device cannot block the others
+     *     space, so that one device normally leaves room for the others
      * @param greetWithin handshake timeout, within which a new connection must identify itself
      * @param remembered number of recent kanban IDs that are kept per queue to detect duplicates. The default of 1,000
      *     is about fifteen times a sender's {@code window}

@@ -30,7 +30,10 @@ final class TransferMeters implements MeterSource {
     private final Clock clock;
     private final MeterRegistry registry;
     private final BoundedMeters<String> meters;
-    /** The send time of the oldest waiting kanban per device, in microseconds. */
+    /**
+     * The send time of the oldest waiting kanban per device, in microseconds. If no kanban has been in flight, it is
+     * the time when the backlog was first seen.
+     */
     private final Map<String, Long> oldestSentMicros = new HashMap<>();
 
     private volatile Map<String, DeviceView> figuresByDevice = Map.of();

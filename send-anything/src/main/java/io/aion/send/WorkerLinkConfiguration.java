@@ -43,6 +43,7 @@ class WorkerLinkConfiguration {
 
     @Bean
     LinkSettings linkSettings(SendAnythingProperties properties) {
+        // The arguments are the connection timeout, the idle timeout and the maximum backoff.
         return new LinkSettings(properties.connectWithin(), properties.silence(), properties.longestPause());
     }
 

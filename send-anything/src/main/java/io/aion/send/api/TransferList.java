@@ -70,7 +70,7 @@ public final class TransferList {
      * A kanban whose files are being transferred.
      *
      * @param kanban the kanban's ID
-     * @param flow the flow ID; empty if an older AION is sending
+     * @param flow the flow ID; empty if the sender's AION version does not transmit it
      * @param service the target microservice. If the receiving device chooses the target by the sender's name, this is
      *     the sending microservice
      * @param number the instance number

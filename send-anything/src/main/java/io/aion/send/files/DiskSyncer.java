@@ -21,8 +21,8 @@ final class DiskSyncer implements AutoCloseable {
     private static final int THREADS = 16;
     private static final int KEEP_ALIVE_SECONDS = 5;
     /**
-     * Above this number of files, a batch syncs the whole file system once instead of each file. That also flushes the
-     * data of other programs, so it does not pay off for a few files.
+     * Above this number of files, a batch syncs the whole file system once instead of each file, where that is
+     * supported. Such a sync also flushes the data of other programs, so it does not pay off for a few files.
      */
     static final int SYNCFS_THRESHOLD = 100;
 
@@ -166,8 +166,8 @@ final class DiskSyncer implements AutoCloseable {
     }
 
     /**
-     * Syncs all folders in a tree. With {@code includeFiles}, also syncs the files. That is needed for files that were
-     * written before a crash.
+     * Syncs all folders in a tree, unless the batch syncs the whole file system anyway. With {@code includeFiles},
+     * always syncs both the folders and the files. That is needed for files that were written before a crash.
      */
     static void syncTree(Path folder, SyncBatch batch, boolean includeFiles) throws IOException {
         if (batch.syncsFileSystem() && !includeFiles) {

@@ -18,7 +18,10 @@ record FileHole(long start, long end) {
     /** The maximum number of holes per kanban, which take about 3 MB of memory. Further holes count as data. */
     static final int MAX_HOLES = 100_000;
 
-    /** Smaller files are not searched for holes, so that a device that sends only pictures never loads native code. */
+    /**
+     * Smaller files are not searched for holes, so that sending small files, such as most pictures, does not load
+     * native code.
+     */
     private static final long MIN_FILE_BYTES = 1 << 20;
 
     /**

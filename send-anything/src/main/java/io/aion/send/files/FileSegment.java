@@ -42,8 +42,8 @@ record FileSegment(String name, boolean isFolder, long fileSize, long offset, By
     }
 
     /**
-     * Reduces a long all-zero segment to its last byte, so that the rest becomes a hole in a sparse file. Older
-     * releases and aion-core (the original AION) send holes as zeros.
+     * Reduces a long all-zero segment to its last byte, so that the rest becomes a hole in a sparse file. AION releases
+     * without support for sparse files and aion-core (the original AION) send holes as zeros.
      */
     FileSegment withoutZeros() {
         int length = data.remaining();

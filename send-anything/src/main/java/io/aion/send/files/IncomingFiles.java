@@ -299,6 +299,7 @@ public final class IncomingFiles implements AutoCloseable {
     private synchronized @Nullable IOException moveIntoPlace() {
         try {
             checkActive();
+            // Reset the count of synced chunks, so that a reboot during the move restarts the transfer.
             progress.resetSynced();
             FilePlacement.moveIntoPlace(stagingFolder, instanceFolder, transferKey);
             progress.markComplete();

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * A file, folder or payload (binary data to which a kanban refers) to send to another device.
  *
  * @param name the path on the receiver, relative to the transfer's folder
- * @param root the element of the kanban's {@code fileList} that contains this entry; null for a payload in the cache
+ * @param root the element of the kanban's {@code fileList} that contains this entry, or the payload's own file; null
+ *     for a payload in the cache
  * @param isFolder whether this is a folder
  * @param modifiedMillis the modification time in epoch milliseconds
  * @param holes the holes of a sparse file, which are not sent
@@ -36,7 +37,7 @@ record OutgoingEntry(
     }
 
     /**
-     * An entry of {@code fileList}, which may be a folder with many files.
+     * An element of {@code fileList}, which may be a folder with many files, or the file of a payload.
      *
      * @param name the path on the receiver
      */

@@ -126,7 +126,8 @@ public final class DeviceReceiver implements AutoCloseable {
     }
 
     /**
-     * Updates the reverse connections to match the devices in services.yml. Unchanged devices keep their connections.
+     * Updates the dialers, which open this device's reverse connections, to match the devices in services.yml.
+     * Unchanged devices keep their connections.
      */
     public void updateDialers() {
         localDevice.get().ifPresent(reverseDialers::update);

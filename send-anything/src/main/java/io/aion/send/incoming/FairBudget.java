@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A limited resource, such as buffer memory or concurrent calls, that all sending devices share. No device can starve
- * the others. A request is granted only if the device's current share plus the requested amount does not exceed the
+ * A limited resource, such as buffer memory or concurrent calls, that all sending devices share. To leave room for the
+ * other devices, a request is granted only if the device's current share plus the requested amount does not exceed the
  * amount that is currently free. For example, with a budget of 100, a device that acquires 1 at a time and releases
  * nothing stops at 50. A single large request can take more than half.
  */

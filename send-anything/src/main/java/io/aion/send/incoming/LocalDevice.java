@@ -29,7 +29,10 @@ public record LocalDevice(
         this(name, Set.of(), Permits.ALLOW_ALL, servicesFile, false, RefusalDelay.NONE);
     }
 
-    /** Returns a copy without permission checks, for senders that cannot be authenticated. */
+    /**
+     * Returns a copy for senders that cannot be authenticated. The copy checks no permissions, postpones no refusals,
+     * and does not count as a worker.
+     */
     LocalDevice unrestricted() {
         return new LocalDevice(name, formerNames, Permits.ALLOW_ALL, servicesFile, false, RefusalDelay.NONE);
     }

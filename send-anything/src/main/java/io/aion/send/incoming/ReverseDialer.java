@@ -26,7 +26,10 @@ final class ReverseDialer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReverseDialer.class);
     /** The initial backoff is short, because a file transfer may be waiting for the next connection. */
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(10);
-    /** The retry interval for a peer that does not support reverse connections, in case it has been upgraded. */
+    /**
+     * The retry interval for a peer that does not support reverse connections or violates the protocol, in case it has
+     * been upgraded.
+     */
     private static final Duration OLD_PEER_RETRY_INTERVAL = Duration.ofMinutes(5);
     /**
      * The maximum number of connections. The peer uses three at a time. The others are spares, because this device may

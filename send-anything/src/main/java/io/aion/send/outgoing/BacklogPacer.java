@@ -15,8 +15,9 @@ final class BacklogPacer {
     /** A kanban counts as backlog from this age on. */
     private static final long BACKLOG_AGE_MICROS = TimeUnit.SECONDS.toMicros(10);
     /**
-     * The interval between backlog kanban, which allows 500 a second. In {@code benchmarks/away}, 1,000 a second made a
-     * local delivery take 1.4 times as long.
+     * The normal interval between backlog kanban, which gives 500 a second. The backlog is sent faster if
+     * {@link #MIN_SPEEDUP} requires that. In {@code benchmarks/away}, 1,000 a second made a local delivery take 1.4
+     * times as long.
      */
     private static final long NANOS_PER_KANBAN = Duration.ofMillis(2).toNanos();
     /** The minimum ratio of sending rate to production rate. */

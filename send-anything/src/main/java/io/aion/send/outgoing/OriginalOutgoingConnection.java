@@ -40,7 +40,7 @@ final class OriginalOutgoingConnection implements AutoCloseable {
      */
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(500);
 
-    /** How long uploads may continue at shutdown. */
+    /** How long uploads may continue after the sender is closed. */
     private static final Duration SHUTDOWN_GRACE_PERIOD = Duration.ofSeconds(5);
     /** A small prefetch keeps the next kanban ready. */
     private static final int PREFETCH = 4;
@@ -96,7 +96,8 @@ final class OriginalOutgoingConnection implements AutoCloseable {
      * Starts no more uploads, and closes the connection after the current ones. An aborted upload can't be repeated
      * safely, because aion-core delivers its kanban anyway.
      *
-     * @param isShuttingDown whether AION is shutting down, which aborts uploads after {@link #SHUTDOWN_GRACE_PERIOD}
+     * @param isShuttingDown whether the sender is being closed, at shutdown or after a change of services.yml. If so,
+     *     uploads are aborted after {@link #SHUTDOWN_GRACE_PERIOD}
      */
     void closeGracefully(boolean isShuttingDown) {
         readers.stop();
@@ -153,7 +154,7 @@ final class OriginalOutgoingConnection implements AutoCloseable {
             delivery.deadLetter("not sent on to device '" + context.peer().name() + "': " + e.getMessage());
             return upload.isStarted() ? String.valueOf(e.getMessage()) : "";
         } catch (IOException e) {
-            // Let the running uploads of other queues finish. False means that AION is not shutting down.
+            // Let the running uploads of other queues finish. The argument false sets them no time limit.
             firstFailure.compareAndSet(null, e.getMessage());
             closeGracefully(false);
             delivery.requeue();

@@ -41,9 +41,9 @@ final class OutgoingConnection implements AutoCloseable {
     /**
      * A kanban in flight.
      *
-     * @param windowBytes the bytes that it occupies in the window
-     * @param connectionKey the kanban's routing key. This and the following components are stored here so that the
-     *     kanban need not be decoded again
+     * @param windowBytes the bytes that the kanban occupies in the window of its queue
+     * @param connectionKey the connection key by which the kanban is routed. This and the following components are
+     *     stored here so that the kanban need not be decoded again
      */
     private record UnansweredKanban(
             Delivery delivery,
@@ -60,7 +60,7 @@ final class OutgoingConnection implements AutoCloseable {
         private final BacklogPacer pacer = new BacklogPacer();
         /**
          * Completes when the last kanban that had to wait for files has been sent. Later kanban of the queue wait for
-         * this future, so that they do not overtake it.
+         * this future, so that they do not overtake that kanban.
          */
         private CompletableFuture<?> lastSend = CompletableFuture.completedFuture(null);
 

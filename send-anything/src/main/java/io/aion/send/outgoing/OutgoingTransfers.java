@@ -85,8 +85,8 @@ final class OutgoingTransfers implements AutoCloseable {
     }
 
     /**
-     * Sends the files of a kanban. For a large transfer, it blocks until the files are stored. For a small one, it
-     * returns after sending them once, without waiting for the answer or for retries.
+     * Sends the files of a kanban. Normally blocks until the files are stored. If the transfer is small and RabbitMQ
+     * delivers the kanban for the first time, returns after sending the files once, without waiting for the answer.
      *
      * @return a future of the instance that owns the files on the receiver, or of an empty string if there are no
      *     files. It fails with {@link UnsendableException} if the kanban must move to the dead-letter queue, and with

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
  * A connection whose handshake is complete.
  *
  * @param version the negotiated protocol version
- * @param processId the random ID of the receiving process; 0 if the receiver runs an older AION
+ * @param processId the random ID of the receiving process; 0 if the protocol version has no reverse connections
  * @param isReverse whether the other device opened the connection so that this device can send
  */
 public record DeviceConnection(FrameSocket socket, int version, long processId, boolean isReverse) {

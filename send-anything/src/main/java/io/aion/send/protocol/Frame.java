@@ -47,7 +47,7 @@ public sealed interface Frame {
      * Accepts a greeting.
      *
      * @param version the newest version that both sides support
-     * @param processId the receiver's random ID, as in {@link Hello}; 0 if an older AION answers
+     * @param processId the receiver's random ID, as in {@link Hello}; 0 if the version has no reverse connections
      */
     record Welcome(int version, long processId) implements Frame {}
 
@@ -107,8 +107,8 @@ public sealed interface Frame {
      * @param fingerprint a hash of the files' names, sizes and timestamps
      * @param totalBytes the total size of the files
      * @param isPipelined whether this is a first attempt, whose chunks follow without waiting for {@link Resume}
-     * @param flowId the kanban's flow ID; empty if an older AION is sending
-     * @param fileCount the number of files; 0 if an older AION is sending
+     * @param flowId the kanban's flow ID; empty if the sender's AION predates this field
+     * @param fileCount the number of files; 0 if the sender's AION predates this field
      */
     record Offer(
             long transferId,

@@ -198,7 +198,7 @@ final class FrameCodec {
                         in.getLong(),
                         in.getLong(),
                         in.get() != 0,
-                        // The last two fields are only for display, and an older AION omits them.
+                        // The last two fields are only for display. An AION that predates these fields omits them.
                         in.hasRemaining() ? FieldCodec.readText(in) : "",
                         in.hasRemaining() ? in.getInt() : 0);
             case RESUME -> new Resume(in.getLong(), in.getLong());

@@ -25,7 +25,10 @@ public final class FrameSocket implements AutoCloseable {
 
     /** The maximum size of a control frame, enough for the longest error message. */
     public static final int MAX_CONTROL_FRAME_BYTES = 64 * 1024;
-    /** The maximum frame size: the largest kanban, plus AMQP's 128 KiB of headers in a less compact encoding. */
+    /**
+     * The maximum frame size: the largest kanban, plus 512 KiB for its headers. AMQP allows 128 KiB of headers, but
+     * this protocol encodes them less compactly.
+     */
     public static final int MAX_FRAME_BYTES = KanbanLimits.GRPC.maxBytes() + 512 * 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(FrameSocket.class);

@@ -18,8 +18,8 @@ public final class OriginalProtocol {
     public static final int MAX_MESSAGE_BYTES = 4 << 20;
 
     /**
-     * A gRPC method that this AION implements and aion-core does not. If a peer on aion-core's port answers the call,
-     * the peer also supports this AION's own protocol.
+     * A gRPC method that this AION implements and aion-core does not. If a peer on aion-core's port answers the call
+     * without an error, the peer also supports this AION's own protocol.
      */
     public static final MethodDescriptor<Empty, Empty> NATIVE_PROTOCOL_PROBE =
             MethodDescriptor.<Empty, Empty>newBuilder()

@@ -201,7 +201,7 @@ public final class ReverseConnections {
      * connections from another process with the same name are closed.
      */
     public void registerOutgoing(String device, DeviceConnection connection) {
-        // An older AION sends no process ID, and opens no reverse connections.
+        // An AION with a protocol version below 3 sends no process ID, and opens no reverse connections.
         if (connection.processId() == 0) {
             return;
         }
@@ -253,8 +253,8 @@ public final class ReverseConnections {
     /**
      * Takes an idle connection to the device that the greeting names, and performs the handshake.
      *
-     * @param requireAuthentication whether to discard unauthenticated connections. Set it if the device is paired with
-     *     this one
+     * @param requireAuthentication whether to discard unauthenticated connections. Set it if the device has joined this
+     *     one (the two have exchanged keys)
      * @param timeout the handshake timeout for each connection
      * @param onOpen receives the socket before the handshake, so that the caller can abort it
      * @return null if there is no connection

@@ -16,7 +16,7 @@ public final class Transfer {
     /**
      * The immutable facts of a transfer.
      *
-     * @param flowId the flow ID; empty if an older AION is sending
+     * @param flowId the flow ID; empty if the sender's AION version does not transmit it
      * @param service the target microservice, or the producing one if the receiver derives the target from the
      *     connection key
      * @param isOutgoing whether this device is the sender

@@ -15,7 +15,10 @@ final class Invitations {
     static final Duration VALIDITY = Duration.ofHours(1);
     /** The maximum number of open codes. The oldest is dropped first. */
     private static final int MAX_OPEN_INVITATIONS = 100;
-    /** The number of failed attempts that invalidates all codes. It allows for several typos. */
+    /**
+     * The number of failed attempts, counted since the newest code was created, that invalidates all codes. It allows
+     * for several typos.
+     */
     private static final int MAX_FAILED_ATTEMPTS = 20;
 
     /**

@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Closes a socket after a fixed time, unless it is cancelled first. A read timeout would not be enough, because a peer
- * can avoid it by sending a byte now and then.
+ * Closes a socket after a fixed time, unless the deadline is cancelled first. A read timeout would not be enough,
+ * because a peer can avoid that timeout by sending a byte now and then.
  */
 public final class SocketDeadline implements AutoCloseable {
 

@@ -305,7 +305,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
                 register(tlsSocket, device.get().name()), device.get().name(), "");
     }
 
-    /** Closes all TLS connections, and stores the last-seen times. */
+    /** Closes all authenticated connections, and stores the last-seen times. */
     @Override
     public void close() {
         deviceBySocket.keySet().forEach(ConnectionFaults::closeQuietly);
