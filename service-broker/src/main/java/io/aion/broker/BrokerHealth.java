@@ -7,8 +7,8 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 
 /**
  * Reports the readiness of this service broker. Of several service brokers, one is the leader and the others stand by.
- * The leader is ready if it can reach RabbitMQ, and Kubernetes routes requests to it. A standby is ready if it knows
- * which service broker is the leader.
+ * The leader is ready if it can reach RabbitMQ and if Kubernetes already routes requests to its pod. A standby is ready
+ * if it knows which service broker is the leader.
  */
 final class BrokerHealth implements HealthIndicator {
 

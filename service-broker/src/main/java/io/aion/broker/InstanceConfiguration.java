@@ -241,8 +241,8 @@ class InstanceConfiguration {
 
     /**
      * Polls the status-kanban service for stuck queues, whose consumer makes no progress. The result goes to the
-     * instance reconciler, the spills and {@code topology.bypassedBacklogs()}. The latter empties a stuck queue if that
-     * queue would otherwise delay a route change.
+     * instance reconciler, the spills and {@code topology.bypassedBacklogs()}. That last recipient empties a stuck
+     * queue that would otherwise delay a route change.
      */
     @Bean(initMethod = "start")
     StuckQueuePoller stuckQueuePoller(

@@ -62,7 +62,7 @@ public interface KubernetesSupport extends AutoCloseable {
     PodFinder createPodFinder();
 
     /**
-     * Exposes the web pages that services.yml defines through Kubernetes Services, while this service broker is the
+     * Uses Kubernetes Services to expose the web pages that services.yml defines, while this service broker is the
      * leader.
      */
     PublishedPorts publishPorts(DesiredState desiredState, Leadership leadership);

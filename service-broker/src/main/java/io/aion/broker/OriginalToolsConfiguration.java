@@ -19,8 +19,8 @@ import org.springframework.context.annotation.Configuration;
 class OriginalToolsConfiguration {
 
     /**
-     * Creates the registry of aion-core workers, even if their gRPC port is closed. That way, a {@code targetNode} in
-     * services.yml that names such a worker keeps its meaning.
+     * Creates the registry of aion-core workers, even if their gRPC port is closed. Workers that joined earlier stay
+     * registered, so the API still lists them, and a {@code targetNode} in services.yml can still name them.
      */
     @Bean
     OriginalWorkers originalWorkers(DesiredFile file, FleetStore store) {

@@ -54,7 +54,7 @@ public final class DeadController {
 
     /**
      * Counts the parked kanban by microservice. A dead kanban counts for the microservice that failed on it, and an
-     * unrouted one for its sender.
+     * unrouted one for its sender. Only the oldest kanban of each queue are counted, as in {@link #list}.
      */
     @GetMapping("/by/service")
     public Map<String, HealthFacts.ParkedCount> byService() throws IOException {

@@ -88,8 +88,8 @@ public final class FileController {
      * Returns the last valid file. With the API token, the response has an ETag for {@code If-Match}. Without the
      * token, secrets are masked, so the text must not be applied again.
      *
-     * @param written whether to return the file as stored, even if it has errors. Requires the token, because secrets
-     *     can't be masked in an invalid file
+     * @param written whether to return the file as stored, even if it has errors. Ignored without the token, because
+     *     secrets can't be masked in an invalid file
      */
     @AllowedOnStandby
     @GetMapping(produces = YAML_MEDIA_TYPE)
@@ -199,7 +199,8 @@ public final class FileController {
 
     private static byte[] maskSecrets(byte[] content) {
         try {
-            // Remove the program IDs too, because an ID gives access to the program's files.
+            // Remove the lines that pin program versions too, because a version's ID gives access to the program's
+            // files.
             return MaskedYaml.mask(ProgramPins.strip(content)).getBytes(StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
             throw ProblemException.conflict(e.getMessage() + ", so only callers with the token may read it");

@@ -29,7 +29,10 @@ public final class ParkedErasureController {
         this.deadLetters = deadLetters;
     }
 
-    /** Erases the matching kanban from {@code dead} and {@code unrouted} in all virtual hosts. */
+    /**
+     * Erases the matching kanban from {@code dead} and {@code unrouted} in all virtual hosts. A dry run only counts
+     * them.
+     */
     @PostMapping(ErasureCriteria.PARKED_PATH)
     public ErasureResponse erase(@RequestBody ErasureCriteria request) throws IOException {
         ErasureCriteria.ItemMatcher matcher = request.new ItemMatcher();

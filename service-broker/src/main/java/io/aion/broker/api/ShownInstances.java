@@ -73,8 +73,8 @@ public final class ShownInstances {
     }
 
     /**
-     * Adds the backlog of the named queue that an instance reads, and marks the instance as not connected if that queue
-     * lacks a consumer.
+     * Adds the backlog of the named queue that an instance reads. Marks the instance as not connected if that queue
+     * should have a consumer, but has had none for {@link #CONNECT_TIMEOUT}.
      */
     static InstanceFacts withNamedQueue(InstanceFacts facts, ReaderState readerState, Instant now) {
         InstanceStatus status = facts.status();

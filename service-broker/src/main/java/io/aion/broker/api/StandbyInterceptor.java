@@ -10,8 +10,8 @@ import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
- * Rejects requests with 503 and the leader's name while this service broker is on standby, except for
- * {@link AllowedOnStandby} handlers.
+ * Rejects requests to the controllers of this package with 503 and the leader's name while this service broker is on
+ * standby, except for {@link AllowedOnStandby} handlers.
  */
 public final class StandbyInterceptor implements WebMvcConfigurer, HandlerInterceptor {
 

@@ -30,8 +30,8 @@ public final class TrialController {
 
     private static final Logger log = LoggerFactory.getLogger(TrialController.class);
     /**
-     * How long to wait for another dry run to end. This is long enough for a run whose client has disconnected: that
-     * run notices the disconnect within two keep-alive lines, and ends.
+     * How long to wait for another dry run to end. This is long enough for a run whose client has disconnected. An idle
+     * run writes a keep-alive line every 500 ms, notices the disconnect within two such lines, and ends.
      */
     private static final long PERMIT_TIMEOUT_SECONDS = 3;
 
@@ -91,7 +91,10 @@ public final class TrialController {
         shuttingDown = true;
     }
 
-    /** Sends an event. Empty events are sent too, because only a write reveals that the client has disconnected. */
+    /**
+     * Sends an event. An empty event becomes a keep-alive line, because only a write reveals that the client has
+     * disconnected.
+     */
     private void send(String event, OutputStream out) throws IOException {
         if (shuttingDown) {
             throw new IOException("AION is stopping");

@@ -72,8 +72,8 @@ public final class UploadController {
 
     /**
      * Begins an upload and returns the hashes of the files that AION does not have yet. The body has a line
-     * {@code SHA256 SIZE MODE PATH} for each file, sorted by path; the mode is {@code x} or {@code -}. The SHA-256 of
-     * the body is the upload's ID.
+     * {@code SHA256 SIZE MODE PATH} for each file, sorted by path; the mode is {@code x} for an executable file, and
+     * {@code -} otherwise. The SHA-256 of the body is the upload's ID.
      */
     @PostMapping("/uploads")
     public synchronized List<String> begin(@RequestBody byte[] manifestBytes, HttpServletRequest request)
@@ -98,7 +98,8 @@ public final class UploadController {
     /**
      * Appends a Base64-encoded chunk to an uploaded file.
      *
-     * @param from the offset of the chunk in bytes
+     * @param from the offset of the chunk in bytes; 0 starts the file anew. The chunk is always appended, so chunks
+     *     must arrive in order
      * @param size the size of the whole file in bytes
      */
     @PutMapping("/uploads/{hash}")

@@ -11,6 +11,8 @@ import java.util.Map;
 /**
  * The destination for kanban that are moved out of a microservice's queue: the dead-letter queue {@code dead}. An
  * operator can resend them from there.
+ *
+ * @param queue the queue that the kanban are moved out of
  */
 record DeadLetterDestination(String queue, String service, String reason, Clock clock) implements MoveDestination {
 

@@ -123,11 +123,11 @@ public final class QueueEmptier {
 
     /**
      * Empties the queues in three steps. First it takes each queue over, by subscribing as the next consumer in line.
-     * Then it restarts the instances, so that they release their unacknowledged kanban. Finally it moves or drops all
-     * kanban.
+     * Then, if a queue had a consumer, it restarts the instances, so that they release their unacknowledged kanban.
+     * Finally it moves or drops all kanban.
      *
-     * @param oldInstancesExited released during a bypass once the old instances have exited, and in any case when this method
-     *     ends
+     * @param oldInstancesExited released during a bypass once the old instances have exited, and in any case when this
+     *     method ends
      * @param routesSwitched as in {@link #bypass}; null for an operator's request
      */
     private EmptyingProgress empty(

@@ -10,7 +10,10 @@ import java.util.List;
 public final class FullQueueEffects {
     private FullQueueEffects() {}
 
-    /** Returns the microservice that reads a queue, or {@code device NAME}. */
+    /**
+     * Returns the name of the microservice that reads a queue, or {@code device NAME} if the queue is for another
+     * device.
+     */
     public static String receiverOf(String queue) {
         String device = Names.deviceOf(queue);
         return device.isEmpty() ? Names.instanceOf(queue).service() : "device " + device;

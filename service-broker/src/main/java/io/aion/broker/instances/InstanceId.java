@@ -22,7 +22,7 @@ public record InstanceId(String service, int number, int copy) implements Compar
         }
     }
 
-    /** Returns the first copy of an instance, which is the only one without {@code multiple}. */
+    /** Returns the ID of an instance's first copy. Only a microservice with {@code multiple} has further copies. */
     public static InstanceId firstCopy(String service, int number) {
         return new InstanceId(service, number, 1);
     }

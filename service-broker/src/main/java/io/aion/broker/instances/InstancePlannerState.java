@@ -13,7 +13,7 @@ import java.util.Set;
  * one execution of the instance, as a process or pod.
  *
  * <p>Each planning round modifies its own clone of this state. Losing the state in a restart of the service broker is
- * harmless: backoffs are reset, and the rest is recovered from the observed runs.
+ * harmless: backoffs and counters are reset, and the rest is derived again from the observed runs.
  */
 final class InstancePlannerState {
     /** The failures that determine the backoff, including those blamed on a kanban. */
@@ -42,7 +42,7 @@ final class InstancePlannerState {
     Optional<Instant> nextStartAt = Optional.empty();
     /** The number of scheduled starts that were skipped because the instance was still running. */
     long skippedStarts;
-    /** The number of starts after an unrequested exit. */
+    /** The number of starts after an unrequested exit. It is counted only for an {@code always} instance. */
     int restarts;
     /** How the last run ended. */
     Optional<Exit> lastExit = Optional.empty();

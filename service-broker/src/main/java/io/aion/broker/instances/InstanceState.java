@@ -81,7 +81,7 @@ public sealed interface InstanceState {
         }
     }
 
-    /** The instance is running, but handles none of its waiting kanban. */
+    /** The instance is running, but handles none of its waiting kanban, or waits for a remote system. */
     record NotHandling(InstanceStall stall) implements InstanceState {
         @Override
         public String reason(Instant now) {

@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
  * @param pid its process ID, if any
  * @param isUp whether its program is known to be running
  * @param since when the current run began or the last one ended; empty if it never ran
- * @param restarts the number of starts after an unrequested exit
+ * @param restarts the number of starts after an unrequested exit; counted only in the mode {@link StartMode#ALWAYS}
  * @param failures the number of consecutive failed runs; reset when a run succeeds, or has lasted at least
  *     {@link InstanceLimits#stableAfter} and twice as long as the longest failed run
  * @param skippedStarts the number of scheduled starts that were skipped because it was still running

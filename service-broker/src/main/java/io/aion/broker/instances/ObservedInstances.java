@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param backlogs the queue states of desired and running instances; a missing entry means that the state is unknown
  * @param inspections the result of inspecting the first kanban of an instance's queue, if the previous plan requested
  *     that
- * @param stalls the stalls of the instances that handle none of their waiting kanban
+ * @param stalls the stalls of the instances that handle none of their waiting kanban, or wait for a remote system
  * @param interventions the operator actions since the previous plan; each is passed to one plan only
  */
 public record ObservedInstances(

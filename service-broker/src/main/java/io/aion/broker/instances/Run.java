@@ -10,7 +10,8 @@ import java.util.OptionalLong;
  * and the run that ended last.
  *
  * @param id the instance
- * @param runId the unique ID of this run ({@code AION_INSTANCE}), used to ignore late results for other runs
+ * @param runId the unique ID of this run, used to ignore late results for other runs. A local process gets it as
+ *     {@code AION_INSTANCE}
  * @param fingerprint the digest of the definition that it was started with; a mismatch requires a restart
  * @param queue the queue that it reads, or empty if it uses no kanban
  * @param waitingAtStart the number of kanban that were waiting at its start, if known

@@ -228,7 +228,7 @@ final class SingleInstancePlan {
                 actions.add(new Action.Stop(run.id(), run.runId(), elsewhere.reason()));
             } else if (desired.launch() instanceof Launchable.Hosted) {
                 state.lastFingerprint = Optional.empty();
-                // A rule runs inside AION, and needs no process.
+                // The microservice has become a rule, which is hosted inside AION and needs no process.
                 actions.add(new Action.Stop(run.id(), run.runId(), "it is a rule now"));
             } else if (desired.launch() instanceof Launchable.NoCommand(String reason)) {
                 state.lastFingerprint = Optional.empty();

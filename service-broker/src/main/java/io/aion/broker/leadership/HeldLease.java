@@ -7,8 +7,8 @@ import java.time.Duration;
  *
  * <p>The leader may act until the renew deadline. That deadline is counted from the moment at which the leader
  * <em>sent</em> its last successful renewal. Other service brokers take over only after they have seen the lease
- * unchanged for the lease duration, which is longer than the deadline. Leaders therefore do not overlap, despite slow
- * responses, process pauses or clock changes.
+ * unchanged for the lease duration, which is longer than the deadline. The terms of two leaders therefore do not
+ * overlap, despite slow responses, process pauses or clock changes.
  *
  * @param term the number of the latest term, or period of leadership. It counts how often this service broker has
  *     become the leader

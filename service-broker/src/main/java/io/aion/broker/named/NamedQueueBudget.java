@@ -25,8 +25,8 @@ public record NamedQueueBudget(QueueSize used, long budgetBytes, long reserveByt
     static final long MAX_MESSAGES = 500_000;
 
     /**
-     * The limit for the first seconds, until the disk has been measured. No sender can reach the limit (1 GiB) in that
-     * time.
+     * The size limit of each queue during the first seconds, until the disk has been measured. No sender can fill 1 GiB
+     * in that time.
      */
     static final QueueSize INITIAL_LIMIT = new QueueSize(1L << 30, MAX_MESSAGES);
 

@@ -27,7 +27,7 @@ import java.util.function.BiFunction;
  * @param defaultUserInputs the queues in AION's virtual host that microservices read as AION's default user
  * @param bridges the helper queues to which microservices with {@code traced: yes} publish. RabbitMQ forwards each
  *     message from there to its target queue and to AION's kanban log
- * @param inputQueues each instance's input queue ({@code QUEUE_ORIGIN}), in file order
+ * @param inputQueues the input queue ({@code QUEUE_ORIGIN}) of each instance that runs a user's program, in file order
  * @param skippedQueues the queues that AION does not create
  */
 public record NamedTopology(

@@ -24,8 +24,8 @@ import java.util.function.BooleanSupplier;
  */
 public final class BatchGates {
     /**
-     * A queue with a backlog of this size gets no batches, so that size limits and disk buffering work as for any other
-     * backlog.
+     * A queue whose backlog has at least this many bytes gets no batches, so that size limits and disk buffering work
+     * as for any other backlog.
      */
     private static final long MAX_READY_BYTES = 1 << 20;
 

@@ -43,7 +43,10 @@ public final class KanbanMover {
      */
     public static final String DELIVERED_IN_HEADER = "aion-delivered-in";
 
-    /** The maximum number of messages, each of up to 1 MB, to move before waiting for confirms. */
+    /**
+     * The maximum number of messages to move before waiting for confirms. {@link DeliveryBuffer} also ends a batch once
+     * it has reached 1 MiB.
+     */
     private static final int BATCH_SIZE = 64;
 
     /**
@@ -96,7 +99,10 @@ public final class KanbanMover {
             return false;
         }
 
-        /** Returns the headers of a moved kanban. RabbitMQ's own headers have already been removed. */
+        /**
+         * Returns the headers of a moved kanban. The CC and BCC keys and RabbitMQ's delivery counts have already been
+         * removed.
+         */
         default Map<String, Object> adaptHeaders(Map<String, Object> headers) {
             return headers;
         }

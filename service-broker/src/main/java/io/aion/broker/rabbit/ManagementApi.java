@@ -139,8 +139,9 @@ final class ManagementApi implements AutoCloseable {
     }
 
     /**
-     * Sends a request with {@link HttpURLConnection}, which uses less CPU than {@code HttpClient}. All requests are
-     * safe to repeat.
+     * Sends a request with {@link HttpURLConnection}, which uses less CPU than {@code HttpClient}.
+     * {@code HttpURLConnection} may silently repeat a request after a connection failure, which is safe for all
+     * requests of this client.
      */
     private Response send(String method, String path, byte[] body) throws IOException {
         var http = (HttpURLConnection) URI.create(baseUri + path).toURL().openConnection();

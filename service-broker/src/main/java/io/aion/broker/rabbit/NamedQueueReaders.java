@@ -34,10 +34,11 @@ public final class NamedQueueReaders {
      * The state of an instance that reads a named queue.
      *
      * @param messageCount the number of messages in the named queue
-     * @param unreadSinceNanos when the queue was first seen without a consumer, from {@link System#nanoTime()}; null while
-     *     the queue has a consumer or has no statistics
+     * @param unreadSinceNanos when the queue was first seen without a consumer, from {@link System#nanoTime()}; null
+     *     while the queue has a consumer or has no statistics
      * @param pollsWithConsumer the number of consecutive polls at which the instance ran and the queue had a consumer
-     * @param hasReceivedKanban whether the instance has ever been sent a kanban. Most instances get none, and need no relay
+     * @param hasReceivedKanban whether this or an earlier poll has found a kanban in the instance's kanban queue. Most
+     *     instances get none, and need no relay
      * @param hasSpace whether the named queue should accept kanban. If not, the kanban wait in the instance's kanban
      *     queue, which can overflow into a disk buffer
      */
@@ -84,8 +85,8 @@ public final class NamedQueueReaders {
     }
 
     /**
-     * Returns whether the relay may run. The relay waits until two polls have seen a consumer, so that a program that
-     * reads both queues has time to connect to both.
+     * Returns whether the relay may run. The named queue must have space. Two consecutive polls must also have seen a
+     * consumer on it, so that a program that reads both queues has time to connect to both.
      */
     boolean mayRelay(QueueReader reader) {
         return states.get(reader.instance()) instanceof ReaderState state

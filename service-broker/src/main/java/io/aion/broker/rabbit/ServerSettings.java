@@ -10,7 +10,8 @@ final class ServerSettings {
 
     private static final Set<String> REQUIRED_PLUGINS = new TreeSet<>(Set.of("rabbitmq_management", "rabbitmq_stream"));
     /**
-     * The limits that AION ships, in bytes. Each is accepted in decimal units (GB, MB) and in binary units (GiB, MiB).
+     * The free-disk limit and the memory limit that AION ships, in bytes. Each is accepted in decimal units (GB, MB)
+     * and in binary units (GiB, MiB).
      */
     private static final long DISK_FREE_LIMIT_DECIMAL = 1_000_000_000L;
 

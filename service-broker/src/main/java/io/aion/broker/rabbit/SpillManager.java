@@ -51,7 +51,10 @@ public final class SpillManager {
      */
     private static final Map<String, Object> REJECTING_QUEUE_ARGUMENTS =
             Map.of("x-queue-type", "classic", "x-max-length", 0, "x-overflow", "reject-publish", "x-expires", 10_000);
-    /** The time within which every active sender gets a rejection. Clients then back off for 50 ms, 500 ms and 5 s. */
+    /**
+     * How long {@link #restoreRoute} rejects kanban before it waits for the pump, so that active senders get a
+     * rejection. Clients then back off for 50 ms, 500 ms and 5 s.
+     */
     private static final Duration REJECTION_PERIOD = Duration.ofMillis(150);
 
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);

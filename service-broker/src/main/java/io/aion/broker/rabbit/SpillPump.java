@@ -32,7 +32,7 @@ import org.springframework.amqp.rabbit.connection.ConnectionFactory;
  * <p>Times in {@code long} fields are {@link System#nanoTime()} values.
  */
 final class SpillPump {
-    /** The maximum size of a pack before compression. A pump uses about four times as much heap. */
+    /** The size before compression at which a pack is full. A pump uses about four times as much heap. */
     private static final long MAX_PACK_BYTES = 512 << 10;
 
     private static final Duration BUSY_POLL_INTERVAL = Duration.ofMillis(5);
@@ -164,7 +164,10 @@ final class SpillPump {
         }
     }
 
-    /** Stops the pump. It gets time to finish its current step, so that no pack is forwarded twice. */
+    /**
+     * Stops the pump. The pump gets one second to finish its current step before it is interrupted, because an
+     * interrupted step may forward a pack twice.
+     */
     void stop() {
         stopped = true;
         Threads.join(thread, RETRY_DELAY);

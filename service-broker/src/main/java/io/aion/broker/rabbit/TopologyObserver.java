@@ -93,7 +93,7 @@ final class TopologyObserver {
         return canUnpackByQueue.keySet();
     }
 
-    /** Returns the load of each queue at the last {@link #observe}. */
+    /** Returns the load of each queue at the last {@link #observe} or {@link #observeQueues}. */
     Map<String, QueueLoad> loads() {
         return loads;
     }

@@ -81,7 +81,10 @@ final class TopologyReporter {
         return hasAlarm();
     }
 
-    /** Records a successful reconciliation and returns whether the status has changed. */
+    /**
+     * Records a successful reconciliation. Returns whether {@code reachable} or {@code inPlace} of the status has
+     * changed.
+     */
     boolean recordPass(
             Plan plan,
             TopologyExecutor.TopologyResult result,

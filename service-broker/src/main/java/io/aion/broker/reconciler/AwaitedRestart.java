@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class AwaitedRestart {
 
-    /** The maximum wait, which exceeds the time after which a stopping process or pod is killed. */
+    /** The maximum wait. It exceeds the default time after which a stopping process or pod is killed. */
     private static final Duration TIMEOUT = Duration.ofSeconds(45);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);

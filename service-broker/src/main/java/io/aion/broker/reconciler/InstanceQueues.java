@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The reconciler's access to the queues of instances. It is used by one thread, and every call returns within a few
- * seconds.
+ * The reconciler's access to the queues of instances. It is used by one thread, and each request to RabbitMQ times out
+ * within a few seconds.
  *
  * <p>An activation hint is a message which signals that a kanban was sent to a service, so that the reconciler can
  * start the service on demand. Each hint is held, unacknowledged, until {@link #releaseHint}. A busy service therefore

@@ -160,8 +160,8 @@ public final class InstanceReconciler implements AutoCloseable {
     }
 
     /**
-     * Requests a manual action on the instances, such as a restart. The future completes once it has been carried out,
-     * and cancelling it withdraws the request.
+     * Requests a manual action on the instances, such as a restart. The future completes once the action has been
+     * carried out. Cancelling the future withdraws the request.
      */
     public CompletableFuture<Void> intervene(Collection<InstanceNumber> instances, Intervention action) {
         CompletableFuture<Void> done = interventions.submit(instances, action);

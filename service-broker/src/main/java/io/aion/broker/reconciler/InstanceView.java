@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param pid its process ID, if known
  * @param up whether its process or container is known to be running
  * @param since when the current run began or the last one ended
- * @param restarts the number of starts after an unrequested exit
+ * @param restarts the number of starts after an unrequested exit; counted only in the mode {@code always}
  * @param failures the number of consecutive failed runs; reset when a run succeeds, or lasts clearly longer than the
  *     failed runs
  * @param stuck the details if the instance is stuck; otherwise null. A running instance is stuck if it handles none of

@@ -29,8 +29,8 @@ final class Interventions {
     private Map<InstanceNumber, Long> programChecksums = Map.of();
 
     /**
-     * Queues a request from any thread. The future completes once it has been carried out, and cancelling it withdraws
-     * the request.
+     * Queues a request from any thread. The future completes once the request has been carried out. Cancelling the
+     * future withdraws the request.
      */
     CompletableFuture<Void> submit(Collection<InstanceNumber> instances, Intervention intervention) {
         InterventionRequest request =

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves the saved state of a renamed microservice to its new name. A client reads its state only at startup, so the
- * move must happen after the old instance has exited and before the new one starts.
+ * Moves the saved state of a renamed microservice to its new name. AION's client libraries read that state only at
+ * startup, so the move must happen after the old instance has exited and before the new one starts.
  *
  * @param dataFolder AION's {@code Data} folder
  */

@@ -38,7 +38,7 @@ record FetchedFolders(Map<Path, Path> versionDirs) {
         for (Map.Entry<String, String> versionByPath :
                 ProgramFolders.pinsOf(service, file.programs()).entrySet()) {
             if (ProgramFolders.copiedPath(versionByPath.getKey()).isPresent()) {
-                continue; // such a folder is copied to its configured path, and needs no redirect
+                continue; // an entry 'file <path>' is copied to that path, and needs no redirect
             }
             Path versionDir = store.versionPath(versionByPath.getValue());
             if (!Files.isDirectory(versionDir)) {

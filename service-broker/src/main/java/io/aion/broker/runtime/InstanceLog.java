@@ -14,8 +14,8 @@ public interface InstanceLog {
     /**
      * Returns the last lines, oldest first, including an unterminated last line.
      *
-     * @param maxLines the maximum number of lines; the result is limited to 1 MiB, and a line that does not fit is marked
-     *     as truncated
+     * @param maxLines the maximum number of lines; the result is limited to about 1 MiB, so older lines may be left out
+     *     and a very long line may be marked as truncated
      * @throws java.io.UncheckedIOException if the log can't be read
      */
     String lastLines(int maxLines);
@@ -31,6 +31,7 @@ public interface InstanceLog {
      * Reads the log from a saved position.
      *
      * @param position the position from {@link OutputReader.OutputChunk#endPosition}, or empty to read from the start
+     *     of the current file; rotated files are then skipped
      * @throws java.io.UncheckedIOException if the log can't be read
      */
     OutputReader read(String position);

@@ -14,9 +14,9 @@ import java.util.List;
 /** Reads the last lines of a sequence of files. It scans backwards, so that one huge line does not hide the others. */
 final class LastLines implements AutoCloseable {
 
-    /** The maximum size of the result in bytes. */
+    /** The maximum number of bytes in the result, not counting the marks on truncated lines. */
     private static final int MAX_BYTES = 1024 * 1024;
-    /** The number of bytes shown of a line that does not fit. */
+    /** The maximum number of bytes shown of a line that does not fit. */
     private static final int TRUNCATED_BYTES = 64 * 1024;
 
     private static final int BLOCK_BYTES = 64 * 1024;

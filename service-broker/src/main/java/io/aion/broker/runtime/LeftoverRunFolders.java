@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Tracks the leftover folders of runs that the service broker did not adopt when it started, such as runs from before a
  * reboot. Each {@link RunFolder} holds an instance's console output, which stays readable while the instance is in
- * services.yml. Once the instance is removed, its folder is deleted, because the folder also contains secrets. Not
- * thread-safe.
+ * services.yml. Once the instance is removed from services.yml, its folder is deleted, because the folder also contains
+ * secrets. Not thread-safe.
  */
 final class LeftoverRunFolders {
 
@@ -50,7 +50,7 @@ final class LeftoverRunFolders {
 
     /**
      * Returns whether the folder belongs to any copy of the instance, such as {@code camera-001} or
-     * {@code camera-001.2}.
+     * {@code camera-001.2}. With {@code multiple: yes}, several copies can run at once.
      */
     private boolean belongsTo(Path folder, InstanceNumber instance) {
         String firstCopyPath = RunFolder.of(runsFolder, InstanceId.firstCopy(instance.service(), instance.number()))

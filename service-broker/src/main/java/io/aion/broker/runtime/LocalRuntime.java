@@ -27,8 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs instances as local Linux processes. Each has its own session and writes its output and exit code to files, so
- * that it survives a crash of AION and can be adopted by the next service broker.
+ * Runs instances as local Linux processes. Each instance gets its own session, if {@code setsid} is installed, and
+ * writes its output and exit code to files. It therefore survives a crash of AION and can be adopted by the next
+ * service broker.
  *
  * <p>A <em>run</em> is one execution of an instance's program. Its {@link RunFolder} holds those files and a record of
  * what was started. To adopt a run means to resume supervising it from that folder.

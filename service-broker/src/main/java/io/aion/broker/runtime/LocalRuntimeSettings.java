@@ -26,9 +26,9 @@ public record LocalRuntimeSettings(
     private static final long MEGABYTE = 1024 * 1024;
 
     /**
-     * Returns the default settings. The stop timeout of 10 s matches that of container engines. With three rotated
-     * files of 5 MB, the output of twenty instances takes about 400 MB at most. A size check is cheap: one system call
-     * per instance.
+     * Returns the default settings. The stop timeout of 10 s matches that of container engines. With the current file
+     * and three rotated files of about 5 MB each, twenty instances take about 400 MB. The files can grow larger between
+     * two size checks. A check is cheap, because it only reads each file's metadata.
      */
     public static LocalRuntimeSettings defaults(Path home, Optional<Path> javaHome) {
         return new LocalRuntimeSettings(home, Duration.ofSeconds(10), 5 * MEGABYTE, 3, Duration.ofSeconds(5), javaHome);

@@ -29,7 +29,10 @@ public final class NodePreload {
 
     private NodePreload() {}
 
-    /** Returns whether the microservice may use one of aion-core's RabbitMQ clients. */
+    /**
+     * Returns whether the microservice may use one of aion-core's RabbitMQ clients. It must be a user's program whose
+     * {@code env} sets a RabbitMQ URL, or names queues without giving a URL.
+     */
     public static boolean isNeeded(Microservice service) {
         return service.readyMade().isEmpty()
                 && (service.env().containsKey(NamedQueues.URL_VARIABLE)

@@ -22,12 +22,15 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>The working directory is {@code <home>/<position>/<directoryPath>}. It is created if necessary.
- *   <li>A program without a slash is looked up in {@code PATH}. A relative path is looked up in the working directory, in
- *       {@code AION_SERVICES_DIR}, and then beside the working directory, which finds {@code camera/run} in {@code Runtime}.
- *   <li>The default command is the file {@code run} in the working directory, or in the folder of the built-in connectors.
- *   <li>The host {@code rabbitmq} exists only on Kubernetes, so in {@code RABBITMQ_URL} it is replaced by this device's RabbitMQ.
+ *   <li>A program without a slash is looked up in {@code PATH}. A relative path is looked up in the working directory,
+ *     in {@code AION_SERVICES_DIR}, and then beside the working directory, which finds {@code camera/run} in a sibling
+ *     folder {@code camera}.
+ *   <li>The default command is the file {@code run} in the working directory. A built-in connector always uses the
+ *     {@code run} in the connectors' folder.
+ *   <li>The host {@code rabbitmq} exists only on Kubernetes, so in {@code RABBITMQ_URL} it is replaced by this device's
+ *     RabbitMQ.
  *   <li>With {@code traced: yes}, the output queues in the environment are replaced by bridges, which are queues that
- *       forward and log each message ({@link LaunchSettings#overrides}).
+ *     forward and log each message ({@link LaunchSettings#overrides}).
  *   <li>{@code $(NAME)} in commands and values is expanded from the environment.
  *   <li>On a worker, folders fetched from the master replace the local ones ({@link FetchedFolders}).
  * </ul>
@@ -185,7 +188,8 @@ public final class ProcessLaunchResolver implements LaunchResolver {
                         directory.resolveSibling(program))
                 .map(Path::normalize)
                 .toList();
-        // Search the local folders last, for environments such as .venv that were installed there.
+        // On a worker, search the folders fetched from the master first. The local folders follow, because an
+        // environment such as .venv may have been installed there.
         return Stream.concat(localPaths.stream().map(fetchedFolders::redirect), localPaths.stream())
                 .distinct()
                 .toList();

@@ -153,9 +153,10 @@ public final class BatchPlan {
                 actions.add(new DeleteExchange(MARK_PREFIX + name));
             } else if (isUnpacking(name, observed)
                     || (desired.queues().containsKey(name) && !readerMatches(name, Microservice::acceptsBatches))) {
-                // The queue may hold batches that its reader can't unpack. If the queue is empty, remove the mark.
-                // Otherwise declare the second queue, which starts the unpacking. A count of 0 is trusted only if the
-                // queue reports a consumer or was already empty before countedBefore.
+                // The queue may hold batches that its reader can't unpack. Remove the mark if the queue is empty and no
+                // shortcut was removed since countedBefore. Otherwise, once the queue has no consumer, declare the
+                // second queue, which starts the unpacking. A count of 0 is trusted only if the queue reports a
+                // consumer or was already empty before countedBefore.
                 boolean isEmpty = queue.emptySince()
                         .filter(since -> queue.consumers() > 0 || since.isBefore(countedBefore))
                         .isPresent();
@@ -195,8 +196,9 @@ public final class BatchPlan {
     }
 
     /**
-     * Returns whether the queue can take batches now. Its reader must qualify for them. The queue itself must be as
-     * desired, and have neither a second queue nor a spill (a disk buffer).
+     * Returns whether the queue can take batches now. Its reader must accept batches. The reader must not use in-memory
+     * queues, run several copies, or be started by kanban. The queue itself must be as desired, and have neither a
+     * second queue nor a spill (a disk buffer).
      */
     private boolean canTakeBatchesNow(String queue) {
         return readerMatches(

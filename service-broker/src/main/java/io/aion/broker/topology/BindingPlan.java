@@ -130,9 +130,10 @@ final class BindingPlan {
     }
 
     /**
-     * Returns whether to skip the move and let a rule empty the source queue. A rule is a microservice that runs inside
-     * AION, so its queue lacks a consumer only while AION starts or stops. A move in that short time could end half
-     * done, and the rule would then read newer kanban before older ones.
+     * Returns whether to skip the move and let a rule empty the source queue. The move must allow that
+     * ({@code leaveToReader}). A rule is a microservice that runs inside AION, so its queue lacks a consumer only while
+     * AION starts or stops. A move in that short time could end half done, and the rule would then read newer kanban
+     * before older ones.
      */
     private boolean isLeftToRule(Move move) {
         return move.leaveToReader() && desired.ruleQueues().contains(move.from());

@@ -95,7 +95,8 @@ record DrainState(
                     });
         }
         Set<String> reachableQueues = propagateActivity(activeInstances, removedInstances, observed);
-        // An activation queue holds only wake-up signals, so it may be deleted even if more signals can arrive.
+        // An activation queue (kind HINT) holds only wake-up signals, so it may be deleted even if more signals can
+        // arrive.
         Set<String> deletable = quietQueues.stream()
                 .filter(name -> name.startsWith(Names.ACTIVATE_PREFIX) || !reachableQueues.contains(name))
                 .filter(name -> Ownership.instanceRefOf(name)
@@ -119,7 +120,10 @@ record DrainState(
                 desiredSenders);
     }
 
-    /** Returns whether a queue has no consumer and has been empty for the given time. */
+    /**
+     * Returns whether a queue has no consumer and has been empty for the given time. An activation queue (kind
+     * {@code HINT}) always counts as quiet.
+     */
     private static boolean isQuiet(ObservedQueue queue, Instant now, Duration quietPeriod) {
         if (queue.queue().kind() == QueueKind.HINT) {
             return true; // holds only wake-up signals, which may be lost
@@ -189,7 +193,10 @@ record DrainState(
                         : instanceNumber == instance.number());
     }
 
-    /** Replaces an obsolete wildcard binding with one binding for each draining instance. */
+    /**
+     * Returns the replacements for an obsolete wildcard binding: one binding for each draining instance. Returns none
+     * if the whole service was removed, because the wildcard binding then stays.
+     */
     Stream<Binding> narrowWildcard(Binding binding) {
         if (Ownership.instanceNumberInKey(binding.key()) != 0) {
             return Stream.empty();

@@ -42,8 +42,8 @@ record QueueMigration(Topology topology, Set<String> replacedQueues, List<Move> 
             }
         }
         List<Move> moves = new ArrayList<>();
-        // Here leaveToReader is true: a consumer of the old queue may finish the kanban there. It is false for the
-        // moves below, which wait until their source has no consumer.
+        // For a replaced queue, leaveToReader is true: its consumer may finish the kanban there. For renamed and
+        // leftover queues, leaveToReader is false, so their moves wait until the source has no consumer.
         secondQueues.forEach((from, to) -> moves.add(new Move(from, to, true)));
         for (ObservedQueue queue : observed.queues().values()) {
             moveTarget(desired, queue.queue())

@@ -20,7 +20,8 @@ public sealed interface TopologyAction {
     record Unbind(Binding binding) implements TopologyAction {}
 
     /**
-     * Changes the targets of a routing key atomically. It is aborted at the first step that fails.
+     * An ordered sequence of steps, for example to change the targets of a routing key atomically. The sequence is
+     * aborted at the first step that fails.
      *
      * @param phases the groups of steps, with a short pause between them for kanban that are being routed
      */
@@ -116,7 +117,10 @@ public sealed interface TopologyAction {
                     replanAt);
         }
 
-        /** Returns a copy without the actions that remove something. */
+        /**
+         * Returns a copy with no draining queues, and with only the actions that add something. Switches, and
+         * hand-overs that add a binding, are kept whole, including their removals.
+         */
         public Plan withoutRemovals() {
             return new Plan(
                     actions.stream().filter(Plan::isAddition).toList(),

@@ -22,8 +22,8 @@ import java.util.Set;
  * exchanges, first to the entry {@code default} and then to the queue {@code unrouted}. The log is bound on several
  * paths, but RabbitMQ enqueues a kanban there only once.
  *
- * <p>A hint is an extra copy of a kanban that makes the service broker start the receiver.
- * {@code docs/internals/topology.md} has the details.
+ * <p>A hint is an extra copy of a kanban that makes the service broker start the receiver. Hints go to the receiver's
+ * activation queue. {@code docs/internals/topology.md} has the details.
  */
 public final class TopologyCompiler {
 
@@ -52,8 +52,9 @@ public final class TopologyCompiler {
     /**
      * Returns the topology of a valid file.
      *
-     * @param runningInstances the running instances, which get no hint binding, because a hint would only be a useless copy of
-     *     each kanban
+     * @param runningInstances the running instances, which get no hint binding, because a hint would only be a useless
+     *     copy of each kanban. With {@code multiple: yes} they keep the binding, because a kanban may start another
+     *     process
      */
     public static Topology compile(ServicesFile file, TopologyLimits limits, Set<Names.Instance> runningInstances) {
         TopologyCompiler compiler = new TopologyCompiler(file, runningInstances);

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /**
  * Plans the actions that bring RabbitMQ to the desired topology, in an order that loses no kanban. Missing objects are
  * added starting at the receiving end, and new queues are bound only after a delay. Obsolete bindings are then removed
- * starting at the sending end, and finally empty queues are deleted.
+ * starting at the sending end, and finally obsolete queues are deleted once they are empty.
  *
  * <p>The delay is needed because a crash of RabbitMQ can lose the messages of a queue that was just declared. Objects
  * that conflict with the desired ones are left alone, and are reported in the plan.
