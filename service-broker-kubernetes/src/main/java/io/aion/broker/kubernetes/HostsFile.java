@@ -11,7 +11,7 @@ import java.util.Map;
 
 /**
  * Reads this pod's {@code hostAliases} from {@code /etc/hosts}. Microservice pods get the same aliases, so that they
- * find RabbitMQ and the gateway even while the master node and its cluster DNS are unreachable.
+ * find RabbitMQ and AION's gRPC gateway even while the master node and its cluster DNS are unreachable.
  */
 public final class HostsFile {
 

@@ -21,7 +21,10 @@ final class JobCreator {
     private final String namespace;
     /** Distinguishes the requests of this process from those of other service brokers and of earlier processes. */
     private final String brokerId = UUID.randomUUID().toString();
-    /** The run number that each request uses across its retries, by request epoch. */
+    /**
+     * The run number that each request uses across its retries, by request epoch. Each Job of an instance is one
+     * numbered run.
+     */
     private final Map<Long, Integer> runNumberByEpoch = new ConcurrentHashMap<>();
 
     JobCreator(ManagedCluster cluster, String namespace) {

@@ -25,7 +25,8 @@ import java.util.Map;
 public final class KubernetesModule implements KubernetesSupport {
 
     /**
-     * The timeout of each diagnostic request. An explanation takes several requests, and aionctl gives up after 10 s.
+     * The timeout of each diagnostic request. Explaining why an instance is not running takes several requests, and
+     * aionctl gives up after 10 s.
      */
     private static final Duration DIAGNOSIS_TIMEOUT = Duration.ofSeconds(3);
 
@@ -50,6 +51,7 @@ public final class KubernetesModule implements KubernetesSupport {
             ServiceBrokerProperties.LeaderElection electionSettings,
             Clock clock)
             throws IOException {
+        // firstPause, the delay before the first retry of a request, also serves as the reconnect delay of watches.
         this.access =
                 KubernetesAccess.open(properties.namespace(), properties.requestTimeout(), properties.firstPause());
         this.settings = properties;
@@ -75,6 +77,7 @@ public final class KubernetesModule implements KubernetesSupport {
         Duration timeout = settings.requestTimeout().compareTo(DIAGNOSIS_TIMEOUT) < 0
                 ? settings.requestTimeout()
                 : DIAGNOSIS_TIMEOUT;
+        // settings.page() is the maximum number of objects in one list response.
         return new PodExplainer(
                 access.client(timeout),
                 access.namespace(),
@@ -116,6 +119,8 @@ public final class KubernetesModule implements KubernetesSupport {
 
     private static PodSettings podSettings(ServiceBrokerProperties.Kubernetes properties, String namespace)
             throws IOException {
+        // ServiceBrokerProperties.Kubernetes documents these settings. claim is the volume claim with AION's folder,
+        // and restricted selects the restricted security context.
         return new PodSettings(
                 namespace,
                 properties.node(),

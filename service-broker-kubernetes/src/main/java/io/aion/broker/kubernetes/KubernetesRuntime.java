@@ -80,6 +80,7 @@ public final class KubernetesRuntime implements InstanceRuntime {
         this.settings = settings;
         this.podSettings = podSettings;
         this.clock = () -> new ClockReading(System.nanoTime(), clock.instant());
+        // settings.page() is the maximum number of objects in one list response.
         this.cluster = new ManagedCluster(
                 access.client(), podSettings.namespace(), settings.page(), isLeader, this::signalChange);
         this.supportingObjects = new SupportingObjects(cluster, podSettings.namespace(), this::instancesInUse);
@@ -104,6 +105,7 @@ public final class KubernetesRuntime implements InstanceRuntime {
         if (!cluster.hasSynced()) {
             return List.of();
         }
+        // seenWithin is how long to wait for Kubernetes to report an object that it has accepted.
         PendingRequestOverlay overlay =
                 PendingRequestOverlay.of(observedRuns(), pendingRequests.values(), clock.get(), settings.seenWithin());
         overlay.completedRequests().forEach(request -> pendingRequests.remove(request.id(), request));

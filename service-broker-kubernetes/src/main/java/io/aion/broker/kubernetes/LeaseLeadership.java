@@ -115,6 +115,7 @@ public final class LeaseLeadership implements Leadership {
             }
             stepDown("the lease was not renewed in time");
             try {
+                // lookEvery is the interval at which a standby checks the lease.
                 Thread.sleep(settings.lookEvery());
             } catch (InterruptedException e) {
                 return;

@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 record LivenessRestarts(KubernetesAccess access) {
 
-    /** Returns the time of each such restart after the given time, by the name of the instance or AION service. */
+    /** Returns the time of one such restart after the cutoff for each affected instance or AION service, by name. */
     Map<String, Instant> findAfter(Instant cutoff) {
         Map<String, Instant> restartTimes = new HashMap<>();
         for (Event event : killEvents()) {

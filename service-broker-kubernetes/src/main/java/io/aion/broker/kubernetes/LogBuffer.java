@@ -47,10 +47,7 @@ final class LogBuffer extends OutputStream {
         pending.write(bytes, offset, length);
     }
 
-    /**
-     * Removes and returns all complete lines. A partial line never fills the buffer, because Kubernetes splits lines
-     * longer than 16 KiB.
-     */
+    /** Removes and returns all complete lines. A partial line stays in the buffer, even if it fills the buffer. */
     synchronized String takeLines() {
         byte[] buffered = pending.toByteArray();
         return take(buffered, lastLineEnd(buffered));

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends the requests to start, change or stop an instance to Kubernetes, and retries each until it is accepted or
  * superseded. Each request has a sequence number, its epoch, and a newer request for the same instance supersedes it.
- * Also updates Services and rolls back failed Deployments in the background.
+ * Also updates the instances' Services and their shared Secret, and rolls back failed Deployments in the background.
  */
 final class RequestSender implements AutoCloseable {
 
@@ -60,7 +60,7 @@ final class RequestSender implements AutoCloseable {
      */
     private final Map<String, String> deploymentsWithoutRollback = new ConcurrentHashMap<>();
 
-    /** The last logged failure to update Services or the Secret. */
+    /** The last logged error of {@link #syncSupportingObjects}, so that a repeated error is logged only once. */
     private volatile String lastLoggedError = "";
 
     /**

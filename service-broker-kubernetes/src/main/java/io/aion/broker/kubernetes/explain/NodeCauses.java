@@ -26,7 +26,7 @@ final class NodeCauses {
     }
 
     /**
-     * Returns the cause with a hint that AION may not list nodes, and so lacks details. A cause that is unrelated to
+     * Adds a hint that details are missing because AION is not allowed to list nodes. A cause that is unrelated to
      * nodes is returned unchanged.
      */
     static Cause withPermissionHint(Cause cause) {

@@ -23,10 +23,10 @@ import java.util.function.Function;
 /** Queries Kubernetes on demand to explain why an instance is not running. It never modifies the cluster. */
 public final class PodExplainer implements CauseSource {
 
-    /** The prefix with which the runtime reports a rejected request. */
+    /** The prefix with which {@code RequestSender} reports a rejected request. */
     public static final String REFUSAL_PREFIX = "Kubernetes refuses it: ";
 
-    /** Part of the runtime's message when the name is taken by an object that AION did not create. */
+    /** Part of the error message for a name that is taken by an object that AION did not create. */
     private static final String FOREIGN_OBJECT_MARKER = "that AION has not made";
 
     private static final int MAX_CAUSE_DEPTH = 10;
@@ -98,8 +98,8 @@ public final class PodExplainer implements CauseSource {
         if (!causes.isEmpty()) {
             return causes;
         }
-        // Only events can explain a missing or pending pod. If reading them was forbidden, report the missing
-        // permission.
+        // No cause was found. A missing or pending pod could still be explained by its events, so report the missing
+        // permission if reading them was forbidden.
         boolean needsEvents = facts.pods().isEmpty()
                 || facts.pods().stream()
                         .anyMatch(pod -> "Pending".equals(pod.getStatus().getPhase()));
@@ -161,7 +161,10 @@ public final class PodExplainer implements CauseSource {
         return e.getCode() <= 0;
     }
 
-    /** Returns the message of the root cause. Java's HTTP client gives no message for a refused connection. */
+    /**
+     * Returns the message of the root cause. Returns "no connection" for a refused connection, for which Java's HTTP
+     * client gives no message.
+     */
     private static String rootMessage(Throwable error) {
         Throwable cause = error;
         String message = "";

@@ -15,8 +15,8 @@ import java.util.Optional;
  *
  * @param id the instance
  * @param deployment its Deployment, if any
- * @param job its latest Job, if any
- * @param pods its pods, including terminating ones
+ * @param job its latest Job; empty if it has none, or if it has a Deployment
+ * @param pods its pods, including terminating ones; with a Job, only the pods of that Job
  * @param events the events of the Job and the newest pods
  * @param nodes all nodes, or empty if listing them is forbidden
  * @param refusal the message with which Kubernetes rejected the last start request, or empty

@@ -35,7 +35,7 @@ final class SchedulingCauses {
     private final String instanceName;
     private final Pod pod;
     private final String schedulerMessage;
-    /** The cluster's nodes, or empty if AION may not list them. */
+    /** The cluster's nodes, or empty if AION is not allowed to list them. */
     private final Optional<List<Node>> nodes;
     /** The node on which the pod must run, or an empty string if any node will do. */
     private final String targetName;
@@ -151,8 +151,8 @@ final class SchedulingCauses {
         String taint = KubernetesMessages.firstGroup(UNTOLERATED_TAINT, schedulerMessage)
                 .replace(": ", "=")
                 .replaceAll("=$", "");
-        // Report the taint only if it must be the target's. If some nodes failed the node selector, the taint may
-        // belong to one of them.
+        // With a target node, report the taint only if no node failed the node selector. Otherwise the taint may belong
+        // to a node other than the target.
         if (!taint.isEmpty()
                 && (targetName.isEmpty() || !schedulerMessage.contains("didn't match Pod's node affinity"))) {
             return diagnoseTaint(taint, targetName.isEmpty() ? "every node" : "node " + targetName);

@@ -4,8 +4,8 @@ import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
 
 /**
- * Builds the liveness probe that restarts a hung built-in connector. It uses the same heartbeat counter and limits as
- * the hang detection for local processes.
+ * Builds the liveness probe that restarts a hung built-in connector. It uses the same heartbeat counter, and similar
+ * limits, as the hang detection for local processes.
  */
 final class HeartbeatProbe {
 
@@ -14,7 +14,7 @@ final class HeartbeatProbe {
      * process is computing or waiting for the disk. A process without a counter is still starting, and passes.
      *
      * <p>The script's variable {@code still} implements both limits. Each probe without a heartbeat adds 5 to it, or
-     * only 1 if the process is busy. The script fails when it reaches 25.
+     * only 1 if the process is busy. The script fails when {@code still} reaches 25.
      *
      * <p>The script is inline, because a node may have the image of an earlier AION version.
      */

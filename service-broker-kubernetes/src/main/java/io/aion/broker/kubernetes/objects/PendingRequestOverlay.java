@@ -81,7 +81,8 @@ public record PendingRequestOverlay(List<Run> runs, List<PendingRequest> complet
     private static Optional<Run> runWhileStopping(PendingRequest request, @Nullable ObservedRun observed) {
         if (observed == null || !observed.uid().equals(request.uid())) {
             // A stop request has a pod definition only if its object was just created and was not visible yet. Such a
-            // request stays pending. For any other stop, a missing object means that it has been deleted.
+            // request stays pending until the object appears or the request times out. For any other stop, a missing
+            // object means that it has been deleted.
             return request.launch().map(launch -> asStopping(placeholderRun(request)));
         }
         return observed.run().isStopping() ? Optional.empty() : Optional.of(asStopping(observed.run()));

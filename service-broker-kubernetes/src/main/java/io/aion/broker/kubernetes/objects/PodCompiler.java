@@ -179,7 +179,8 @@ public final class PodCompiler {
         if (service.privileged()) {
             container.withNewSecurityContext().withPrivileged(true).endSecurityContext();
         } else if (settings.restricted() || (isReadyMade && service.tag().equals("latest"))) {
-            // Other images are not restricted by default, because they may need root or a forbidden system call.
+            // By default, only the `latest` image of a built-in connector is restricted. Other images may need root or
+            // a forbidden system call.
             container.withSecurityContext(restrictedSecurityContext());
         }
         return container.build();

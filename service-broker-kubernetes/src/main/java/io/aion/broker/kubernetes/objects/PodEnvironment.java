@@ -28,7 +28,7 @@ record PodEnvironment(List<EnvVar> variables, Map<String, String> secretData) {
     static PodEnvironment of(Microservice service, int instanceNumber, Variables source) {
         List<EnvVar> variables = new ArrayList<>();
         Map<String, String> secretData = new LinkedHashMap<>();
-        // This variable comes first, so that other variables can refer to it.
+        // The pod's UID identifies this run.
         variables.add(variableFromPodField("AION_INSTANCE", "metadata.uid"));
         if (service.readyMade()
                 .filter(connector -> connector.name().equals("opcua-server"))

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Determines the volumes of a microservice's pod, and the node placement that they require. The pod mounts AION's
- * {@code Data} folder and, if needed, the {@code config} folder with services.yml. They come from a volume claim if one
- * is configured, and otherwise from the node's disk.
+ * {@code Data} folder and, if needed, the {@code config} folder with services.yml. Both folders come from the volume
+ * claim if one is configured and the microservice has no {@code targetNode}. Otherwise they come from the node's disk.
  */
 record PodStorage(PodSettings settings, Microservice service) {
 

@@ -39,7 +39,7 @@ public final class PodWarnings {
     /** Returns the warnings for a microservice. They never quote a setting's value, which may contain a password. */
     public static List<Fault> of(ServicesFile file, Microservice service, PodSettings settings) {
         PodWarnings collector = new PodWarnings(service);
-        // A rule runs inside AION and has no pod.
+        // A rule is a microservice that runs inside AION and has no pod.
         if (!service.isRule()) {
             Map<String, String> connectorSettings =
                     service.readyMade().map(ReadyMade::scalarValues).orElse(Map.of());
@@ -122,7 +122,8 @@ public final class PodWarnings {
 
     /**
      * Warns if the microservice asks for real-time scheduling without being privileged, or has a cycle so short that
-     * RabbitMQ needs real-time scheduling.
+     * RabbitMQ needs real-time scheduling. The cycle is the period within which the microservice must send or handle
+     * each message.
      */
     private void checkPriority() {
         if (CyclePriority.requestedPriority(service).isPresent() && !service.privileged()) {

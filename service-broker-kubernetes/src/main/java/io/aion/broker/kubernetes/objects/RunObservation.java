@@ -35,7 +35,7 @@ public final class RunObservation {
 
     private RunObservation(Collection<Pod> pods) {
         for (Pod pod : pods) {
-            // A terminating pod no longer represents the instance. Its successor starts once it is gone.
+            // A terminating pod no longer represents the instance.
             if (!pod.isMarkedForDeletion()) {
                 add(pod);
             }
@@ -164,8 +164,8 @@ public final class RunObservation {
                 new Run(
                         id,
                         runId,
-                        // After a rollback, report the fingerprint of the failed definition, so that it is not tried
-                        // again.
+                        // A fingerprint is the hash of a pod definition. After a rollback, report the fingerprint of
+                        // the failed definition, so that this definition is not tried again.
                         annotations.getOrDefault(Labels.ROLLED_BACK, annotations.getOrDefault(Labels.FINGERPRINT, "")),
                         annotations.getOrDefault(Labels.QUEUE, ""),
                         waitingAtStart(annotations),

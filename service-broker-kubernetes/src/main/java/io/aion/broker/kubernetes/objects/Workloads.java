@@ -26,8 +26,8 @@ public final class Workloads {
     private Workloads() {}
 
     /**
-     * Builds the Deployment of an instance that is kept running. Its Recreate strategy ensures that two pods never run
-     * at once.
+     * Builds the Deployment of an instance that is kept running. With the Recreate strategy, an update starts the new
+     * pod only after the old pod is gone.
      */
     public static Deployment deployment(PodLaunch launch, InstanceId id, PodSettings settings) {
         Map<String, String> labels = Labels.of(id);
