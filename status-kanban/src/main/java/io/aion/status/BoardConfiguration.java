@@ -38,6 +38,8 @@ class BoardConfiguration {
     @Bean
     LiveBoard liveBoard(StatusKanbanProperties properties, ServicesView file, Clock clock) {
         StatusKanbanProperties.Board boardProperties = properties.board();
+        // ids: how many recent kanban IDs are remembered. expected: how many kanban in transit are tracked per
+        // instance. grace: how long a kanban may be in transit before it counts as missing.
         LiveBoard liveBoard = new LiveBoard(
                 new Board.MemoryLimits(
                         Board.MemoryLimits.DEFAULT.maxUnlistedInstances(),
@@ -92,6 +94,7 @@ class BoardConfiguration {
 
     @Bean(destroyMethod = "")
     LogWatch logWatch(LogReaderFactory readers, LiveBoard board, StatusKanbanProperties properties, Clock clock) {
+        // lookBack: how much of the past log is read at startup. depthsEvery: the interval for polling queue depths.
         return new LogWatch(
                 readers,
                 board,
@@ -109,6 +112,7 @@ class BoardConfiguration {
             AionHome home,
             StatusKanbanProperties properties) {
         StatusKanbanProperties.Board boardProperties = properties.board();
+        // countsEvery: the interval for reading the statistics of RabbitMQ's management API.
         return new DepthWatch(
                 log,
                 liveBoard,
@@ -122,6 +126,7 @@ class BoardConfiguration {
 
     @Bean(destroyMethod = "")
     BoardFeed boardFeed(LiveBoard board, StatusKanbanProperties properties) {
+        // every: the interval between updates to subscribers.
         return new BoardFeed(
                 board, properties.board().every(), properties.board().maxSubscribers());
     }

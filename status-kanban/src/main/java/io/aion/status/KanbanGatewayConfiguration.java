@@ -39,6 +39,9 @@ class KanbanGatewayConfiguration {
     @Bean
     GatewaySettings gatewaySettings(StatusKanbanProperties properties, AionHome home) {
         StatusKanbanProperties.Gateway gateway = properties.gateway();
+        // window: the maximum number of unhandled kanban per stream. patience: how long a full window waits for an
+        // output. remembered: how many handled IDs are kept to detect duplicates. StatusKanbanProperties.Gateway
+        // describes all these settings.
         return new GatewaySettings(
                 new DeliveryLimits(
                         gateway.window(),

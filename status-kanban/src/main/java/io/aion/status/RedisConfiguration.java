@@ -18,14 +18,17 @@ import org.springframework.context.annotation.Import;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** Configures the Redis connection and the static kanban, which are values that Redis retains under a topic. */
+/**
+ * Configures the Redis connection and the static kanban, which are values that Redis retains under a topic. The bean
+ * with an empty {@code destroyMethod} is closed by {@link StatusKanbanLifecycle}.
+ */
 @Configuration(proxyBeanMethods = false)
 @Import({StaticController.class, StaticErasureController.class})
 class RedisConfiguration {
 
     /**
-     * Exempts the static kanban API from authentication. Authentication would not protect it, because aion-core's gRPC
-     * API lets any caller store and delete static kanban.
+     * Exempts the HTTP API for static kanban from authentication. Authentication would protect nothing, because any
+     * caller can store and delete static kanban through the gRPC API, which comes from AION's predecessor aion-core.
      */
     @Bean
     OpenPath staticKanbanPath() {
@@ -70,6 +73,7 @@ class RedisConfiguration {
 
     @Bean(destroyMethod = "")
     StaticTopics staticTopics(StaticStore store, StatusKanbanProperties properties) {
+        // recheck: the pause before a subscription tries Redis again after an outage.
         return new StaticTopics(
                 store,
                 properties.staticKanban().maxSubscribers(),

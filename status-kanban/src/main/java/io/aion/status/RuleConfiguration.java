@@ -31,7 +31,8 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 
 /**
  * Configures the rules, their alarms and the snapshots of their state. A rule is a built-in microservice that only
- * computes, and runs inside this process.
+ * computes, and runs inside this process. The bean with an empty {@code destroyMethod} is closed by
+ * {@link StatusKanbanLifecycle}.
  */
 @Configuration(proxyBeanMethods = false)
 @Import({CoverageWatch.class, AlarmController.class, RuleController.class, SnapshotController.class, TagController.class

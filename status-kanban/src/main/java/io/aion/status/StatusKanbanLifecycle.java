@@ -56,6 +56,7 @@ final class StatusKanbanLifecycle implements SmartLifecycle {
             DirectSender directSender,
             GrpcServer server,
             RuleHost rules) {
+        // fileEvery: how often services.yml is checked for a change.
         pollInterval = properties.fileEvery();
         this.servicesView = servicesView;
         this.logWatch = logWatch;

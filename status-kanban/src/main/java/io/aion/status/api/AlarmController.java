@@ -99,8 +99,8 @@ public final class AlarmController {
      * @param by the alarm's {@code by}, as listed
      * @param value an alternative to {@code by}: only its value, as a string. For an alarm with {@code limits}, either
      *     a machine (for all its tags) or {@code MACHINE, TAG}
-     * @param since the alarm's {@code since}, as listed. If given, {@code seen} does not apply to an alarm that has
-     *     been raised again in the meantime
+     * @param since the alarm's {@code since}, as listed. If given, the action {@code seen} does not apply to an alarm
+     *     that has been raised again in the meantime
      * @param user the operator's name, used if the request has no {@code Aion-User} header
      * @param duration how long to shelve the alarm, from {@code 1s} to {@code 30d}
      * @param reason why the alarm is shelved; at most 256 characters
@@ -264,8 +264,8 @@ public final class AlarmController {
         if (request.by() != null || request.value() == null) {
             return request.by() != null && request.by().containsKey("tag");
         }
-        // An alarm's 'by' lists the machine first, if it has one. A value that is not exactly that machine is treated
-        // as selecting tags.
+        // An alarm's 'by' lists the machine first, if it has one. The requested value selects a tag if it is not
+        // exactly the machine of a matching alarm.
         return alarmsOf(rule, tagFilter(request))
                 .map(alarm -> alarm.by().entrySet().iterator().next())
                 .anyMatch(firstField -> firstField.getKey().equals("tag")

@@ -56,8 +56,9 @@ public final class BoardController {
     }
 
     /**
-     * Lists the stuck queues, in which kanban wait but none are handled, and the rules that can't evaluate their input.
-     * The service broker polls this list, and reports the entries of running instances.
+     * Lists the stuck queues, in which kanban wait but none are handled. Also lists the rules (built-in microservices
+     * that run in this process) that can't evaluate their input. The service broker polls this list, and reports only
+     * the entries whose instance is running.
      */
     @GetMapping("/stuck")
     public List<StuckQueue> stuck() {
@@ -68,7 +69,7 @@ public final class BoardController {
     /**
      * The coverage of one alarm rule with {@code limits}.
      *
-     * @param limits the number of limits, one per machine, tag and level
+     * @param limits the number of limits, one per machine, tag (a measured value) and level
      * @param checked the number of limits that receive valid values
      * @param blind the limits that can't be checked, each with the reason; at most 200 entries
      */

@@ -13,7 +13,10 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Reports problems of this device's rules and erases data from their state. */
+/**
+ * Reports problems of this device's rules, and erases data from their state. A rule is a built-in microservice that
+ * runs inside this process.
+ */
 @RestController
 public final class RuleController {
 

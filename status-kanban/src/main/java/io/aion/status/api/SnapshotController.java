@@ -9,7 +9,10 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Serves snapshots of the state of this device's rules, for {@code aionctl try} and {@code replay}. */
+/**
+ * Serves snapshots of the state of this device's rules, for {@code aionctl try} and {@code replay}. A rule is a
+ * built-in microservice that runs inside this process.
+ */
 @RestController
 public final class SnapshotController {
 

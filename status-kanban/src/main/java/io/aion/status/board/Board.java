@@ -59,7 +59,9 @@ public final class Board {
     private final Map<Instance, InstanceLine> lines = new HashMap<>();
     private final Map<Instance, QueueHealth> queues = new HashMap<>();
     private final RecentKanbanIndex recentKanban;
-    /** The send time of the last kanban on each edge, to detect reordering. */
+    /**
+     * The send time of the last kanban on each output edge (an instance and a connection key), to detect reordering.
+     */
     private final BoundedMap<OutputEdge, Long> lastSentAtByEdge = new BoundedMap<>(MAX_EDGES);
 
     private final BoundedMap<OutputEdge, List<Destination>> targetsByEdge = new BoundedMap<>(MAX_EDGES);
@@ -237,8 +239,8 @@ public final class Board {
     }
 
     /**
-     * Records that an operator resent a dead-lettered or unrouted kanban. Its hop is measured from now on, to exclude
-     * the time that it waited for the operator.
+     * Records that an operator resent a dead-lettered or unrouted kanban. Its hop is measured from {@code resentAt}, to
+     * exclude the time that it waited for the operator.
      *
      * @param instance the instance that dead-lettered the kanban and now receives it; its name is empty for an unrouted
      *     kanban
@@ -304,7 +306,10 @@ public final class Board {
         lossDetector.markDepthsUnknown();
     }
 
-    /** Returns the queues whose instance has been idle too long despite waiting kanban, or reports an outage. */
+    /**
+     * Returns the stuck queues. A queue is stuck if its instance has been idle for too long although kanban wait, or if
+     * the instance has been reporting an outage.
+     */
     public List<StuckQueue> stuckQueues(long now) {
         return queues.entrySet().stream()
                 .flatMap(queue -> queue.getValue().describeIfStuck(queue.getKey(), now, routes, queues).stream())

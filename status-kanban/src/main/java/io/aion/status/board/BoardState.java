@@ -27,7 +27,7 @@ public record BoardState(String at, List<Line> services, Totals totals, List<Cyc
      * @param out the number of output kanban sent in the same period
      * @param workMicros the time spent in handlers in the same period
      * @param inRate kanban handled per second over the last 5 s
-     * @param outRate kanban finished per second over the last 5 s
+     * @param outRate output kanban sent per second over the last 5 s
      * @param lastIn the last kanban received
      * @param lastOut the last kanban finished
      * @param ageMs the time since the last kanban was received or finished

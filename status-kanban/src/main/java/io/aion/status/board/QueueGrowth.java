@@ -12,14 +12,17 @@ final class QueueGrowth {
 
     private static final long MICROS_PER_SECOND = 1_000_000;
     /**
-     * The length of one step. A queue counts as growing only if its depth rose in three consecutive steps, so a burst
-     * shorter than a minute is ignored.
+     * The length of one step. A queue counts as growing only if its depth rose in three consecutive steps, so a short
+     * burst is ignored.
      */
     private static final long STEP_MICROS = 20 * MICROS_PER_SECOND;
 
     private static final int STEP_COUNT = 3;
     private static final long RATE_WINDOW_MICROS = 10 * MICROS_PER_SECOND;
-    /** A growing queue has recovered once it falls below this fraction of its peak depth. */
+    /**
+     * A growing queue has recovered once it falls below this fraction of its peak depth, or shrinks in three
+     * consecutive steps.
+     */
     private static final double RECOVERY_FRACTION = 0.9;
 
     private final NavigableMap<Long, Long> depthByTime = new TreeMap<>();
@@ -44,7 +47,10 @@ final class QueueGrowth {
         }
     }
 
-    /** Returns when the queue began to grow. Returns empty if it has grown for less than a minute or has recovered. */
+    /**
+     * Returns the start of the three steps in which the growth was detected. Returns empty if there was no such growth,
+     * or the queue has recovered.
+     */
     OptionalLong growingSince() {
         return growingSince;
     }

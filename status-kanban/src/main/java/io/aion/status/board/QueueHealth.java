@@ -131,8 +131,8 @@ final class QueueHealth {
     }
 
     /**
-     * Returns whether the last count is still usable. One or two missed counts are tolerated, but a longer gap or a
-     * clock change invalidates it.
+     * Returns whether the last count is still usable. A count is unusable after 30 s, or if the clock was set back to
+     * before the count.
      */
     private boolean isCountCurrent(long now) {
         return now >= countedAt && now - countedAt <= 2 * COUNT_LAG_MICROS;

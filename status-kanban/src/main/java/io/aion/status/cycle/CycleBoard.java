@@ -16,8 +16,8 @@ import java.util.Map;
 public final class CycleBoard {
 
     /**
-     * The maximum number of measured instances. Each takes about 100 KB of memory, and no device is fast enough to run
-     * more instances with a cycle.
+     * The maximum number of measured instances, each of which takes about 100 KB of memory. Further instances are not
+     * measured, but a device is unlikely to be fast enough for more.
      */
     private static final int MAX_INSTANCES = 100;
 

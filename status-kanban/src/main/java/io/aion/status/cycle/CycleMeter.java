@@ -192,7 +192,7 @@ final class CycleMeter {
         window.add(tally, second.end());
     }
 
-    /** Returns the completion times of the kanban just before and after a delay. */
+    /** Returns the completion times of the kanban around a delay. If one side has too many, the earliest are kept. */
     private List<Long> nearbyTimes(CycleTally.LongestDelay longest) {
         long delayStart = longest.endedAt() - longest.micros();
         long margin = NEARBY_CYCLES * cycle.micros();

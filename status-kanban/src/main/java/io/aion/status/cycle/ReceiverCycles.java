@@ -125,7 +125,8 @@ final class ReceiverCycles implements CycleCounter {
         }
         long handlerTime = handlerEnd - handlerStart;
         long queueTime = handlerStart - sentAt;
-        // A kanban queued behind a late one inherits its cause, and only the additional delay counts as lost time.
+        // A kanban queued behind a late kanban inherits the cause. Only its additional delay is added to lostMicros,
+        // the time by which the instance fell behind.
         DelayCause inheritedCause =
                 lastHandlerEnd > sentAt && handlerStart - lastHandlerEnd < STANDSTILL_MICROS ? lastCause : null;
         DelayCause cause;

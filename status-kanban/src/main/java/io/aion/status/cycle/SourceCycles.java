@@ -16,7 +16,10 @@ final class SourceCycles implements CycleCounter {
     private static final long MAX_LOG_LAG_MICROS = 5_000_000;
     /** The time that a program gets to start and send its first kanban. */
     private static final long STARTUP_GRACE_MICROS = 30_000_000;
-    /** The missed cycles of a long gap are added to the histogram in at most this many groups. */
+    /**
+     * The missed cycles of a long gap are recorded in at most this many groups. All cycles of a group get the same
+     * delay in the statistics.
+     */
     private static final int MAX_GROUPS = 32;
 
     private final long cycleMicros;

@@ -68,8 +68,8 @@ public final class DirectSender implements AutoCloseable {
     }
 
     /**
-     * Sends a kanban as part of an earlier flow, and returns the kanban's new ID. Reusing the flow ID preserves the
-     * event time. The log marks the kanban as replayed.
+     * Sends a kanban as part of an earlier flow, and returns the kanban's new ID. The flow ID contains the event time,
+     * so reusing the ID preserves that time. The log marks the kanban as replayed.
      */
     public String replay(String service, int instanceNumber, Kanban kanban, String flowId) throws InterruptedException {
         return send(

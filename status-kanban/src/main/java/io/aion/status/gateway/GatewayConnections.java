@@ -140,8 +140,8 @@ public final class GatewayConnections implements AutoCloseable {
                     + "); not sent, try again");
         }
         CompletableFuture<Void> confirm = maybeConfirm.get();
-        // Scheduling this timeout is cheap. It does not wake the scheduler's thread, because the periodic tick of
-        // GatewayInstances is due earlier on the same scheduler.
+        // Scheduling this timeout is cheap. While the periodic tick of GatewayInstances runs on the same scheduler,
+        // that tick is normally due first, so the scheduler's thread need not be woken.
         Future<?> timeout = scheduler.schedule(
                 () -> confirm.completeExceptionally(new KanbanRejectedException("RabbitMQ did not confirm in time ("
                         + connectionErrorOr("a full queue behind " + target.exchange() + ", or slow")

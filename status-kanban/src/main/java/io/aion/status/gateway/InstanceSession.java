@@ -106,7 +106,7 @@ final class InstanceSession {
     /**
      * Ends a stream and requeues its unhandled kanban.
      *
-     * @param status the status for the client, or {@code null} if the client has disconnected
+     * @param status the status for the client, or {@code null} if the client has disconnected or reported a failure
      */
     void endStream(ReceiveStream stream, @Nullable Status status) {
         KanbanReader reader;
@@ -223,7 +223,8 @@ final class InstanceSession {
     private void deliverStartKanban(ReceiveStream stream) {
         Kanban kanban =
                 StartKanban.of(instance, settings.dataDir(), connections.clock().instant());
-        // The last argument is the time of sending, where 0 means "absent".
+        // A trail holds a kanban's IDs and timestamps. The last argument is the time of sending, where 0 means
+        // "absent".
         Trail trail = Trail.first(KanbanId.newFlowId(connections.clock()), instance.service(), instance.number(), 0);
         StatusKanban message = KanbanCodec.toProto(kanban);
         ledger.recordStartKanban(stream.id, Optional.empty(), message.getSerializedSize(), trail, nowMicros());

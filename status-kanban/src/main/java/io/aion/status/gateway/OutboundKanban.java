@@ -5,7 +5,7 @@ import io.aion.kanban.Kanban;
 /**
  * A kanban to be sent to RabbitMQ.
  *
- * @param unknownFields the serialized protobuf fields from a newer client, which AION passes on unchanged (see
+ * @param unknownFields the serialized protobuf fields that this AION does not know, and passes on unchanged (see
  *     {@link UnknownFields})
  */
 record OutboundKanban(Kanban kanban, byte[] unknownFields) {}

@@ -7,8 +7,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Preserves the unknown protobuf fields of a {@code StatusKanban} from a newer client, and passes them unchanged to the
- * next gRPC receiver. Only top-level fields are covered, because the metadata uses protobuf's own types.
+ * Preserves the protobuf fields of a {@code StatusKanban} that this AION does not know, as a client with a later API
+ * version may send. Passes them unchanged to the next gRPC receiver. Only top-level fields are covered, because the
+ * metadata uses protobuf's own types.
  */
 final class UnknownFields {
 

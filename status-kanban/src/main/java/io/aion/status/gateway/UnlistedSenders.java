@@ -42,7 +42,8 @@ public final class UnlistedSenders implements AutoCloseable {
 
     void send(Instance sender, PublishTarget target, OutboundKanban outbound, long deadlineNanos)
             throws InterruptedException {
-        // The last argument is the time of sending, where 0 means "absent".
+        // A trail holds a kanban's IDs and timestamps. The last argument is the time of sending, where 0 means
+        // "absent".
         Trail trail = Trail.first(KanbanId.newFlowId(connections.clock()), sender.service(), sender.number(), 0);
         if (!isExchangeMissing(sender.service())) {
             try {

@@ -46,7 +46,7 @@ final class LeftoverWatch {
 
     /**
      * How long to wait for RabbitMQ at startup, to find the removed rules that still have a queue. Such a rule should
-     * start together with the others, or its kanban could arrive too late.
+     * start together with the other rules, or its outputs could reach them too late.
      */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 

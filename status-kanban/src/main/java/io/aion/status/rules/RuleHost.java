@@ -77,7 +77,7 @@ public final class RuleHost implements AutoCloseable {
      *
      * @param servicesDir the directory that contains the {@code limits} files
      * @param deviceName the device name to use if services.yml sets none
-     * @param cache the cache that holds the payloads, which rules must free
+     * @param cache the cache that holds the payloads (large data that kanban carry by reference), which rules must free
      */
     public record Settings(
             BrokerAddress broker, AionHome home, Path servicesDir, String deviceName, CacheSettings cache) {}

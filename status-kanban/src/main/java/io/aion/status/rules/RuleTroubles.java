@@ -47,7 +47,7 @@ public record RuleTroubles(
 
     /**
      * Returns the stuck queues, with each rule's problem added as an outage that has no queue figures. RabbitMQ
-     * failures are omitted, because the service broker detects them itself.
+     * failures (cause {@code NO_QUEUE}) are omitted, because the service broker detects them itself.
      */
     public List<StuckQueue> asStuckQueues() {
         Map<Instance, StuckQueue> all = new LinkedHashMap<>();

@@ -27,9 +27,9 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Stores snapshots of the state of the rules, which are built-in processing steps such as alarms. A dry run ("trial")
- * starts from a snapshot. The store is a Redis hash with one field per snapshot. Every method may throw
- * {@link org.springframework.dao.DataAccessException}.
+ * Stores snapshots of the state of the rules, which are built-in processing steps such as alarms. A dry run ("trial"),
+ * which replays logged kanban through changed rules, starts from a snapshot. The store is a Redis hash with one field
+ * per snapshot. Every method may throw {@link org.springframework.dao.DataAccessException}.
  */
 public final class SnapshotStore {
 

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 
 /**
- * Identifies one snapshot of the state of all rules (built-in processing steps, such as alarms). A dry run can start
- * from a snapshot.
+ * Identifies one snapshot of the state of all rules (built-in processing steps, such as alarms). A dry run, which
+ * replays logged kanban through changed rules, can start from a snapshot.
  *
  * @param at the timestamp of the snapshot, in epoch milliseconds
  * @param blank whether the snapshot contains no rule at all

@@ -129,7 +129,8 @@ public final class DepthWatch implements AutoCloseable {
                     queue.hasCounts() || !PARKED_QUEUES.contains(name) ? queue : queueStats.getOrDefault(name, queue));
             SpillFile.State spillState = spillFile.read();
             spills = spillState.activeSpills();
-            // A spill is a stalled receiver's disk buffer. Its count already includes its intake queue.
+            // A spill is a stalled receiver's disk buffer. New kanban enter it through an intake queue. The spill's own
+            // count already includes that queue.
             spills.forEach(spill -> newStats.remove(Names.intakeQueue(spill.queue())));
             // Suspend the detection of lost kanban while a sender is still retrying or a temporary queue exists. Such
             // kanban are in the log but not yet in their receiver's queue, so they would look lost.

@@ -54,14 +54,17 @@ public final class LiveBoard {
         return board.snapshot(nowMicros());
     }
 
-    /** Returns the queues in which kanban have waited too long without any being handled. */
+    /**
+     * Returns the stuck queues: those in which kanban have waited too long without any being handled, and those whose
+     * instance has been reporting an outage.
+     */
     public synchronized List<StuckQueue> stuckQueues() {
         return board.stuckQueues(nowMicros());
     }
 
     /**
      * Returns when the flow of an instance's oldest unfinished kanban began, in epoch milliseconds, or
-     * {@link Long#MAX_VALUE} if there is no such kanban.
+     * {@link Long#MAX_VALUE} if no such kanban is known.
      */
     public synchronized long oldestUnfinishedFlowStart(Instance instance) {
         return board.oldestUnfinishedFlowStart(instance);
@@ -104,6 +107,8 @@ public final class LiveBoard {
         for (LogEntry entry : entries) {
             if (Names.isProgressKey(entry.routingKey())) {
                 LogEntryMapper.toProgressReport(entry, clock).ifPresent(board::recordProgress);
+                // A purge notice also has a progress key. It records that an operator has purged a microservice's
+                // queues.
                 PurgeNotice.read(entry).ifPresent(board::recordBacklogRemoved);
             }
             Trail trail = entry.trail();

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads Linux's {@code /proc} (proc(5)). A process that has ended or belongs to another user reads as empty. */
+/**
+ * Reads Linux's {@code /proc} (proc(5)). A file that can't be read counts as empty. That applies to a process that has
+ * ended, and to the environment of another user's process.
+ */
 final class ProcFs {
 
     private static final Path PROC = Path.of("/proc");

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * Infers which kanban a gRPC client has handled, because the gRPC API has no acknowledgements. Not thread-safe.
  *
  * <p>A kanban is <em>outstanding</em> from its delivery until it is handled. The ledger tracks the outstanding kanban
- * of one instance across all its receive streams, oldest first. Unless noted otherwise, a method that records an event
- * returns the kanban that count as handled because of that event. The caller supplies all times, in microseconds.
+ * of one instance across all its receive streams, oldest first. Unless noted otherwise, a method that returns a list
+ * returns the kanban that count as handled because of the call. The caller supplies all times, in microseconds.
  *
  * <p>Normally, a kanban counts as handled when RabbitMQ confirms an output for it. Without an output, it counts as
  * handled in two cases. Either its own timeout expires, or the stream has reached its limit of outstanding kanban and
@@ -155,10 +155,10 @@ public final class DeliveryLedger<T> {
     }
 
     /**
-     * Records an output and determines its parent. The parent is the oldest outstanding kanban without a pending
-     * output. If all have a pending output, the parent is the newest. If none is outstanding, the last handled kanban
-     * serves as the parent. The output starts a new flow if it has no parent, or if the parent has reached its limit of
-     * outputs. The send time is left for the caller to fill in.
+     * Records an output and determines its parent. The parent is the oldest outstanding kanban without a pending output
+     * (one that awaits RabbitMQ's confirm). If all have a pending output, the parent is the newest. If none is
+     * outstanding, the last handled kanban serves as the parent. The output starts a new flow if it has no parent, or
+     * if the parent has reached its limit of outputs. The send time is left for the caller to fill in.
      *
      * @param contentHash the hash of the message, used to recognize retries
      * @param newFlowId generates the ID for a new flow

@@ -20,7 +20,7 @@ final class RedeliveryThrottle {
     private boolean deliversOneAtATime;
     /**
      * The number of suspects (kanban that may have caused a crash) that may be outstanding at once. It doubles whenever
-     * the microservice survives one, so that suspects don't hold up the queue.
+     * the microservice survives a suspect without sending an output, so that suspects don't hold up the queue.
      */
     private int maxSuspects = 1;
 

@@ -24,7 +24,8 @@ import org.springframework.dao.DataAccessException;
  * The dependencies that all rule groups share. A rule is a built-in microservice, such as an alarm or a time window. A
  * {@link RuleGroup} runs connected rules on one thread, and passes kanban between them without a queue.
  *
- * @param payloadsFactory opens an instance's payloads, given the name of its directory
+ * @param payloadsFactory opens an instance's payloads (large data that kanban carry by reference), given the name of
+ *     the instance's directory
  * @param upstream tracks the kanban that are still in transit to a rule
  * @param resentOutputs the outputs that rules have resent after a start
  * @param feedsStatefulRule whether an instance's kanban reach a stateful rule

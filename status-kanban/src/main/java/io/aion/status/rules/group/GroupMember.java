@@ -40,9 +40,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A rule is stalled if it cannot send its outputs, or is paused for being slow. It is <em>ready</em> if it is not
  * stalled, and its outbox and all following rules ({@code nextMembers}) can take an output.
  *
- * <p>A change of services.yml must preserve the order too. A <em>removed</em> rule keeps running until it has worked
- * off its queue. A <em>detour</em> is a queue from which the service broker is still moving kanban, for example after a
- * rename.
+ * <p>A change of services.yml must preserve the order too. A removed (<em>leaving</em>) rule keeps running until it has
+ * worked off its queue. It is also <em>draining</em>, unless it must still emit its open time windows. A
+ * <em>detour</em> is a queue from which the service broker is still moving kanban, for example after a rename.
  */
 final class GroupMember implements LinkedRule.RuleRuntime, AutoCloseable {
 
@@ -157,8 +157,8 @@ final class GroupMember implements LinkedRule.RuleRuntime, AutoCloseable {
                 || outbox.toDeadLetters.isFullAndStalled()
                 || isUnrouted();
         ready = !stalled && !outbox.toNext.isFull() && !outbox.toDeadLetters.isFull();
-        // If a removed rule's backlog were diverted to a stalled rule's queue, it would end up behind newer kanban. The
-        // removed rule therefore waits, unless that would hold up another rule.
+        // If a draining rule's backlog were diverted to a stalled rule's queue, the backlog would end up behind newer
+        // kanban. The draining rule therefore waits, unless that would hold up another rule.
         boolean mayDivert = !isDraining() || nextMembers.size() > 1;
         for (GroupMember nextMember : nextMembers) {
             // Each next rule must be able to take an output: in its queue if it is stalled, and otherwise directly.
@@ -166,7 +166,7 @@ final class GroupMember implements LinkedRule.RuleRuntime, AutoCloseable {
             ready &= nextMember.stalled
                     ? mayDivert && !nextMember.outbox.toOwnQueue.isFull()
                     : nextMember.ready && !nextMember.behind;
-            // A removed rule's backlog must not overtake older kanban that are still being moved to the next rule.
+            // A draining rule's backlog must not overtake older kanban that are still being moved to the next rule.
             if (ready && isDraining() && inbox.unhandledCount() > 0 && nextMember.inbox.unhandledCount() == 0) {
                 ready = !nextMember.isAwaitingMove();
             }

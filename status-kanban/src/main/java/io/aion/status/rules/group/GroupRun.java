@@ -44,7 +44,10 @@ final class GroupRun implements AutoCloseable {
     private static final long COMMIT_INTERVAL_MILLIS = 5_000;
     /** The commit interval if a rule has the setting {@code inMemory}, which minimizes disk writes. */
     private static final long IN_MEMORY_COMMIT_INTERVAL_MILLIS = 15_000;
-    /** The commit delay after an output was sent. A crash before that commit repeats the output. */
+    /**
+     * The commit delay after an output was sent, or when payloads wait to be freed. A crash before that commit repeats
+     * the output.
+     */
     private static final long SHORT_COMMIT_DELAY_MILLIS = 20;
     /** The maximum time spent on kanban before timers and outputs are processed. */
     private static final long MAX_TURN_MILLIS = 50;
@@ -254,8 +257,8 @@ final class GroupRun implements AutoCloseable {
     private @Nullable GroupMember nextMemberToRun() {
         long now = Uptime.millis();
         members.sequencedValues().reversed().forEach(member -> member.updateReadiness(now));
-        // Check this before comparing the inboxes. In the reverse order, an older kanban could arrive after the
-        // comparison, end the wait, and be overtaken by the newer one that the comparison chose.
+        // Check isAwaitingBacklog() before comparing the inboxes. Otherwise an older kanban could arrive after the
+        // comparison, end the wait, and be overtaken by the newer kanban that the comparison chose.
         if (isAwaitingBacklog()) {
             return null;
         }

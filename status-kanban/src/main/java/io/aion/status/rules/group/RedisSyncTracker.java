@@ -55,7 +55,10 @@ final class RedisSyncTracker {
         }
     }
 
-    /** Returns the time before which all commits are durable. */
+    /**
+     * Returns the time before which all commits count as durable, or -1 if there is none yet. After
+     * {@link #MAX_WAIT_MILLIS}, a commit counts as durable without proof.
+     */
     long syncedUntil() {
         return syncedUntil;
     }

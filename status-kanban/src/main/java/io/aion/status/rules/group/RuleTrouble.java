@@ -12,7 +12,10 @@ public record RuleTrouble(String service, int number, Cause cause, String text) 
 
     /** The kinds of problem. */
     public enum Cause {
-        /** The rule has rejected its last several kanban. */
+        /**
+         * The rule has rejected its last several kanban. For an alarm that has accepted none yet, one rejection is
+         * enough.
+         */
         GIVES_UP,
         /** The rule takes so long per kanban that others queue up. */
         SLOW,

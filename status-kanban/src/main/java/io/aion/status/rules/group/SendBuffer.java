@@ -38,7 +38,10 @@ final class SendBuffer implements AutoCloseable {
      */
     private static final long MAX_TOTAL_BYTES = 4 << 20;
 
-    /** The time without a confirm after which the buffer is stalled. A queue that is not full confirms much sooner. */
+    /**
+     * The buffer is stalled once its oldest message has waited longer than this. A queue that is not full confirms much
+     * sooner.
+     */
     private static final long STALL_THRESHOLD_MILLIS = 2_000;
 
     /** Publishes one message, and returns its confirm. */

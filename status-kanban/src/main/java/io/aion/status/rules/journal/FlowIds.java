@@ -18,6 +18,10 @@ final class FlowIds {
 
     private static final int MAX_RECENT_IDS = 256;
 
+    /**
+     * A unique value that is stored with the rule instance, so that equal outputs of different instances get different
+     * IDs.
+     */
     private final String seed;
     /**
      * The most recent IDs. An alarm that is raised, cleared and raised again at the same event time produces equal

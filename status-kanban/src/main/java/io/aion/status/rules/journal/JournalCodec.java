@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 public final class JournalCodec {
 
     /**
-     * Limits that are large enough for an entry that contains a received kanban: 64 MiB, a nesting depth of 110, 10,000
-     * files, and two million values.
+     * Limits that are large enough for an entry that contains a received kanban. In order, they are 64 MiB in total, a
+     * nesting depth of 110, 10,000 files, two million values, the length of a string, and the length of a name.
      */
     private static final KanbanLimits LIMITS = new KanbanLimits(64 << 20, 110, 10_000, 2_000_000, 64 << 20, 4_096);
 

@@ -212,6 +212,7 @@ public final class LinkedRule {
             return Optional.empty();
         }
         boolean isRerouted = runtime.wasRerouted(flowStart);
+        // closesByTimerOnly: the rule is a window whose input can arrive out of order, so only its timer may close it.
         boolean isInOrder = !isRerouted && !definition.closesByTimerOnly();
         while (firesTimersOnInput && isInOrder && journal.nextTimerAt() <= flowStart - TIMER_SLACK_MILLIS) {
             fireNextTimer(flowStart - TIMER_SLACK_MILLIS);

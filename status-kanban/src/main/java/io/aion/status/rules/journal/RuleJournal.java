@@ -159,7 +159,10 @@ public final class RuleJournal {
         return new JournalCommit(longField(stored, VERSION_FIELD), written, removed);
     }
 
-    /** Returns whether the rule is stateful, or the store holds unsent outputs or obsolete state entries. */
+    /**
+     * Returns whether the rule is stateful, or the store held unsent outputs or obsolete state entries when this
+     * journal was loaded.
+     */
     public boolean needsStore() {
         return needsStore;
     }

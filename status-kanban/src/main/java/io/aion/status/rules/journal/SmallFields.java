@@ -19,6 +19,7 @@ final class SmallFields {
 
     private SmallFields() {}
 
+    /** Returns a kanban with the first {@value #MAX_FIELDS} fields that meet {@link #LIMITS}. */
     static Kanban of(Map<String, @Nullable Object> metadata) {
         Map<String, @Nullable Object> smallFields = new LinkedHashMap<>();
         metadata.entrySet().stream()

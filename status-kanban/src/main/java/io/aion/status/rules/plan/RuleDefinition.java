@@ -105,7 +105,7 @@ public record RuleDefinition(
     public Rule createRule() {
         Map<String, Object> settings = new HashMap<>(readyMade.settings());
         if (role == Role.CLOSING) {
-            // A rule that emits empty windows would never finish.
+            // The setting 'empty' makes a rule also emit empty windows, so the rule would never finish.
             settings.remove("empty");
         }
         return Rule.of(kind(), settings, context);

@@ -258,7 +258,10 @@ public final class RuleGroupPlanner {
         return targetsByKey;
     }
 
-    /** Returns the start and all instances that are reachable from it through instances that pass the test. */
+    /**
+     * Returns the start, and all instances that pass the filter and are reachable from the start through instances that
+     * also pass it.
+     */
     private static Set<Instance> findReachable(
             Instance start, Map<Instance, Set<Instance>> edges, Predicate<Instance> filter) {
         Set<Instance> visited = new HashSet<>(Set.of(start));
