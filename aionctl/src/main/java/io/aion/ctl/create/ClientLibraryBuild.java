@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Builds one language's client library in a Git clone of AION, so that nobody has to run {@code make clients} first.
+ * Builds one language's client library in a Git clone of AION, so that users need not run {@code make clients} first.
  */
 final class ClientLibraryBuild {
 
