@@ -122,7 +122,7 @@ a_file_goes_from_a_ready_made_on_arm64_to_another_device() {
   head -c 3000000 /dev/urandom >"$own/刷.bin"
   cp "$own/刷.bin" "$arm_root/root/state/home/Data/scans_1/in/"
   until_true "$arm_patience" file_has_arrived || bad "$(arm_aionctl explain scans)" "$(tail -n 20 "$arm_root/root/state/log/all-in-one.log")"
-  has_loaded "LinuxFile\$Calls"
+  has_loaded "LinuxFile\$NativeHandles"
 }
 file_has_arrived() { sleep 2 && cmp -s "$own/刷.bin" "$(find "$own/office/home/Data" -name 刷.bin -print -quit)"; }
 
