@@ -90,7 +90,7 @@ final class SourceClock {
         return false;
     }
 
-    /** Returns the state to store after a kanban, which is empty while the clock is correct. */
+    /** Returns the state to store after a kanban. It is empty unless the kanban was far ahead or seemed late. */
     Map<String, @Nullable Object> stateToStore() {
         return newState;
     }

@@ -118,6 +118,7 @@ public sealed interface ShowItem {
             return new FieldPath(text.substring(0, dot), text.substring(dot + 1));
         }
 
+        /** Returns {@code service.path}. Keep this format: the names of stored curve files are hashes of it. */
         @Override
         public String toString() {
             return service + "." + path;
