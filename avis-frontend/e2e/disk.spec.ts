@@ -74,6 +74,8 @@ test("deletes what the rules name, once somebody has said yes", async ({ page })
 });
 
 test("looks anew at what would go, and says when it did", async ({ page }) => {
+  // The board carries the device's time, and would undo the jump of the page's clock.
+  await page.route(/\/api\/board/, (route) => route.abort());
   await page.clock.install();
   await page.goto("./#disk");
   const goes = section(page, "What would go now");
