@@ -5,6 +5,7 @@ import contextlib
 import itertools
 import json
 import os
+import re
 import socket
 import subprocess
 import threading
@@ -19,8 +20,9 @@ from pymongo.errors import PyMongoError
 
 NODES = range(3)
 # Node n listens on each of these ports plus n. The load balancer uses the first two plus BALANCER.
-AMQP, MANAGEMENT, STREAM, ERLANG, REDIS, SENTINEL, MONGODB = range(18010, 18080, 10)
+AMQP, MANAGEMENT, STREAM, ERLANG, REDIS, SENTINEL, MONGODB, METRICS = range(18010, 18090, 10)
 BALANCER = 9
+OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 
 def await_true(what: str, test: Callable[[], object], seconds: float = 300) -> None:
@@ -43,7 +45,7 @@ def call(url: str, body: object = None, method: str | None = None, timeout: floa
     """Sends JSON as RabbitMQ's administrator, and returns the parsed response."""
     headers = {"Content-Type": "application/json", "Authorization": "Basic " + base64.b64encode(b"admin:admin").decode()}
     request = urllib.request.Request(url, None if body is None else json.dumps(body).encode(), headers, method=method)
-    with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=timeout) as response:
+    with OPENER.open(request, timeout=timeout) as response:
         return json.loads(response.read() or "null")
 
 
@@ -98,6 +100,9 @@ class Servers:
     def await_complete(self) -> None:
         """Waits until the servers can lose a node again."""
         await_true("RabbitMQ has three nodes", lambda: all(_sees_all_nodes(node) for node in NODES))
+        # A node that was frozen counts as running at once, but its replicas of the queues may need minutes to catch up.
+        reached = [entry for node in NODES for entry in _commit_indexes(node).items()]
+        await_true("RabbitMQ's replicas catch up", lambda: all(_has_reached(node, reached) for node in NODES))
         await_true("Redis has two replicas", lambda: redis_cli(REDIS + self.primary(), "info").count("state=online") == len(NODES) - 1)
         await_true("Sentinel can fail over", lambda: all(_can_fail_over(node) for node in NODES))
         await_true("MongoDB has two secondaries", lambda: _mongodb_states() == ["PRIMARY", "SECONDARY", "SECONDARY"])
@@ -105,10 +110,11 @@ class Servers:
     def _start_node(self, node: int) -> None:
         home = self._folder / f"node{node}"
         home.mkdir()
-        (home / "plugins").write_text("[rabbitmq_management,rabbitmq_stream].\n")
+        (home / "plugins").write_text("[rabbitmq_management,rabbitmq_prometheus,rabbitmq_stream].\n")
         (home / "rabbitmq.conf").write_text(
             f"listeners.tcp.1 = 127.0.0.1:{AMQP + node}\nstream.listeners.tcp.1 = 127.0.0.1:{STREAM + node}\n"
             f"management.tcp.ip = 127.0.0.1\nmanagement.tcp.port = {MANAGEMENT + node}\n"
+            f"prometheus.tcp.ip = 127.0.0.1\nprometheus.tcp.port = {METRICS + node}\n"
             "default_user = admin\ndefault_pass = admin\nnet_ticktime = 10\ncluster_formation.peer_discovery_backend = classic_config\n"
             + "".join(f"cluster_formation.classic_config.nodes.{peer + 1} = node{peer}@localhost\n" for peer in range(node + 1))
         )
@@ -146,6 +152,18 @@ class Servers:
 
 def _sees_all_nodes(node: int) -> bool:
     return sum(peer["running"] for peer in manage("/nodes?columns=running", node=node)) == len(NODES)
+
+
+def _commit_indexes(node: int) -> dict[str, int]:
+    """Returns the position in the Raft log of each quorum queue that the node knows to be committed."""
+    with OPENER.open(f"http://127.0.0.1:{METRICS + node}/metrics/detailed?family=ra_metrics", timeout=10) as response:
+        rows = re.findall(r'raft_commit_index\{.*queue="([^"]+)".*\} (\d+)', response.read().decode())
+    return {queue: int(index) for queue, index in rows}
+
+
+def _has_reached(node: int, positions: list[tuple[str, int]]) -> bool:
+    indexes = _commit_indexes(node)
+    return all(indexes.get(queue, 0) >= index for queue, index in positions)
 
 
 def _mongodb_states() -> list[str]:
