@@ -4,11 +4,11 @@ package io.aion.ctl;
 public enum ExitCode {
     OK(0, "done; for `diff` and `try`: no difference"),
     DIFFERENT(1, "`diff`, `try`: there is a difference; `test`: a test has failed"),
-    USAGE(2, "the command line is wrong"),
+    USAGE(2, "the command line is invalid"),
     WRONG_FILE(3, "the file has errors; nothing was changed"),
     UNREACHABLE(4, "AION or one of its services is unreachable"),
     REFUSED(5, "the item does not exist, the token is missing, or AION's current state does not allow the command"),
-    FAILED(6, "AION failed, or gave an unexpected answer"),
+    FAILED(6, "AION failed, or sent an unexpected response"),
     /** The roll-out was rolled back. */
     TAKEN_BACK(7, "`rollout status`: the roll-out was stopped or rolled back"),
     /** A part of the change is untested. */

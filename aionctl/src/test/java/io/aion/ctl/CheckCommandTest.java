@@ -38,9 +38,9 @@ class CheckCommandTest extends CommandTest {
         assertThat(result.out().lines())
                 .containsExactly(
                         file() + " has no errors: 2 microservices",
-                        "only a device can tell whether these secrets exist: plc",
-                        "only a device can tell whether these workers have joined, or are nodes of a cluster: press-*",
-                        "only a device can tell whether the programs of these are installed: press");
+                        "not checked without a running AION: whether these secrets exist: plc",
+                        "not checked without a running AION: whether these workers have joined, or are nodes of a cluster: press-*",
+                        "not checked without a running AION: whether the programs of these microservices are installed: press");
         assertThat(aion.calls()).isEmpty();
     }
 

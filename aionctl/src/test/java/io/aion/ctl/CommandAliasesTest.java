@@ -53,7 +53,7 @@ class CommandAliasesTest extends CommandTest {
         assertThat(run("get", "device", "edge-2").out()).contains("edge-2").doesNotContain("edge-1");
         assertThat(run("get", "services", "wtach"))
                 .isEqualTo(
-                        new CommandResult(5, "", "aionctl: there is no 'wtach'; 'aionctl get services' lists all\n"));
+                        new CommandResult(5, "", "aionctl: 'wtach' was not found; 'aionctl get services' lists all names\n"));
     }
 
     @Test
@@ -93,7 +93,7 @@ class CommandAliasesTest extends CommandTest {
         assertThat(run("rollout", "history").out()).contains("r1");
         aion.on("POST /api/services/watch/restart", 200, "{}");
         assertThat(run("rollout", "restart", "watch").code()).isZero();
-        assertThat(run("rollout", "undo").err()).contains("there is no earlier file");
+        assertThat(run("rollout", "undo").err()).contains("there is no earlier revision");
         String file =
                 Files.writeString(home.resolve("a.yml"), "microservices: {}\n").toString();
         assertThat(run("apply", file, "--dry-run").code()).isZero();

@@ -46,9 +46,9 @@ class CycleCommandsTest extends CommandTest {
                   It runs.
                   99.1% on time for 1ms, below its goal of 99.9%; longest 7.40 ms (no free core)
                   5400 of 600000 cycles late in the last 10m; delay p50 0.30 ms, p99 0.90 ms, p99.9 4.10 ms; longest at 13:51:07.318
-                    5000 had no free core; the busiest other program was camera
+                    5000 waited for a free CPU core; the busiest other program was camera
                     400 waited in the queue
-                  To do: Give it a core of its own, or run the other program on another device.
+                  To do: Give the microservice a dedicated CPU core, or run the competing program on another device.
                 """);
     }
 
@@ -84,11 +84,11 @@ class CycleCommandsTest extends CommandTest {
         assertThat(run("apply", "-f", file()).err().lines().filter(line -> line.contains("warning")))
                 .containsExactly(
                         file()
-                                + ":3: warning: 'control' requires 99.9% on time for 1ms, which this device has not achieved"
+                                + ":3: warning: 'control' requires 99.9% on time for a cycle of 1ms, which this device has not achieved"
                                 + " before (the best result of a receiver was 18% for 1ms); set 'inMemory: yes' if"
                                 + " losing its queued kanban at a restart of RabbitMQ is acceptable",
                         file()
-                                + ":5: warning: 'quick' requires 99% on time for 0.5ms, which this device has not achieved"
+                                + ":5: warning: 'quick' requires 99% on time for a cycle of 0.5ms, which this device has not achieved"
                                 + " before (it has not yet measured a receiver with so short a cycle)");
     }
 }

@@ -40,7 +40,7 @@ class EraseCommandsTest extends CommandTest {
         assertThat(typed("", "erase", "person", "4711").code()).isEqualTo(5);
         assertThat(typed("4711\nno\n", "erase", "person", "-").code()).isEqualTo(5);
         CommandResult plan = typed("", "erase", "service", "camera", "--from", "15m", "--dry-run");
-        assertThat(plan.out()).startsWith("would go: 2 files");
+        assertThat(plan.out()).startsWith("would be erased: 2 files");
         assertThat(aion.calls()).hasSize(3).allMatch(call -> call.endsWith("\"dryRun\":true}"));
         assertThat(aion.calls().get(1)).contains("\"person\":\"4711\"");
         assertThat(aion.calls().getLast()).contains("\"service\":\"camera\",\"from\":\"15m\",\"to\":\"\"");

@@ -139,7 +139,7 @@ class FileCommandsTest extends CommandTest {
         assertThat(run("rollback", "2026").err()).contains("2 revisions begin with 2026");
         assertThat(run("rollback", "nothing").err()).contains("no revision begins with nothing", "get revisions");
         CommandResult none = run("rollback");
-        assertThat(none.err()).contains("there is no earlier file");
+        assertThat(none.err()).contains("there is no earlier revision");
         assertThat(none.code()).isEqualTo(5);
     }
 

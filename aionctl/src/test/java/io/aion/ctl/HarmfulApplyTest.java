@@ -96,7 +96,7 @@ class HarmfulApplyTest extends CommandTest {
                 .on("GET /api/file/faults", 200, fault.formatted("WARNING", "unknown key"));
         assertThat(run("get", "services").err()).contains("THAT RAN BEFORE: a");
         assertThat(run("get", "services").err())
-                .contains("services.yml:1:1: error: wrong indentation", "last valid one");
+                .contains("services.yml:1:1: error: wrong indentation", "last valid version");
         assertThat(run("get", "services").err()).isEmpty();
     }
 

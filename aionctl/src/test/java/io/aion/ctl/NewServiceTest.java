@@ -180,16 +180,16 @@ class NewServiceTest {
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err())
                 .contains("did you mean python?", "python, go, node, java")
-                .contains(folder.resolve("watch") + " exists already")
-                .contains("services.yml has a microservice 'watch' already");
+                .contains(folder.resolve("watch") + " already exists")
+                .contains("services.yml already has a microservice 'watch'");
         run = run(Map.of(), "-watch", "rust");
         assertThat(run.code()).isEqualTo(2);
-        assertThat(run.err()).contains("letters, digits, '-', '_' and '.'", "no client in 'rust'; --lang takes");
+        assertThat(run.err()).contains("letters, digits, '-', '_' and '.'", "no client library for the language 'rust'; --lang takes");
         run = run(Map.of(), "other", "java");
         assertThat(run.code()).isEqualTo(5);
         assertThat(run.err()).contains("AION_CLIENTS", "scripts/clients pack java");
         Files.delete(clients.resolve("go/VERSION"));
-        assertThat(make("other", "go").err()).contains("no client in " + clients.resolve("go"));
+        assertThat(make("other", "go").err()).contains("no client library in " + clients.resolve("go"));
         assertThat(make("services.yml", "java").code()).isEqualTo(5);
         assertThat(made()).containsExactly("services.yml", "watch/mine");
     }
@@ -204,14 +204,14 @@ class NewServiceTest {
         assertThat(run(variables, "watch", "node").err()).contains("was created");
         assertThat(folder.resolve("watch/package.json")).content().contains("-4.5.6.tgz");
         assertThat(run(variables, "watch", "go").err())
-                .contains("exists already")
+                .contains("already exists")
                 .doesNotContain("no client");
         assertThat(dist.resolve("go")).as("built although the name is taken").doesNotExist();
 
         Files.writeString(script, "#!/bin/sh\nexit 1\n");
         CommandResult failed = run(variables, "other", "go");
         assertThat(failed.code()).isEqualTo(5);
-        assertThat(failed.err()).contains("can't be built", "scripts/clients pack go");
+        assertThat(failed.err()).contains("could not build", "scripts/clients pack go");
         assertThat(folder.resolve("other")).doesNotExist();
     }
 
@@ -305,7 +305,7 @@ class NewServiceTest {
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err()).contains("did you mean mqtt?");
         assertThat(command(variables, "cloud", "--from", "mqtt", "--lang", "go").err())
-                .contains("leave --lang");
+                .contains("omit --lang");
         assertThat(made()).isEmpty();
     }
 
@@ -317,7 +317,7 @@ class NewServiceTest {
         assertThat(run.err()).contains("did you mean detector?");
         run = command(variables, "watch", "--lang", "go", "--template", "detector");
         assertThat(run.code()).isEqualTo(2);
-        assertThat(run.err()).contains("is in python; leave --lang out");
+        assertThat(run.err()).contains("is only available in python; omit --lang");
         run = command(variables, "watch", "--template", "detector");
         assertThat(run.code()).isEqualTo(5);
         assertThat(run.err()).contains("needs examples/camera-watch").contains(clients.toString());

@@ -208,10 +208,10 @@ class TestCommandTest extends CommandTest {
                 .contains(
                         ":3:14: error: services.yml has no microservice 'pres' (did you mean press?)",
                         ":4:7: error: 'every' and 'for' belong together",
-                        ":5:14: error: 'soon' is not a length of time",
+                        ":5:14: error: 'soon' is not a duration",
                         ":6:19: error: there is no file",
                         "did you mean foreman?",
-                        ":8:1: error: the test expects nothing",
+                        ":8:1: error: the test has no expectations",
                         "did you mean expect?");
     }
 

@@ -47,7 +47,7 @@ class TryCommandTest extends CommandTest {
         CommandResult result = tried("to-bar", "raw / 100", "");
 
         assertThat(result.out())
-                .contains("60 kanban of 59s", "to-bar     finished 60, and would produce the same outputs");
+                .contains("60 kanban covering 59s", "to-bar     finished 60, and would produce the same outputs");
         assertThat(result.code()).isZero();
     }
 

@@ -74,7 +74,7 @@ class UnhealthyCommandsTest extends CommandTest {
 
         assertThat(run("trace", "f"))
                 .isEqualTo(
-                        new CommandResult(4, "", "aionctl: no answer from the log's store; the log is 8 min behind\n"));
+                        new CommandResult(4, "", "aionctl: the log store did not respond; the log is 8 min behind\n"));
     }
 
     @Test
@@ -90,7 +90,7 @@ class UnhealthyCommandsTest extends CommandTest {
                         "a-1 running: keeps exiting",
                         "a-2 running: has handled nothing",
                         "gone-1 draining: 2 wait",
-                        "a-3 falls behind: more and more kanban wait since 10:00:00, now 800");
+                        "a-3 falls behind: its queue has been growing since 10:00:00, now 800 kanban");
     }
 
     private static String service(String state, String reason) {

@@ -66,7 +66,7 @@ class UntriedTest extends CommandTest {
 
         assertThat(result.out()).as(result.err()).containsPattern(said);
         assertThat(result.code()).isEqualTo(code);
-        assertThat(result.err().contains("Start them?")).isEqualTo(was.equals("600"));
+        assertThat(result.err().contains("Start your programs?")).isEqualTo(was.equals("600"));
     }
 
     @Test
@@ -104,7 +104,7 @@ class UntriedTest extends CommandTest {
         assertThat(run("replay", "--since=2h", "--to=history").err())
                 .containsSubsequence("will be duplicated", "nothing was sent");
         assertThat(run("replay", "--since=2h", "--until=1h", "--to=history").err())
-                .containsSubsequence("after --until", "an old value replaces", "nothing was sent");
+                .containsSubsequence("after --until", "overwrites the row with the older value", "nothing was sent");
     }
 
     @Test

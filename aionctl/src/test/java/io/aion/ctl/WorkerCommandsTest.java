@@ -135,7 +135,7 @@ class WorkerCommandsTest extends CommandTest {
 
         assertThat(alone.err()).isEmpty();
         assertThat(master.out()).isEqualTo(alone.out()).startsWith("SERVICE");
-        assertThat(master.err()).contains("the workers are not shown: send-anything does not answer");
+        assertThat(master.err()).contains("could not query the workers: send-anything does not answer");
     }
 
     @Test

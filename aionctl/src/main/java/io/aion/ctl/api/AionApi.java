@@ -94,7 +94,7 @@ public final class AionApi {
                 addresses,
                 tokenSupplier,
                 timeoutMillis,
-                new SlowRequestWaiter(notePrinter, "AION is still working on it."));
+                new SlowRequestWaiter(notePrinter, "AION is still processing the request."));
     }
 
     /** Returns a client that shows this note during a slow request. Affects only a {@link #withLongWait} client. */
@@ -201,7 +201,7 @@ public final class AionApi {
         try {
             return JsonReader.read(body);
         } catch (IllegalArgumentException e) {
-            throw CommandFailedException.failed("AION's answer is not JSON: " + e.getMessage());
+            throw CommandFailedException.failed("AION's response is not JSON: " + e.getMessage());
         }
     }
 
@@ -247,7 +247,7 @@ public final class AionApi {
         } catch (SocketTimeoutException e) {
             throw new CommandFailedException(
                     ExitCode.UNREACHABLE,
-                    "no answer from " + addresses.urlFor(path) + " in time (--timeout). "
+                    "no answer from " + addresses.urlFor(path) + " before the timeout (--timeout). "
                             + SlowRequestWaiter.OUTCOME_UNKNOWN_HINT);
         } catch (IOException e) {
             throw unreachable(addresses.urlFor(path), e);
@@ -309,7 +309,7 @@ public final class AionApi {
                     "Accept", "application/json, application/problem+json, text/plain, */*;q=0.1");
             return connection;
         } catch (URISyntaxException | MalformedURLException | IllegalArgumentException | ClassCastException e) {
-            throw CommandFailedException.usage("'" + address + "' is not an address such as http://127.0.0.1:11080");
+            throw CommandFailedException.usage("'" + address + "' is not a valid address. Use a URL such as http://127.0.0.1:11080");
         } catch (IOException e) {
             throw unreachable(address, e);
         }
@@ -325,7 +325,7 @@ public final class AionApi {
             byte[] bytes = stream.readNBytes(MAX_RESPONSE_BYTES + 1);
             if (bytes.length > MAX_RESPONSE_BYTES) {
                 throw CommandFailedException.failed(
-                        "AION's answer has more than " + MAX_RESPONSE_BYTES + " bytes; narrow the request");
+                        "AION's response is larger than " + MAX_RESPONSE_BYTES + " bytes; narrow the request");
             }
             return new ApiResponse(status, new String(bytes, StandardCharsets.UTF_8));
         }

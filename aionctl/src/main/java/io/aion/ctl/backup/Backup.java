@@ -58,9 +58,9 @@ public final class Backup {
         omissions.add(
                 device.cluster().isPresent()
                         ? "Secrets, ConfigMaps, images, and the data of MariaDB and Fluentd"
-                        : "what was installed or set up outside AION's folders, such as /etc/aion/environment");
+                        : "software and settings outside AION's folders, such as /etc/aion/environment");
         if (!releaseArchives.isEmpty()) {
-            omissions.add("the archives of AION that aionArchives names");
+            omissions.add("the AION release archives listed in aionArchives");
         }
     }
 
@@ -230,7 +230,7 @@ public final class Backup {
         attributes.put(name, new Json.Obj(Map.of("link", Json.of(target.toString()))));
         Path resolved = link.resolveSibling(target).normalize();
         if (Stream.of(device.home(), device.servicesDir(), Path.of("/usr")).noneMatch(resolved::startsWith)) {
-            omissions.add(resolved + ", to which " + link + " links");
+            omissions.add(resolved + ", the target of the symbolic link " + link);
         }
     }
 

@@ -126,7 +126,7 @@ public record DeviceFolders(
         if (root == null
                 || segments.length < 2
                 || Stream.of(name.split("/", -1)).anyMatch(Set.of("", ".", "..")::contains)) {
-            throw new IOException("'" + name + "' is not the name of a file in a backup");
+            throw new IOException("'" + name + "' is not a valid name for a file in a backup");
         }
         // Pods use neither the "elsewhere" entries nor the embedded log store, so set both aside.
         boolean isUnused =

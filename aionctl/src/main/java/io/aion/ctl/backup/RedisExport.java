@@ -127,7 +127,7 @@ final class RedisExport {
             case "stream" -> exportStream(key);
             case String otherType ->
                 throw new IOException(
-                        "Redis's key " + key + " is a " + otherType + ", which a backup can't hold; give it an expiry");
+                        "can't back up the Redis key " + key + " of type " + otherType + ". Set an expiry on the key, so that backups skip it");
         }
         exportExpiry(key);
     }

@@ -167,7 +167,7 @@ public final class Restore {
                 String version = header.text("version");
                 if (BackupFormat.isNewerThanAionctl(version)) {
                     throw BackupFormat.invalidBackup(
-                            "the newer AION " + version + " wrote this backup; install that version first");
+                            "this backup was written by a newer AION version (" + version + "); install that version first");
                 }
                 for (Json part : header.items("parts")) {
                     parts.add(device.pathOf(part.text()));
@@ -204,7 +204,7 @@ public final class Restore {
             Path folder = part.resolve("..").normalize();
             if (!Files.isWritable(existingAncestor(folder))) {
                 problems.add(
-                        "the user " + user + " can't write " + folder + ": sudo install -d -o " + user + " " + folder);
+                        "the user " + user + " can't write to " + folder + ". To fix this, run: sudo install -d -o " + user + " " + folder);
             }
         }
         if (Files.getFileStore(existingAncestor(device.home())).getUsableSpace() < unpackedBytes) {

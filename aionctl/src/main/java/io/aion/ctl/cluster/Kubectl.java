@@ -100,11 +100,11 @@ public record Kubectl(Env env, String namespace) {
     }
 
     private CommandFailedException failure(String stderr) {
-        String text = "kubectl fails in namespace " + namespace + ": " + stderr;
+        String text = "kubectl failed in namespace " + namespace + ": " + stderr;
         return stderr.contains("forbidden")
                 ? CommandFailedException.denied(text)
                 : new CommandFailedException(
-                        ExitCode.UNREACHABLE, text + "\n  To see what runs: kubectl -n " + namespace + " get pods");
+                        ExitCode.UNREACHABLE, text + "\n  To list the pods: kubectl -n " + namespace + " get pods");
     }
 
     private static CommandFailedException notInstalled(IOException e) {

@@ -200,7 +200,7 @@ public final class CommandAliases {
         String name = withoutKind(word);
         if (name.contains("/") || name.isEmpty()) {
             throw CommandFailedException.usage(
-                    "'" + word + "' names no microservice; 'aionctl get services' lists them");
+                    "'" + word + "' is not a microservice name; 'aionctl get services' lists the names");
         }
         return name;
     }

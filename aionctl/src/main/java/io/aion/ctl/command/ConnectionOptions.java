@@ -60,7 +60,7 @@ public final class ConnectionOptions {
             paramLabel = "TIME",
             order = 94,
             description =
-                    "Longest wait for an answer. Default: 10s, but a change may take up to 30m while AION is alive.")
+                    "Request timeout. Default: 10s, or up to 30m for a change, as long as AION still responds.")
     private @Nullable Duration timeout;
 
     private @Nullable String cachedClusterToken;

@@ -12,7 +12,7 @@ public final class DeviceOption {
             names = "--device",
             paramLabel = "NAME",
             order = 70,
-            description = "On a master: only this worker, or the master itself.")
+            description = "On a master: limits the command to this device (a worker or the master).")
     private @Nullable String deviceName;
 
     public Optional<String> name() {

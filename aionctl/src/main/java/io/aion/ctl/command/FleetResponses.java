@@ -118,7 +118,7 @@ public record FleetResponses(List<Json> responses, String failureReason) {
      */
     public String warning() {
         if (!failureReason.isEmpty()) {
-            return Table.printable("aionctl: the workers are not shown: " + failureReason);
+            return Table.printable("aionctl: could not query the workers: " + failureReason);
         }
         return responses.stream()
                 .filter(FleetResponses::isUnanswered)

@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 /** Optional {@code NAME} arguments that filter a list. */
 public final class NameFilter {
 
-    @Parameters(paramLabel = "NAME", arity = "0..*", description = "Shows only these names.")
+    @Parameters(paramLabel = "NAME", arity = "0..*", description = "Shows only the entries with these names.")
     private List<String> names = new ArrayList<>();
 
     /**
@@ -26,7 +26,7 @@ public final class NameFilter {
             if (entries.items().stream()
                     .noneMatch(entry -> entry.text(nameField).equals(name))) {
                 throw CommandFailedException.refused(
-                        "there is no '" + name + "'; 'aionctl " + listCommand + "' lists all");
+                        "'" + name + "' was not found; 'aionctl " + listCommand + "' lists all names");
             }
         }
         return new Json.Arr(entries.items().stream()

@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
-            "On Kubernetes, add -n NAMESPACE, or set AIONCTL_NAMESPACE: aionctl then goes through kubectl.",
+            "On Kubernetes, add -n NAMESPACE, or set AIONCTL_NAMESPACE: aionctl then connects through kubectl.",
             "Data goes to standard output, messages to standard error. Exit codes: docs/reference/aionctl.md."
         })
 public final class RootCommand implements Runnable {

@@ -23,7 +23,7 @@ public abstract class ShowCommand extends AionCommand {
     @Option(
             names = {"-w", "--watch"},
             order = 81,
-            description = "Repeats until Ctrl-C. With -o json, each answer is one line.")
+            description = "Refreshes the output until Ctrl-C. With -o json, prints one line per update.")
     private boolean watch;
 
     @Option(
@@ -34,7 +34,7 @@ public abstract class ShowCommand extends AionCommand {
             description = "Interval of --watch. Default: ${DEFAULT-VALUE}.")
     private Duration watchInterval = Duration.ofSeconds(2);
 
-    @Option(names = "--for", paramLabel = "TIME", order = 83, description = "Ends --watch after this time.")
+    @Option(names = "--for", paramLabel = "TIME", order = 83, description = "Stops --watch after this duration.")
     private @Nullable Duration watchDuration;
 
     private List<String> printedLines = List.of();

@@ -35,8 +35,8 @@ final class ClientLibraryBuild {
         int exitCode = build.onExit().join().exitValue();
         return ClientLibrary.find(clientsDir, language)
                 .filter(client -> exitCode == 0)
-                .orElseThrow(() -> CommandFailedException.refused("the client in " + language.label()
-                        + " can't be built; '" + script + " pack " + language.label() + "' says why"));
+                .orElseThrow(() -> CommandFailedException.refused("could not build the " + language.label()
+                        + " client library. To see why, run '" + script + " pack " + language.label() + "'"));
     }
 
     private static Path scriptPath(Path clientsDir) {

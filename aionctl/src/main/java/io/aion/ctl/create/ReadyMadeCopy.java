@@ -34,12 +34,12 @@ final class ReadyMadeCopy {
         if (!names.contains(readyMade)) {
             String hint = Spelling.suggestion(readyMade, names);
             return List.of(
-                    "there is no ready-made '" + readyMade + "'" + hint + "; --from takes " + String.join(", ", names));
+                    "there is no built-in connector '" + readyMade + "'" + hint + "; --from takes " + String.join(", ", names));
         }
         return template.isEmpty() && (language.isEmpty() || language.equals(Language.PYTHON.label()))
                 ? List.of()
-                : List.of("the ready-made '" + readyMade
-                        + "' is a whole program in python; leave --lang and --template out");
+                : List.of("the built-in connector '" + readyMade
+                        + "' is a complete Python program; omit --lang and --template");
     }
 
     /** Returns the content of each file by path: a Python microservice with the ready-made's code. */

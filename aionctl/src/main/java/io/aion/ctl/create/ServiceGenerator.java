@@ -61,7 +61,7 @@ public final class ServiceGenerator {
         if (starter.isPresent() && aionDir.isEmpty() && !clientsDir.isEmpty()) {
             errors.add("the template '" + templateOption + "' needs "
                     + starter.get().exampleFolder()
-                    + ", which a clone of AION and its package have; there is none beside " + clientsDir);
+                    + " from AION's repository or package, but it was not found next to " + clientsDir);
         }
         failOnErrors(errors, isUsageError);
         ClientLibrary library = existingLibrary.isPresent()
@@ -102,7 +102,7 @@ public final class ServiceGenerator {
         Optional<Path> aionDir = StarterTemplate.findInstallDir(clientsDir, ReadyMadeCopy.READY_MADE_FOLDER);
         if (aionDir.isEmpty() && !clientsDir.isEmpty()) {
             errors.add("--from needs the folder " + ReadyMadeCopy.READY_MADE_FOLDER
-                    + ", which a clone of AION and its package have; there is none beside " + clientsDir);
+                    + " from AION's repository or package, but it was not found next to " + clientsDir);
         }
         failOnErrors(errors, isUsageError);
         ClientLibrary library = existingLibrary.isPresent()
@@ -172,8 +172,8 @@ public final class ServiceGenerator {
             errors.add(StarterTemplate.unknownMessage(templateOption));
         }
         if (starter.isPresent() && language.isPresent() && starter.get().language() != language.get()) {
-            errors.add("the template '" + templateOption + "' is in "
-                    + starter.get().language().label() + "; leave --lang out");
+            errors.add("the template '" + templateOption + "' is only available in "
+                    + starter.get().language().label() + "; omit --lang");
         }
         return errors;
     }
@@ -184,7 +184,7 @@ public final class ServiceGenerator {
         }
         Path folder = parent.resolve(name);
         if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
-            return List.of(folder + " exists already; use another name or another folder");
+            return List.of(folder + " already exists; use another name or another folder");
         }
         return folder.equals(editor.file())
                 ? List.of("'" + name + "' is reserved for the file that lists all microservices; use another name")
@@ -192,11 +192,11 @@ public final class ServiceGenerator {
     }
 
     private static String missingClientError(String clientsDir, Language language) {
-        String buildHint = "'scripts/clients pack " + language.label() + "' in a clone of AION creates it";
+        String buildHint = "To build the library, run 'scripts/clients pack " + language.label() + "' in a clone of AION";
         return clientsDir.isEmpty()
-                ? "the variable AION_CLIENTS is not set to the folder of the clients; scripts/aionctl sets it, and "
+                ? "the variable AION_CLIENTS (the folder of the client libraries) is not set. scripts/aionctl sets it. "
                         + buildHint
-                : "there is no client in " + Path.of(clientsDir).resolve(language.label()) + "; " + buildHint;
+                : "there is no client library in " + Path.of(clientsDir).resolve(language.label()) + ". " + buildHint;
     }
 
     /** Creates the folder atomically, so that a failure leaves nothing behind. */

@@ -58,7 +58,7 @@ final class ServicesFileEditor {
         }
         return parsed.file().get().microservices().keySet().stream()
                 .filter(other -> other.equals(name))
-                .map(other -> file + " has a microservice '" + other + "' already; use another name")
+                .map(other -> file + " already has a microservice '" + other + "'; use another name")
                 .toList();
     }
 

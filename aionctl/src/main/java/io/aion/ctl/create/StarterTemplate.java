@@ -16,9 +16,9 @@ enum StarterTemplate {
     DETECTOR(
             Language.PYTHON,
             "examples/camera-watch",
-            "\n  # Without the example's model one of your own still works.\n  ./fetch || true",
+            "\n  # If the download of the example model fails, you can still use your own model.\n  ./fetch || true",
             "env:",
-            "  # Your own: YOLO, PeopleNet or TrafficCamNet as .onnx.",
+            "  # To use your own model: YOLO, PeopleNet or TrafficCamNet as .onnx.",
             "  MODEL: files/ssd-mobilenet-v2.tflite",
             "# Pictures show people: AION deletes its files, log entries and log lines after this time.",
             "personalData: {keep: 24h}",

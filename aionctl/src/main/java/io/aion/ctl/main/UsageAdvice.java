@@ -52,8 +52,8 @@ final class UsageAdvice {
     private static final String ADD_HINT =
             "add the microservice" + APPLY_HINT_SUFFIX + ". 'aionctl new service' writes a new one";
     private static final String EXEC_HINT =
-            "a microservice is a process of this machine, or a pod of Kubernetes; 'aionctl describe NAME' shows which";
-    private static final String RELOAD_HINT = "AION reads its services.yml again whenever it changes";
+            "a microservice runs as a local process or a Kubernetes pod; 'aionctl describe NAME' shows which";
+    private static final String RELOAD_HINT = "AION reloads services.yml automatically when the file changes";
     private static final String EDIT_HINT =
             "use the editor of the web page (aionctl web), or change your services.yml and apply it";
 
@@ -72,7 +72,7 @@ final class UsageAdvice {
             entry(
                     "down",
                     "to stop AION itself, press Ctrl-C under 'make run' or 'aion run', or use: sudo systemctl stop aion"),
-            entry("up", "AION itself starts with 'make run' or 'aion run', else with: sudo systemctl start aion"),
+            entry("up", "to start AION itself, use 'make run', 'aion run', or: sudo systemctl start aion"),
             entry("start", START_HINT),
             entry("enable", START_HINT),
             entry("create", ADD_HINT),
@@ -84,13 +84,13 @@ final class UsageAdvice {
             entry("reload", RELOAD_HINT),
             entry("daemon-reload", RELOAD_HINT),
             entry("exec", EXEC_HINT),
-            entry("attach", "'aionctl logs -f NAME' follows what a microservice prints"),
+            entry("attach", "'aionctl logs -f NAME' streams the output of a microservice"),
             entry("is-active", "'aionctl get services NAME' shows the state of a microservice"),
             entry("get nodes", "'aionctl get devices' lists the other devices"),
             entry("get secrets", "secrets are files in AION_HOME/secrets, and AION never shows them"),
             entry("get logs", "use: aionctl logs NAME"));
 
-    private static final String TIMESTAMPS_HINT = "the page Logs (aionctl web) shows the time of each line";
+    private static final String TIMESTAMPS_HINT = "the Logs page (aionctl web) shows the time of each line";
     private static final String NAMESPACE_HINT = "add a namespace after the option, such as prj";
 
     /** Hints for options of kubectl, docker and journalctl. A key is an option, optionally preceded by its command. */

@@ -70,13 +70,13 @@ public final class CycleText {
         List<Json> causes = cycle.items("causes");
         causes.forEach(cause -> lines.add("  " + cause.text("late") + " " + causeText(cause.text("cause"), cycle)));
         if (!causes.isEmpty() && !cycle.at("processSeen").isTrue()) {
-            lines.add("AION can't observe its process, so it can't detect garbage collection pauses or a lack of"
+            lines.add("AION can't monitor the microservice's process, so it can't detect garbage collection pauses or a lack of"
                     + " CPU time.");
         }
         if (!cycle.at("clockJumpedAt").isNull()) {
             lines.add("A clock jumped at "
                     + TimeText.timeOfDay(cycle.text("clockJumpedAt"))
-                    + ". The cycles of those seconds are not counted.");
+                    + ". Cycles around that time are not counted.");
         }
         if (isBelowGoal(cycle) && !causes.isEmpty()) {
             lines.add("To do: " + advice(causes.getFirst().text("cause")));
@@ -124,7 +124,7 @@ public final class CycleText {
             case "program" -> "were sent late by the program itself";
             case "standstill" -> "passed while the program was stalled";
             case "core" ->
-                "had no free core"
+                "waited for a free CPU core"
                         + (busiestProgram.isEmpty() ? "" : "; the busiest other program was " + busiestProgram);
             case "collector" -> "waited for its garbage collector";
             default -> code;
@@ -134,17 +134,17 @@ public final class CycleText {
     private static String advice(String code) {
         return switch (code) {
             case "queue" ->
-                "Set 'fast: yes', or 'inMemory: yes' for a cycle below 5 ms. If it has that, RabbitMQ or the program"
-                        + " waits for the processor, or kanban come in bursts.";
+                "Set 'fast: yes', or 'inMemory: yes' for a cycle below 5 ms. If that is already set, RabbitMQ or the program"
+                        + " is waiting for CPU time, or kanban arrive in bursts.";
             case "handler" -> "Do less work in the handler, or configure a longer cycle.";
             case "program" ->
                 "Sleep until a fixed deadline instead of for the length of a cycle, do less work in each"
                         + " cycle, or configure a longer cycle.";
             case "standstill" ->
-                "Check its logs for an exit or a hang, and check whether the queue of a next microservice was full.";
-            case "core" -> "Give it a core of its own, or run the other program on another device.";
+                "Check the microservice's logs for an exit or a hang, and check whether the queue of a next microservice was full.";
+            case "core" -> "Give the microservice a dedicated CPU core, or run the competing program on another device.";
             // The remaining cause is "collector".
-            default -> "Allocate less in each cycle, or choose a collector with shorter pauses, such as -XX:+UseZGC.";
+            default -> "Allocate less memory in each cycle, or choose a garbage collector with shorter pauses, such as -XX:+UseZGC.";
         };
     }
 

@@ -38,7 +38,7 @@ public final class HealthText {
     public static String lastKnownStatus(Json worker) {
         Json health = worker.at("health");
         return health.isNull()
-                ? "it has not reported since the master started"
+                ? "no status report since the master started"
                 : reportAge(worker) + " ago: " + summary(health) + ", "
                         + health.text("waiting") + " waiting, "
                         + health.text("dead") + " dead";

@@ -18,7 +18,7 @@ public final class UnreportedText {
                 : List.of(
                         "received " + row.text("unreported")
                                 + " kanban, but finished none. If its handler fails, see why: aionctl dead list",
-                        "A program without AION's client never reports. Its fields arrive inside \"metadata\",",
+                        "A program without AION's client library never reports finished kanban. It receives the fields inside \"metadata\",",
                         "as in {\"metadata\": {\"id\": 7}}. See docs/clients/amqp.md#without-a-client.");
     }
 }

@@ -195,8 +195,8 @@ public final class BoardView {
 
     /** Returns the warning for a row whose queue keeps growing. */
     public static String backlogWarning(Json row) {
-        return "falls behind: more and more kanban wait since " + timeOfDay(row.at("growingSince")) + ", now "
-                + orDash(row.at("waiting"));
+        return "falls behind: its queue has been growing since " + timeOfDay(row.at("growingSince")) + ", now "
+                + orDash(row.at("waiting")) + " kanban";
     }
 
     /** Formats the problems of all instances, even those without a table row. Failures come before delays. */

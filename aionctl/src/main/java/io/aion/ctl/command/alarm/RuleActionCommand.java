@@ -59,14 +59,14 @@ public abstract class RuleActionCommand extends AionCommand {
                     "Suppresses an alarm for a time. If its condition still holds afterwards, it is raised again.")
     public static final class Shelve extends RuleActionCommand {
 
-        @Option(names = "--for", required = true, paramLabel = "TIME", description = "Such as 30m or 8h; at most 30d.")
+        @Option(names = "--for", required = true, paramLabel = "TIME", description = "How long to suppress the alarm, such as 30m or 8h; at most 30d.")
         private String duration = "";
 
         @Option(
                 names = "--reason",
                 required = true,
                 paramLabel = "TEXT",
-                description = "The reason, which other users see.")
+                description = "Reason for shelving the alarm. Other users can see it.")
         private String reason = "";
 
         @Override
@@ -76,13 +76,13 @@ public abstract class RuleActionCommand extends AionCommand {
     }
 
     /** Ends the suppression of an alarm. */
-    @Command(name = "unshelve", description = "Ends the shelving of an alarm now.")
+    @Command(name = "unshelve", description = "Stops suppressing a shelved alarm now.")
     public static final class Unshelve extends RuleActionCommand {}
 
     /** Deletes a rule's state for one item. */
     @Command(
             name = "forget",
             description =
-                    "Deletes a rule's state for one item, such as a removed machine: its alarm, kept fields or open windows.")
+                    "Deletes a rule's state for one item, such as a removed machine: its alarm, stored field values or open time windows.")
     public static final class Forget extends RuleActionCommand {}
 }

@@ -32,7 +32,7 @@ public final class BackupCommand extends Subcommand {
     @Parameters(
             paramLabel = "PLACE",
             arity = "0..1",
-            description = "A new file, a folder, or - for standard output. Default: the current folder.")
+            description = "Where to write the backup: a new file, a folder, or - for standard output. Default: the current folder.")
     private Path destination = Path.of("");
 
     @Option(
@@ -44,14 +44,14 @@ public final class BackupCommand extends Subcommand {
             names = "--keep",
             paramLabel = "COUNT",
             description =
-                    "For regular backups into a folder: deletes this device's older ones beyond COUNT, and raises a"
+                    "For scheduled backups into a folder: keeps only this device's newest COUNT backups, and raises a"
                             + " health alert on failure.")
     private @Nullable Integer keepCount;
 
     @Override
     public Integer call() {
         if (keepCount != null && keepCount < 1) {
-            throw CommandFailedException.usage("--keep takes 1 or more, not " + keepCount);
+            throw CommandFailedException.usage("--keep must be at least 1, not " + keepCount);
         }
         BackupSource source = new BackupSource(env(), withLog);
         Instant now = env().clock().instant().truncatedTo(ChronoUnit.SECONDS);
@@ -89,7 +89,7 @@ public final class BackupCommand extends Subcommand {
         BackupFolder folder = new BackupFolder(parent, deviceName);
         Path file = intoFolder ? folder.pathFor(now) : target;
         if (!intoFolder && Files.exists(file)) {
-            throw CommandFailedException.refused(file + " exists; name a new file, or a folder");
+            throw CommandFailedException.refused(file + " already exists; specify a new file or a folder");
         }
         if (isLocal()) {
             LocalHome.of(env()).requireMounted(parent);

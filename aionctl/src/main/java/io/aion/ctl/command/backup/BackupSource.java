@@ -110,7 +110,7 @@ record BackupSource(Env env, boolean withLog) {
                 .findFirst()
                 .filter(line -> !line.isEmpty())
                 .orElseThrow(() -> CommandFailedException.usage(
-                        "a backup needs a passphrase; type it, or write it into " + location));
+                        "a backup needs a passphrase; enter one at the prompt, or store it in " + location));
     }
 
     private DeviceFolders folders() throws IOException {

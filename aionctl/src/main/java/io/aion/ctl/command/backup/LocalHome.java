@@ -124,8 +124,8 @@ record LocalHome(Path root) {
     static String describe(IOException e) {
         return switch (e) {
             case AccessDeniedException denied ->
-                "the user " + System.getProperty("user.name") + " has no permission for " + denied.getFile();
-            case NoSuchFileException missing -> "there is no " + missing.getFile();
+                "the user " + System.getProperty("user.name") + " has no permission to access " + denied.getFile();
+            case NoSuchFileException missing -> missing.getFile() + " does not exist";
             default -> String.valueOf(e.getMessage());
         };
     }

@@ -51,7 +51,7 @@ public final class RestoreCommand extends Subcommand {
         if (kubectl.isPresent()) {
             env().printErr(new BackupPod(kubectl.get())
                     .restore(StandardInput.readSecret(env(), "Passphrase", false), file, env().out()));
-            env().printErr("To start it: k8s/aion-start.sh --namespace "
+            env().printErr("To start AION: k8s/aion-start.sh --namespace "
                     + kubectl.get().namespace());
             return ExitCode.OK.code();
         }
@@ -61,7 +61,7 @@ public final class RestoreCommand extends Subcommand {
             String owner = Files.getOwner(folders.home()).getName();
             if (!owner.equals(System.getProperty("user.name"))) {
                 throw CommandFailedException.refused("only " + owner + " may restore into " + folders.home()
-                        + ". For the service: sudo aion restore " + file);
+                        + ". If AION runs under systemd, use: sudo aion restore " + file);
             }
         }
         Restore restore = Restore.verify(file, StandardInput.readSecret(env(), "Passphrase", false), folders);
@@ -97,7 +97,7 @@ public final class RestoreCommand extends Subcommand {
         env().println(message);
         if (Files.exists(folders.home().resolve(DeviceFolders.UNUSED_FILES_FOLDER))) {
             env().printErr(
-                            "Pods don't use the package's settings, its log, or files outside its home. These are in AION's folder, in "
+                            "Kubernetes does not use the backup's package settings, log, or files from outside AION_HOME. They were restored to AION_HOME/"
                                     + DeviceFolders.UNUSED_FILES_FOLDER);
         }
         // serversDir() is the state folder of AION's servers, such as RabbitMQ. It contains the home only under `aion
@@ -106,7 +106,7 @@ public final class RestoreCommand extends Subcommand {
             Path servicesDir = Files.exists(folders.servicesDir())
                     ? folders.servicesDir()
                     : folders.home().resolve("config");
-            env().printErr("To start it: aion run " + servicesDir + " --state " + folders.serversDir()
+            env().printErr("To start AION: aion run " + servicesDir + " --state " + folders.serversDir()
                     + "   (make run takes SERVICES= and STATE=)");
         }
     }

@@ -37,7 +37,7 @@ abstract class AbstractEraseCommand extends AionCommand {
         if (dryRun || !skipConfirmation) {
             Json plan = requestErasure(api, selection, true);
             if (dryRun) {
-                output.show(env(), plan, width -> formatErasure("would go: ", plan));
+                output.show(env(), plan, width -> formatErasure("would be erased: ", plan));
                 return ExitCode.OK;
             }
             formatErasure("will be erased permanently: ", plan).forEach(env()::printErr);

@@ -9,7 +9,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 
 /** Lists the data-sweeper's recent runs. */
-@Command(name = "sweeps", description = "Lists the last sweeps of the data-sweeper, newest first.")
+@Command(name = "sweeps", description = "Lists the data-sweeper's recent cleanup runs (sweeps), newest first.")
 public final class GetSweepsCommand extends ShowCommand {
 
     @Override

@@ -34,7 +34,7 @@ public final class KeepCommand extends AionCommand {
     protected ExitCode run(AionApi api) {
         if (files.isEmpty()) {
             if (release) {
-                throw CommandFailedException.usage("--release needs a file; 'aionctl keep' lists what is kept");
+                throw CommandFailedException.usage("--release needs a file; 'aionctl keep' lists the protected paths");
             }
             api.get("/api/sweeps/kept").texts().forEach(env()::println);
             return ExitCode.OK;

@@ -45,12 +45,12 @@ public final class CheckCommand extends Subcommand {
         printUnchecked(
                 "whether these workers have joined, or are nodes of a cluster",
                 file.parsed().targetNodes());
-        printUnchecked("whether the programs of these are installed", servicesWithProgram);
+        printUnchecked("whether the programs of these microservices are installed", servicesWithProgram);
         for (Microservice service : services.microservices().values()) {
             List<String> fields = new SourceGraph(services).splittingFields(service);
             if (!fields.isEmpty()) {
                 env().println(Table.printable("'" + service.name() + "' has a separate alarm for each value of "
-                        + String.join(" and ", fields) + ". To change that, write 'by' or 'combine: yes'"));
+                        + String.join(" and ", fields) + ". To group the alarms differently, set 'by' or 'combine: yes'"));
             }
         }
         // Alarm blockers are microservices on a branch parallel to an alarm rule. If their queue is full, their sender
@@ -60,14 +60,14 @@ public final class CheckCommand extends Subcommand {
             env().println(
                             "if one of these microservices is down for so long that its disk buffer fills up, alarms stop: "
                                     + Table.printable(String.join(", ", alarmBlockers))
-                                    + ". If the alarms matter more than its kanban, give it 'whenFull: dropOldest'");
+                                    + ". If alarms matter more than the buffered kanban, give that microservice 'whenFull: dropOldest'");
         }
         return ExitCode.OK.code();
     }
 
     private void printUnchecked(String question, Collection<String> names) {
         if (!names.isEmpty()) {
-            env().println("only a device can tell " + question + ": " + Table.printable(String.join(", ", names)));
+            env().println("not checked without a running AION: " + question + ": " + Table.printable(String.join(", ", names)));
         }
     }
 }

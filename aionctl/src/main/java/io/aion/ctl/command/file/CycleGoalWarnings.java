@@ -76,7 +76,7 @@ final class CycleGoalWarnings {
             return Optional.empty();
         }
         String role = isSource ? "source" : "receiver";
-        return Optional.of("requires " + cycle.goalText() + " on time for " + cycle.lengthText()
+        return Optional.of("requires " + cycle.goalText() + " on time for a cycle of " + cycle.lengthText()
                 + ", which this device has not achieved before ("
                 + best.map(result -> "the best result of a " + role + " was " + CycleText.onTimePercent(result)
                                 + " for "

@@ -17,7 +17,7 @@ public final class FileChange {
 
     private static final int HTTP_UNPROCESSABLE = 422;
     private static final String WAIT_NOTE =
-            "AION is still working on it. A master first takes a snapshot of its workers' programs, which takes minutes for a large model.";
+            "AION is still processing the request. A master first takes a snapshot of its workers' programs, which takes minutes for a large model.";
 
     private final Env env;
     private final OutputOption output;

@@ -28,7 +28,7 @@ public final class FileFaultsNote {
                 .map(fault -> FileResponse.format(fault.text("file"), fault))
                 .collect(Collectors.joining("\n"));
         return faults.stream().anyMatch(FileResponse::isError)
-                ? lines + "\naionctl: AION's file has errors, so the last valid one stays in effect"
+                ? lines + "\naionctl: services.yml has errors, so the last valid version stays in effect"
                 : lines;
     }
 }

@@ -53,16 +53,16 @@ final class FileReplacement {
     private static void confirmRisks(Env env, FileResponse preview, FileChange change) {
         change.folder()
                 .flatMap(preview::missingProgramsWarning)
-                .ifPresent(reason -> confirm(env, "A program would not be found: " + reason, "Apply it anyway?"));
+                .ifPresent(reason -> confirm(env, "AION would not find a program: " + reason, "Apply it anyway?"));
         if (preview.stopsAllServices()) {
             confirm(
                     env,
                     change.fileName() + " stops every running microservice: " + preview.previousServiceNames(),
-                    "End them all?");
+                    "Stop them all?");
         } else {
             preview.fullyStoppedWorkers()
                     .ifPresent(names ->
-                            confirm(env, change.fileName() + " stops every microservice on " + names, "End them?"));
+                            confirm(env, change.fileName() + " stops every microservice on " + names, "Stop them?"));
         }
     }
 

@@ -10,10 +10,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "file",
         description =
-                "Prints the current services.yml, with *** for secrets. For a file to edit and apply, add --secrets.")
+                "Prints the current services.yml, with *** for secrets. To get a file that you can edit and apply, add --secrets.")
 public final class GetFileCommand extends AionCommand {
 
-    @Option(names = "--secrets", description = "Prints the secrets too; needs the token.")
+    @Option(names = "--secrets", description = "Also prints the secrets. Requires the API token.")
     private boolean withSecrets;
 
     @Override

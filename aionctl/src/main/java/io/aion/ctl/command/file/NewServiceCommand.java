@@ -31,29 +31,29 @@ public final class NewServiceCommand extends Subcommand {
     @Option(
             names = {"-l", "--lang"},
             paramLabel = "LANG",
-            description = "Language: python, go, node or java. Needed unless there is --template or --from.")
+            description = "Language: python, go, node or java. Required unless you use --template or --from.")
     private String language = "";
 
     @Option(
             names = {"-t", "--template"},
             paramLabel = "TEMPLATE",
-            description = "Starter code. detector: detects objects in the frames of a camera, with a model of yours; in"
-                    + " Python. cycle: sends a kanban in each cycle, on time; in Java.")
+            description = "Starter code. detector: detects objects in the frames of a camera, with your own model (in"
+                    + " Python). cycle: sends a kanban at a fixed interval (in Java).")
     private String template = "";
 
     @Option(
             names = "--from",
             paramLabel = "READY-MADE",
             description =
-                    "Copies a ready-made microservice, such as mqtt, as your own code in Python. If services.yml has"
-                            + " NAME as that ready-made, its settings stay.")
+                    "Copies the Python code of a built-in connector, such as mqtt, for you to edit. If NAME already uses"
+                            + " that connector in services.yml, its settings are kept.")
     private String readyMade = "";
 
     @Option(
             names = "--in",
             paramLabel = "FOLDER",
             defaultValue = ".",
-            description = "Parent folder, with the services.yml. Default: the current folder.")
+            description = "Folder that contains services.yml. The microservice is created there. Default: the current folder.")
     private Path parentFolder = Path.of(".");
 
     @Override
@@ -68,12 +68,12 @@ public final class NewServiceCommand extends Subcommand {
         // this microservice as a built-in connector (a ready-made).
         if (result.linesToAdd().isEmpty()) {
             String runHint = ServiceGenerator.isInGitClone(env().variable("AION_CLIENTS"))
-                    ? "type in AION's folder: make run SERVICES="
+                    ? "enter this in AION's folder: make run SERVICES="
                     : "type: aion run ";
             env().printErr(result.file() + " has an entry for the new microservice; to run it, " + runHint
                     + result.file().toAbsolutePath().normalize());
         } else if (result.isAlreadyListed()) {
-            env().printErr(result.file() + " still starts the ready-made. To start your copy, add this line to '" + name
+            env().printErr(result.file() + " still starts the built-in connector. To start your copy, add this line to '" + name
                     + "':");
             result.linesToAdd().forEach(env()::println);
             env().out().flush();
@@ -94,7 +94,7 @@ public final class NewServiceCommand extends Subcommand {
                     ? ServiceGenerator.generate(parentFolder.normalize(), name, language, template, clientsDir)
                     : ServiceGenerator.copy(parentFolder.normalize(), name, readyMade, language, template, clientsDir);
         } catch (IOException e) {
-            throw CommandFailedException.refused("the microservice can't be created: " + e);
+            throw CommandFailedException.refused("could not create the microservice: " + e);
         }
     }
 }

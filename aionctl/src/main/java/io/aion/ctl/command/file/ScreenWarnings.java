@@ -37,7 +37,7 @@ record ScreenWarnings(Path folder, ServicesFile file) {
                     .distinct()
                     .filter(name -> machineCount(name) > maxMachines)
                     .forEach(name -> warnings.add(prefix + "only " + maxMachines + " of the " + machineCount(name)
-                            + " machines of '" + name + "' get their curves, because AION keeps "
+                            + " machines of '" + name + "' get curves, because the maximum number of curves is "
                             + ShowItem.Repeat.MAX_CURVES + " (write 'value' instead of 'curve', and add {tags: " + name
                             + "} for the trends)"));
             Stream.concat(

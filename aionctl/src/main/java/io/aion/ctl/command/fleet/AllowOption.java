@@ -52,7 +52,7 @@ final class AllowOption {
         env.println(Table.printable(
                 device.at("manages").isTrue()
                         ? name
-                                + " manages this device: it replaces services.yml here as soon as a targetNode there names this device"
+                                + " manages this device: it replaces services.yml here once its own services.yml has this device as a targetNode"
                         : name + " does not manage this device; services.yml here stays as it is"));
         // "masterFault" is the reason why this worker is not connected to its master.
         if (device.at("manages").isTrue() && !device.text("masterFault").isEmpty()) {
@@ -67,6 +67,6 @@ final class AllowOption {
         return services.isEmpty()
                 ? name + " may not send to any microservice on this device. To allow one: aionctl device allow " + name
                         + " SERVICE"
-                : name + " may send here to: " + services;
+                : name + " may send to these microservices on this device: " + services;
     }
 }

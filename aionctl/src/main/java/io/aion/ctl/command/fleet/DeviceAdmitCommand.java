@@ -23,7 +23,7 @@ public final class DeviceAdmitCommand extends AionCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "ID", description = "Id of the waiting device.")
     private String id = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "The deviceName that it gets.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "The deviceName to give the admitted device.")
     private String name = "";
 
     @Override
@@ -31,7 +31,7 @@ public final class DeviceAdmitCommand extends AionCommand {
         if (id.isEmpty()) {
             printApplicants(api.get(APPLICANTS_PATH).items());
         } else if (name.isEmpty()) {
-            throw CommandFailedException.usage("the device needs a name: aionctl device admit " + id + " NAME");
+            throw CommandFailedException.usage("the device name is missing; use: aionctl device admit " + id + " NAME");
         } else {
             api.send("PUT", APPLICANTS_PATH + "/" + AionApi.urlEncode(id), Json.NULL.with("name", Json.of(name)));
             env().println("admitted " + name + "; it joins within 10 s");

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 /** Changes the permissions of a joined device. */
 @Command(
         name = "allow",
-        description = "Lets a device that has joined send to more microservices here, or manage this device.")
+        description = "Allows a paired device to send to more microservices on this device, or to manage this device.")
 public final class DeviceAllowCommand extends AionCommand {
 
     @Parameters(index = "0", paramLabel = "NAME", description = "Name of the device.")
@@ -30,7 +30,7 @@ public final class DeviceAllowCommand extends AionCommand {
     @Option(
             names = "--manage",
             description =
-                    "Makes this device a worker: the other one may replace services.yml here, and so run any program.")
+                    "Makes this device a worker: the other device may then replace its services.yml and run any program on it.")
     private boolean manage;
 
     @Option(
@@ -41,12 +41,12 @@ public final class DeviceAllowCommand extends AionCommand {
     @Override
     protected ExitCode run(AionApi api) {
         if (manage && noManage) {
-            throw CommandFailedException.usage("--manage and --no-manage exclude each other");
+            throw CommandFailedException.usage("--manage and --no-manage can't be used together");
         }
         boolean changesSendPermissions = !services.isEmpty() || revokeOthers;
         if (!changesSendPermissions && !manage && !noManage) {
             throw CommandFailedException.usage(
-                    "name a microservice, all, or --manage. To revoke all permissions, use --only without a"
+                    "specify a microservice, 'all', or --manage. To revoke all permissions, use --only without a"
                             + " microservice");
         }
         Map<String, Json> body = AllowOption.requestBody(services);

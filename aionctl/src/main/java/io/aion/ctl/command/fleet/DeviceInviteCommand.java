@@ -24,7 +24,7 @@ public final class DeviceInviteCommand extends AionCommand {
     @Option(
             names = "--address",
             paramLabel = "HOST[:PORT]",
-            description = "How the other device reaches this one. Default: an address of this machine.")
+            description = "Address at which the other device can reach this device. Default: an address of this machine.")
     private @Nullable String address;
 
     @Option(
@@ -32,7 +32,7 @@ public final class DeviceInviteCommand extends AionCommand {
             paramLabel = "N",
             description =
                     "Creates a code for a disk image: up to N clones may become workers once you admit them. Replaces"
-                            + " the previous such code; 0 only revokes it.")
+                            + " any earlier image code. 0 revokes that code without creating a new one.")
     private @Nullable Integer maxDevices;
 
     @Option(names = "--days", paramLabel = "N", description = "With --devices: the code is valid for N days.")
@@ -49,7 +49,7 @@ public final class DeviceInviteCommand extends AionCommand {
             body.put("days", Json.of(validDays));
         } else if (maxDevices != null || validDays != null) {
             throw CommandFailedException.usage(
-                    "a code for a disk image needs both --devices and --days, and takes no --allow");
+                    "a code for a disk image needs both --devices and --days, and can't be combined with --allow");
         }
         String code =
                 api.send("POST", "/api/trust/invitations", new Json.Obj(body)).text("code");
@@ -57,7 +57,7 @@ public final class DeviceInviteCommand extends AionCommand {
         if (maxDevices != null) {
             env().printErr("Put this line into /etc/aion/environment of the image: AION_SEND_ANYTHING_INVITATION="
                     + code);
-            env().printErr("'aionctl device admit' lists the clones that wait.");
+            env().printErr("'aionctl device admit' lists the cloned devices that are waiting for admission.");
             return ExitCode.OK;
         }
         env().printErr("Within an hour, run on the other device: aionctl device join " + code);

@@ -19,13 +19,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Joins another device with its invitation code. */
-@Command(name = "join", description = "Joins the device on which 'aionctl device invite' has printed the code.")
+@Command(name = "join", description = "Pairs this device with another one, using the code that 'aionctl device invite' printed there.")
 public final class DeviceJoinCommand extends AionCommand {
 
     @Parameters(
             paramLabel = "CODE",
             arity = "1..*",
-            description = "The code, in upper or lower case, with or without dashes and spaces.")
+            description = "The invitation code, in upper or lower case, with or without dashes and spaces.")
     private List<String> codeParts = new ArrayList<>();
 
     @Mixin
@@ -34,13 +34,13 @@ public final class DeviceJoinCommand extends AionCommand {
     @Option(
             names = "--manage",
             description =
-                    "Makes this device a worker: the other one may replace services.yml here, and so run any program.")
+                    "Makes this device a worker: the other device may then replace its services.yml and run any program on it.")
     private boolean manage;
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
-            description = "Gives this device its deviceName first. Only for a device that runs no microservice yet.")
+            description = "Sets this device's deviceName before joining. Only for a device that runs no microservice yet.")
     private String name = "";
 
     @Override
@@ -74,7 +74,7 @@ public final class DeviceJoinCommand extends AionCommand {
                 .submit(api, "PUT", "/api/file");
         if (response.hasErrors()) {
             response.printFaults(env());
-            throw CommandFailedException.usage("that is not a valid device name; nothing was changed");
+            throw CommandFailedException.usage("the value of --name is not a valid device name; nothing was changed");
         }
     }
 }

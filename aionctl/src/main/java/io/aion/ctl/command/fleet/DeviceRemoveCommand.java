@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 /** Stops trusting a device. */
 @Command(
         name = "remove",
-        description = "Stops trusting a device, and closes its connections. Kanban for it wait until it joins again.")
+        description = "Stops trusting a device, and closes its connections. Kanban for that device stay queued until it joins again.")
 public final class DeviceRemoveCommand extends AionCommand {
 
     @Parameters(paramLabel = "NAME", description = "Name of the device.")
@@ -25,12 +25,12 @@ public final class DeviceRemoveCommand extends AionCommand {
             env().printErr("AION could not check whether workers of this device still trust " + name + ".");
         } else if (!unconfirmed.items().isEmpty()) {
             env().printErr("These workers may still trust " + name + ": " + String.join(", ", unconfirmed.texts())
-                    + ". An unreachable worker stops when it reconnects. On a worker that has joined " + name
-                    + " itself, remove it too. A worker with an older AION or --no-manage needs its new services.yml.");
+                    + ". An unreachable worker drops the trust when it reconnects. If a worker was paired directly with " + name
+                    + ", run this command there too. A worker with an older AION or --no-manage keeps the trust until it gets its new services.yml.");
         }
-        env().printErr("If " + name + " still runs, remove this device there too.");
-        env().printErr("Kanban queued for that device stay on this one. Once services.yml no longer sends to it,"
-                + " 'aionctl drain SERVICE' with the name of their next service moves them to the dead-letter queue.");
+        env().printErr("If " + name + " is still running, also run 'aionctl device remove' there to remove this device.");
+        env().printErr("Kanban for the removed device stay queued here. To move them to the dead-letter queue, remove the routes to that device"
+                + " from services.yml, then run 'aionctl drain SERVICE' with the name of their target microservice.");
         return ExitCode.OK;
     }
 }

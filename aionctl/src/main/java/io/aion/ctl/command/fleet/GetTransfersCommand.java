@@ -16,8 +16,8 @@ import picocli.CommandLine.Mixin;
 /** Lists the queued kanban and file transfers for each other device. */
 @Command(
         name = "transfers",
-        description = "Lists for each other device how many kanban wait, and the file transfers: progress, rate, time"
-                + " left, and why they wait.")
+        description = "Lists the number of kanban queued for each remote device, and each file transfer with its progress, rate, time"
+                + " left and reason for waiting.")
 public final class GetTransfersCommand extends ShowCommand {
 
     @Mixin

@@ -31,7 +31,7 @@ public final class TransferCancelCommand extends AionCommand {
                 // Throws if the response has an error status.
                 api.parseJson(response);
                 env().println("cancelled " + kanbanId + " for " + device);
-                env().printErr("It is in the dead-letter queue: 'aionctl dead resend' sends it again.");
+                env().printErr("The kanban is now in the dead-letter queue. 'aionctl dead resend' sends it again.");
                 return ExitCode.OK;
             }
         }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 /** Pauses sending to a device. */
 @Command(
         name = "pause",
-        description = "Stops sending to a device, also after a restart. Kanban for it wait, and file transfers resume"
+        description = "Pauses sending to a device, even across restarts. Its kanban stay queued, and file transfers resume"
                 + " later where they stopped.")
 public final class TransferPauseCommand extends AionCommand {
 

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Resumes sending to a device. */
-@Command(name = "resume", description = "Sends to a device again, after 'aionctl transfer pause'.")
+@Command(name = "resume", description = "Resumes sending to a device after 'aionctl transfer pause'.")
 public final class TransferResumeCommand extends AionCommand {
 
     @Parameters(paramLabel = "DEVICE", description = "Name of the device.")

@@ -29,10 +29,10 @@ abstract class DeadChangeCommand extends AionCommand {
     @Parameters(arity = "0..*", paramLabel = "ID", description = "Ids of the kanban.")
     private List<String> ids = new ArrayList<>();
 
-    @Option(names = "--all", description = "All dead letters of one device. Continues if one of them is refused.")
+    @Option(names = "--all", description = "Selects all dead letters of one device. If AION refuses one, continues with the rest.")
     private boolean all;
 
-    @Option(names = "--queue", paramLabel = "QUEUE", description = "With --all: only those in 'dead' or 'unrouted'.")
+    @Option(names = "--queue", paramLabel = "QUEUE", description = "With --all: selects only the dead letters in this queue, 'dead' or 'unrouted'.")
     private @Nullable DeadQueue queue;
 
     @Mixin
@@ -45,12 +45,12 @@ abstract class DeadChangeCommand extends AionCommand {
     protected final ExitCode run(AionApi api) {
         // Require either ids or --all, but not both.
         if (all != ids.isEmpty()) {
-            throw CommandFailedException.usage("give either ids or --all");
+            throw CommandFailedException.usage("specify either kanban ids or --all");
         }
         if (all) {
             if (deviceOption.name().isEmpty() && FleetResponses.hasWorkers(api)) {
                 env().printErr(
-                                "aionctl: --all is only for the master's own kanban; for those of a worker, add --device NAME");
+                                "aionctl: --all covers only the master's own dead letters. For a worker's dead letters, add --device NAME");
             }
             return processAll(deviceOption.targetApi(api));
         }

@@ -38,43 +38,43 @@ public final class GetKanbanCommand extends ShowCommand {
     /** The maximum number of kanban in one response. */
     private static final int MAX_LIMIT = 1_000;
 
-    @Option(names = "--flow", paramLabel = "FLOW", description = "Only those of this flow.")
+    @Option(names = "--flow", paramLabel = "FLOW", description = "Lists only the kanban of this flow.")
     private @Nullable String flow;
 
-    @Option(names = "--service", paramLabel = "SERVICE", description = "Only those that this microservice finished.")
+    @Option(names = "--service", paramLabel = "SERVICE", description = "Lists only the kanban that this microservice finished.")
     private @Nullable String service;
 
     @Option(
             names = "--from",
             paramLabel = "TIME",
-            description = "Only those since this time (2026-01-31T10:20:30Z) or age (90s, 15m, 2h, 7d).")
+            description = "Lists only kanban since this time (2026-01-31T10:20:30Z) or age (90s, 15m, 2h, 7d).")
     private @Nullable String from;
 
-    @Option(names = "--to", paramLabel = "TIME", description = "Only those before this time or age.")
+    @Option(names = "--to", paramLabel = "TIME", description = "Lists only kanban before this time or age.")
     private @Nullable String to;
 
     @Option(
             names = "--meta",
             paramLabel = "PATH=VALUE",
-            description = "Only those with this value in the metadata, such as result.class=bolt. May be repeated.")
+            description = "Lists only kanban with this value in the metadata, such as result.class=bolt. May be repeated.")
     private Map<String, String> metadataFilters = new LinkedHashMap<>();
 
     @Option(
             names = "--limit",
             paramLabel = "N",
             defaultValue = "50",
-            description = "Largest number of kanban, at most 1000. Default: ${DEFAULT-VALUE}.")
+            description = "Maximum number of kanban to list, up to 1000. Default: ${DEFAULT-VALUE}.")
     private int limit = 50;
 
     @Option(
             names = "--save",
             paramLabel = "FILE",
             description =
-                    "Writes all that match into this file, oldest first and without a limit: as CSV if its name ends with .csv,"
+                    "Writes all matching kanban to this file, oldest first and without a limit: as CSV if its name ends with .csv,"
                             + " else as JSON Lines, which 'test' and 'try' read.")
     private @Nullable Path saveFile;
 
-    @Option(names = "--files", description = "With --save: also copies their files, into the folder FILE.files.")
+    @Option(names = "--files", description = "With --save: also copies the files of the kanban into the folder FILE.files.")
     private boolean withFiles;
 
     @Mixin
@@ -115,7 +115,7 @@ public final class GetKanbanCommand extends ShowCommand {
         env().printErr("saved " + FindingsCollector.formatCount(writer.writtenCount()) + " kanban to " + file);
         if (writer.skippedCount() > 0) {
             env().printErr(FindingsCollector.formatCount(writer.skippedCount())
-                    + " more are left out, because their files are gone");
+                    + " more kanban were skipped, because their files no longer exist");
         }
         PersonalDataNote.print(
                 env(),

@@ -25,7 +25,7 @@ public final class LogLagNote {
             // Keep the original failure if there is no lag, or if its message already reports the lag.
             throw lagWarning.isEmpty() || String.valueOf(e.getMessage()).contains(" behind: ")
                     ? e
-                    : new CommandFailedException(ExitCode.UNREACHABLE, "no answer from the log's store; " + lagWarning);
+                    : new CommandFailedException(ExitCode.UNREACHABLE, "the log store did not respond; " + lagWarning);
         }
     }
 }

@@ -26,7 +26,7 @@ public final class PersonalDataNote {
                 .toList();
         if (!personalDataSources.isEmpty()) {
             env.printErr("warning: the recording may hold personal data of " + String.join(", ", personalDataSources)
-                    + ". 'aionctl erase' and 'keep' do not reach it: delete it yourself");
+                    + ". 'aionctl erase' and 'keep' do not apply to recordings, so delete the file yourself");
         }
     }
 

@@ -41,7 +41,7 @@ public final class GetPicksCommand extends ShowCommand {
         Json values = pick.at("reason", "values");
         return switch (pick.text("reason", "code")) {
             case "rollout", "outage" -> values.text("text");
-            case "stuck" -> "it is running, but does not process the kanban in its queue";
+            case "stuck" -> "the microservice is running, but does not process the kanban in its queue";
             case "cycle" ->
                 CycleText.onTimePercent(values) + " on time, goal "
                         + CycleText.formatNumber(values.at("goal").number(0)) + "% ("

@@ -60,13 +60,13 @@ public final class LogsCommand extends AionCommand {
     @Option(
             names = {"--lines", "--tail"},
             paramLabel = "N",
-            description = "Number of last lines; -1 for the most that AION allows. Default: 100; with --since, -1.")
+            description = "Number of recent lines to show; -1 for the maximum. Default: 100; with --since, -1.")
     private @Nullable Integer lineCount;
 
     @Option(
             names = {"--since", "--since-time"},
             paramLabel = "TIME",
-            description = "Only lines from then on: 90s, 15m, 2h or 7d ago, or a time such as 2026-01-31T10:20:30Z."
+            description = "Shows only lines since this age (90s, 15m, 2h, 7d) or time (2026-01-31T10:20:30Z)."
                     + " Reads the stored logs, so it also works for a microservice that was removed.")
     private @Nullable String since;
 
@@ -79,7 +79,7 @@ public final class LogsCommand extends AionCommand {
 
     @Option(
             names = {"-p", "--previous"},
-            description = "Only the newest run that has ended, such as the one that crashed.")
+            description = "Shows the output of the last run that ended, for example after a crash.")
     private boolean previous;
 
     @Mixin
@@ -98,7 +98,7 @@ public final class LogsCommand extends AionCommand {
         AionApi api = deviceOption.targetApi(master);
         if (previous && (follow || since != null)) {
             throw CommandFailedException.usage(
-                    "--previous shows a run that has ended, so it takes neither --follow nor --since");
+                    "--previous shows a run that has ended, so it can't be combined with --follow or --since");
         }
         serviceName = CommandAliases.serviceName(nameArgument);
         boolean hasNumberOption = instanceNumber != null;
@@ -200,7 +200,7 @@ public final class LogsCommand extends AionCommand {
             throw notFound.get();
         }
         if (storedLines.size() == MAX_LINES) {
-            env().printErr("aionctl: these are the last " + MAX_LINES + " lines; the page Logs (aionctl web) has all");
+            env().printErr("aionctl: showing only the last " + MAX_LINES + " lines; the Logs page (aionctl web) shows all lines");
         }
         for (Json line : storedLines) {
             String prefix = instanceNumbers.size() > 1 ? serviceName + "-" + line.text("number") + " | " : "";

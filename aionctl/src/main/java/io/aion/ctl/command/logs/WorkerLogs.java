@@ -120,7 +120,7 @@ final class WorkerLogs {
                 newestIds.put(deviceName, newLines.getFirst().text("id"));
             }
             if (warnIfTruncated && newLines.size() == limit) {
-                env.printErr("aionctl: " + deviceName + " has more than these " + limit
+                env.printErr("aionctl: " + deviceName + " has more log output than these " + limit
                         + " lines; 'aionctl logs --device " + deviceName + " --since TIME' shows more");
             }
             newLines.reversed().forEach(line -> lines.add(line.with("device", Json.of(deviceName))));

@@ -14,7 +14,7 @@ public final class RolloutFirstCommand extends AionCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "NAME",
-            description = "Name of the worker. Without it, AION chooses again.")
+            description = "Name of the worker. If omitted, AION chooses the first worker automatically.")
     private String name = "";
 
     @Override

@@ -62,7 +62,7 @@ public final class RolloutStatusCommand extends AionCommand {
         output.show(env(), rollout, width -> RolloutText.lines(rollout, width));
         if (isWaitingForKanban(rollout)) {
             env().printErr(
-                            "The roll-out continues by itself when kanban arrive. To give all workers the change now: aionctl rollout promote");
+                            "The roll-out continues automatically when kanban arrive. To give all workers the change now: aionctl rollout promote");
             return ExitCode.UNTRIED;
         }
         if (!isRolledBack(rollout)) {

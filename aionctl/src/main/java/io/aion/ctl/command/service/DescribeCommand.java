@@ -56,7 +56,7 @@ public final class DescribeCommand extends ShowCommand {
         }
         if (arguments.size() == 2 && !CommandAliases.isServiceKind(arguments.getFirst())) {
             throw CommandFailedException.usage(
-                    "'" + arguments.getFirst() + "' can't be described; use: aionctl describe service " + name);
+                    "'describe' does not support the resource type '" + arguments.getFirst() + "'; use: aionctl describe service " + name);
         }
         return CommandAliases.serviceName(name);
     }

@@ -33,12 +33,12 @@ public final class EnvCommand extends AionCommand {
             if (key.matches("[A-Za-z_]\\w*")) {
                 env().println(key + "=" + shellQuote(value.text()));
             } else {
-                env().printErr("aionctl: set " + key + " yourself: a .env file does not allow that name");
+                env().printErr("aionctl: set " + key + " manually: a .env file does not allow that name");
             }
         });
         env().out().flush();
         response.items("withheld")
-                .forEach(key -> env().printErr("aionctl: set " + key.text() + " yourself: it is confidential"));
+                .forEach(key -> env().printErr("aionctl: set " + key.text() + " manually: its value is secret and is not printed"));
         // Warn if AION also runs this instance, because AION's process would compete for the kanban with the one that
         // the user starts.
         if (api.get(path).items("instances").stream()

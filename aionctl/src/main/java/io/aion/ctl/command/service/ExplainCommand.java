@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "explain",
         description =
-                "Shows for each instance why it does not run or work, and what to do. On a master, includes the workers.")
+                "Explains why an instance is not running or not working, and how to fix it. On a master, includes the workers.")
 public final class ExplainCommand extends ShowCommand {
 
     @Parameters(index = "0", paramLabel = "SERVICE", description = "Name of the microservice.")

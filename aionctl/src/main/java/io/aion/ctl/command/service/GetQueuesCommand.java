@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 /** Lists the RabbitMQ queues that microservices name in their environment variables ({@code env} in services.yml). */
 @Command(
         name = "queues",
-        description = "Lists the queues that services.yml names in env: writers, readers, waiting messages and state.")
+        description = "Lists the queues referenced under 'env' in services.yml, with their writers, readers, waiting messages and state.")
 public final class GetQueuesCommand extends ShowCommand {
 
     @Mixin
@@ -40,7 +40,7 @@ public final class GetQueuesCommand extends ShowCommand {
                     formatRate(queue.text("deliverRate")),
                     formatState(queue));
         }
-        return table.linesOr("none: no microservice names a queue in its env", width);
+        return table.linesOr("none: no microservice references a queue in its env", width);
     }
 
     private static String formatState(Json queue) {

@@ -46,7 +46,7 @@ public final class TopCommand extends AionCommand {
 
     private static final int MAX_NOTE_LINES = 8;
 
-    @Option(names = "--for", paramLabel = "TIME", description = "Ends after this time.")
+    @Option(names = "--for", paramLabel = "TIME", description = "Exits after this duration.")
     private @Nullable Duration runDuration;
 
     @Option(

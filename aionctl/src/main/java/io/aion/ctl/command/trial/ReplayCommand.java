@@ -122,7 +122,7 @@ public final class ReplayCommand extends AionCommand {
 
     private void confirm(ReplayRoute route, Wiring wiring, Instant from) {
         String names = String.join(", ", targets);
-        env().printErr("AION replays the kanban of " + String.join(", ", route.sources()) + " since " + from
+        env().printErr("AION will replay the kanban of " + String.join(", ", route.sources()) + " since " + from
                 + (route.intermediates().isEmpty() ? "" : " through " + String.join(", ", route.intermediates()))
                 + " to " + names + ", with real effects. No other microservice receives them.");
         targets.forEach(name -> env().printErr(ReplayRoute.warningFor(
@@ -192,7 +192,7 @@ public final class ReplayCommand extends AionCommand {
                 api.send("POST", path, "application/json", body);
                 count("sent to " + receiver.service());
             } else {
-                count("not sent, because their payloads are gone, or their files exist only during the replay");
+                count("not sent, because their payloads no longer exist, or their files exist only during the replay");
             }
         }
 
@@ -205,7 +205,7 @@ public final class ReplayCommand extends AionCommand {
 
         void printCounts(long skippedCount) {
             if (skippedCount > 0) {
-                outcomeCounts.put("left out, because their files or payloads are gone", skippedCount);
+                outcomeCounts.put("skipped, because their files or payloads no longer exist", skippedCount);
             }
             outcomeCounts.forEach((outcome, count) ->
                     env().println(FindingsCollector.formatCount(count) + " kanban " + Table.printable(outcome)));

@@ -44,7 +44,7 @@ final class TimeRangeOptions {
      */
     Instant endInLog(Env env, AionApi api) {
         if (since == null) {
-            throw CommandFailedException.usage("--since is missing, as in: --since 1h");
+            throw CommandFailedException.usage("--since is required, for example: --since 1h");
         }
         Json lag = api.get("/api/kanban/lag");
         if (lag.at("behind").isTrue()) {

@@ -30,12 +30,12 @@ record TrialOutcome(
         if (asJson) {
             env.println(JsonWriter.compact(Json.NULL.with("result", toJson())));
         } else {
-            env.println(FindingsCollector.formatCount(kanbanCount) + " kanban of "
-                    + TimeText.duration(Duration.between(from, to)) + ", tried in " + TimeText.duration(elapsed)
-                    + ". Nothing is applied.");
+            env.println(FindingsCollector.formatCount(kanbanCount) + " kanban covering "
+                    + TimeText.duration(Duration.between(from, to)) + ", processed in " + TimeText.duration(elapsed)
+                    + ". Nothing was applied.");
             if (skippedCount > 0) {
                 env.println(FindingsCollector.formatCount(skippedCount)
-                        + " more are left out, because their files or payloads are gone.");
+                        + " more kanban were skipped, because their files or payloads no longer exist.");
             }
             FindingsText.lines(findings).forEach(line -> env.println(Table.printable(line)));
         }

@@ -50,7 +50,7 @@ final class TrialSupport {
                 .or(splitFile::masterFile)
                 .orElseThrow(() -> new CommandFailedException(
                         ExitCode.WRONG_FILE,
-                        "the file in effect has errors: " + splitFile.faults().getFirst()));
+                        "the current services.yml has errors: " + splitFile.faults().getFirst()));
         return new Wiring(file, Set.of());
     }
 
@@ -83,7 +83,7 @@ final class TrialSupport {
             env.printErr("warning: AION does not know the state of " + String.join(", ", statefulRules)
                     + " before this time range, so earlier alarms and kept fields are missing"
                     + start.nextKnownStart()
-                            .map(time -> ". The state is known with --since " + time.plus(leadTime))
+                            .map(time -> ". To start from a known state, use --since " + time.plus(leadTime))
                             .orElse(""));
         }
         return start;

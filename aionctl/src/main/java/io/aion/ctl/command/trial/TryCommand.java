@@ -81,7 +81,7 @@ public final class TryCommand extends AionCommand {
     @Option(names = "--all", description = "Runs every rule, and every program that gets kanban.")
     private boolean runAll;
 
-    @Option(names = "--no-programs", description = "Skips your own programs, except those that --run names.")
+    @Option(names = "--no-programs", description = "Skips your own programs, except those given with --run.")
     private boolean noPrograms;
 
     @Option(
@@ -106,7 +106,7 @@ public final class TryCommand extends AionCommand {
     @Option(
             names = "--tolerance",
             paramLabel = "NUMBER",
-            description = "By how much two numbers may differ. Default: 0.")
+            description = "Maximum difference at which two numbers still count as equal. Default: 0.")
     private BigDecimal tolerance = BigDecimal.ZERO;
 
     @Option(
@@ -137,7 +137,7 @@ public final class TryCommand extends AionCommand {
         if (scope.executed().isEmpty() && scope.observed().isEmpty()) {
             String message = runAll
                     ? "The file has no rule or program for a dry run. Built-in connectors never run in a dry run."
-                    : "No rule, program or edge has changed. --all runs them nevertheless.";
+                    : "No rule, program or edge has changed. Add --all to run the rules and programs anyway.";
             env().printErr(message);
             if (jsonEvents) {
                 Instant now = env().clock().instant();
@@ -237,7 +237,7 @@ public final class TryCommand extends AionCommand {
         boolean shouldAsk = TrialSupport.warnOfPrograms(env(), newWiring, scope.executed())
                 && env().inIsTerminal()
                 && !skipConfirmation;
-        return shouldAsk && !StandardInput.confirm(env(), "Start them? If not, only rules run.")
+        return shouldAsk && !StandardInput.confirm(env(), "Start your programs? If not, only the rules will run.")
                 ? TrialScope.of(oldWiring.orElse(newWiring), newWiring, forcedServices, editedServices, _ -> false)
                 : scope;
     }

@@ -18,7 +18,7 @@ public final class WebCommand extends AionCommand {
     protected ExitCode run(AionApi api) {
         String code = api.send("POST", "/api/page/codes").text("code");
         if (code.isEmpty()) {
-            throw CommandFailedException.failed("AION's answer has no code");
+            throw CommandFailedException.failed("AION's response contains no sign-in code");
         }
         // Show "localhost", which is more familiar than 127.0.0.1.
         String pageUrl = api.baseUrl().replaceFirst("^http://127\\.0\\.0\\.1(?=[:/]|$)", "http://localhost");

@@ -25,7 +25,7 @@ public final class WebUserAddCommand extends AionCommand {
             names = "--role",
             paramLabel = "ROLE",
             required = true,
-            description = "screen (uses your pages and shelves their alarms), viewer (reads), or operator (may change"
+            description = "Role: screen (may use your pages and shelve their alarms), viewer (read-only), or operator (may change"
                     + " everything and run any program).")
     private String role = "";
 

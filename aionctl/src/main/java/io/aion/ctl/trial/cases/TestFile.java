@@ -104,7 +104,7 @@ public final class TestFile {
         Map<String, List<KanbanSpec>> dead = parseExpectations(fields.get("dead"), "'dead'");
         // Report this only if the test has no other error, such as a misspelt key, that could be the cause.
         if (expect.isEmpty() && dead.isEmpty() && reader.faults().errorCount() == errorsBefore) {
-            reader.faults().error(entry.position(), "the test expects nothing", "as in: expect: {foreman: []}");
+            reader.faults().error(entry.position(), "the test has no expectations", "as in: expect: {foreman: []}");
         }
         return new TestCase(
                 entry.key(),
@@ -135,7 +135,7 @@ public final class TestFile {
         if (!isValidSend && reader.faults().errorCount() == errorsBefore) {
             reader.reportError(
                     node,
-                    "a step needs exactly one of from, to, wait and recording",
+                    "a step needs exactly one of the keys from, to, wait and recording",
                     "as in: {from: press, metadata: {raw: 1}}");
         }
         if (fields.containsKey("every") != fields.containsKey("for")) {
@@ -145,7 +145,7 @@ public final class TestFile {
         Duration duration = reader.duration(fields.get("for"));
         if (!interval.isZero() && duration.dividedBy(interval) > MAX_KANBAN_PER_STEP) {
             reader.reportError(
-                    node, "the step makes more than " + MAX_KANBAN_PER_STEP + " kanban", "make 'every' longer");
+                    node, "the step generates more than " + MAX_KANBAN_PER_STEP + " kanban", "make 'every' longer");
         }
         KanbanSpec spec = parseKanban(fields);
         return new TestCase.Send(
@@ -223,7 +223,7 @@ public final class TestFile {
         } catch (DateTimeParseException e) {
             reader.reportError(
                     node,
-                    "'" + reader.text(node) + "' is not a time with its offset",
+                    "'" + reader.text(node) + "' is not a timestamp with a UTC offset",
                     "as in: 2026-03-01T05:59:00+09:00");
             return DEFAULT_START;
         }

@@ -75,7 +75,7 @@ record TestNodeReader(Faults faults) {
         if (node instanceof ScalarNode scalar) {
             return scalar.getValue();
         }
-        reportTypeError(node, "this must be a text");
+        reportTypeError(node, "this value must be a string");
         return "";
     }
 
@@ -86,7 +86,7 @@ record TestNodeReader(Faults faults) {
         OptionalLong millis = Scalars.parseMillis(text(node));
         if (millis.orElse(0) == 0) {
             reportError(
-                    node, "'" + text(node) + "' is not a length of time above 0", "as in: 100ms, 30s, 10m, 2h or 1d");
+                    node, "'" + text(node) + "' is not a duration greater than 0", "as in: 100ms, 30s, 10m, 2h or 1d");
         }
         return Duration.ofMillis(millis.orElse(0));
     }

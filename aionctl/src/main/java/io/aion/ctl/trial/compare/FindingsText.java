@@ -78,10 +78,10 @@ public final class FindingsText {
         }
         if (outputs.skippedCount() > 0) {
             lines.add(
-                    "  " + formatCount(outputs.skippedCount()) + " at the start and end of the time range not compared"
+                    "  " + formatCount(outputs.skippedCount()) + " outputs at the start and end of the time range were not compared"
                             + (service.lookback().isZero()
                                     ? ""
-                                    : ": it needs the preceding " + TimeText.duration(service.lookback())));
+                                    : ": the microservice needs the preceding " + TimeText.duration(service.lookback())));
         }
         return lines;
     }

@@ -13,7 +13,7 @@ public record UntriedService(String name, UntriedReason reason) {
         PROGRAM("it has changed, and was not allowed to run"),
         NO_KANBAN("no kanban of this time range reached it"),
         /** The span, which is the dry run's time range, is too short. */
-        SHORT_SPAN("its outputs depend on kanban outside the time range; try a longer one"),
+        SHORT_SPAN("its outputs depend on kanban outside the time range; try a longer time range"),
         UNKNOWN_SENDER("the recording has kanban from it, but services.yml has no such microservice");
 
         private final String text;

@@ -69,9 +69,9 @@ public record ReplayRoute(List<String> sources, List<String> intermediates) {
             return target.name() + " has no 'key', so rows that are already in " + settings.get("table")
                     + " will be duplicated. Delete the rows of this time range first.";
         }
-        return target.name() + " replaces the rows with the same " + settings.get("key") + ". If a kanban "
+        return target.name() + " replaces the rows with the same " + settings.get("key") + ". If a newer kanban "
                 + (endsNow ? "writes such a row during the replay" : "after --until has written such a row")
-                + ", an old value replaces that newer one.";
+                + ", the replay overwrites the row with the older value.";
     }
 
     private static void validateTarget(Microservice target, Set<String> targets, Wiring wiring) {
@@ -85,19 +85,19 @@ public record ReplayRoute(List<String> sources, List<String> intermediates) {
                 .filter(connector ->
                         connector.has(Trait.REACHES_MACHINE) || connector.name().equals("lines"))
                 .isPresent()) {
-            throw CommandFailedException.refused(name + " writes to a machine, which a replay never does");
+            throw CommandFailedException.refused(name + " writes to a machine, so it can't be the target of a replay");
         }
         if (!receivers.isEmpty()) {
             throw CommandFailedException.refused(name + " would forward the kanban to " + String.join(", ", receivers)
-                    + "; name only the last microservices of the pipeline, because the replay runs its own copy of"
+                    + ". List only the last microservices of the pipeline, because the replay runs its own copy of"
                     + " the rules and programs before them. If the live " + name
-                    + " must process the kanban too, name it and all microservices after it");
+                    + " must process the kanban too, list it and all microservices after it");
         }
         if (target.isRule() || wiring.senders(name).isEmpty()) {
             throw CommandFailedException.refused(name
                     + (target.isRule()
                             ? " is a rule, and a replay does not send to live rules"
-                            : " has no sender on this device"));
+                            : " receives no kanban from any microservice on this device"));
         }
     }
 }

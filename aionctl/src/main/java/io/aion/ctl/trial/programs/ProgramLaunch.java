@@ -177,7 +177,7 @@ record ProgramLaunch(Env env, ServicesFile servicesFile, Path servicesDir, Micro
             return Files.readString(path).replaceFirst("\r?\n\\z", "");
         } catch (IOException e) {
             throw CommandFailedException.refused(service.name() + " needs the secret '" + name + "', but " + path
-                    + " can't be read; write one there");
+                    + " can't be read. Write the secret to that file");
         }
     }
 

@@ -85,7 +85,7 @@ public final class ProgramManager implements AutoCloseable {
                     .copyFiles(entry, folder)
                     .map(names -> kanban.withKanban(kanban.kanban().withFiles(folder.toString(), names)));
         } catch (IOException e) {
-            throw CommandFailedException.failed("the files of kanban " + kanban.id() + " can't be copied: " + e);
+            throw CommandFailedException.failed("could not copy the files of kanban " + kanban.id() + ": " + e);
         }
     }
 
@@ -100,7 +100,7 @@ public final class ProgramManager implements AutoCloseable {
                     .sorted(Comparator.reverseOrder())
                     .forEach(path -> path.toFile().delete());
         } catch (IOException e) {
-            throw CommandFailedException.failed("the copies in " + inputFolder() + " can't be deleted: " + e);
+            throw CommandFailedException.failed("could not delete the temporary files in " + inputFolder() + ": " + e);
         }
     }
 
@@ -144,12 +144,12 @@ public final class ProgramManager implements AutoCloseable {
 
     private Sandbox sandbox() {
         if (sandbox == null) {
-            env.printErr("starting a RabbitMQ for your programs");
+            env.printErr("starting a temporary RabbitMQ for your programs");
             env.err().flush();
             try {
                 sandbox = new Sandbox(env, servicesDir);
             } catch (IOException e) {
-                throw CommandFailedException.failed("no RabbitMQ could be started for the programs: " + e);
+                throw CommandFailedException.failed("could not start RabbitMQ for your programs: " + e);
             }
         }
         return sandbox;

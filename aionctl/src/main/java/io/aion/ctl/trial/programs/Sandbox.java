@@ -38,7 +38,7 @@ final class Sandbox implements AutoCloseable {
         if (!Path.of(scriptsDir, "sandbox").isAbsolute()
                 || !Path.of(scriptsDir, "sandbox").toFile().exists()) {
             throw CommandFailedException.usage(
-                    "this aionctl can't run programs; use the aionctl of AION's package or of a clone");
+                    "this aionctl installation can't run programs. Use the aionctl from AION's package or repository");
         }
         // Use a new session, so that Ctrl-C does not interrupt the cleanup.
         script = new ProcessBuilder("setsid", scriptsDir + "/sandbox", servicesDir.toString()).start();
@@ -47,7 +47,7 @@ final class Sandbox implements AutoCloseable {
         // The script prints three lines: the home, RabbitMQ's URL and Redis's port.
         String homeLine = scriptOutput.readLine();
         if (homeLine == null) {
-            throw CommandFailedException.failed("no RabbitMQ could be started for the programs:\n"
+            throw CommandFailedException.failed("could not start RabbitMQ for your programs:\n"
                     + new String(script.getErrorStream().readAllBytes(), StandardCharsets.UTF_8).strip());
         }
         home = Path.of(homeLine);

@@ -118,7 +118,7 @@ final class CsvReader {
     private Json toEntry(List<String> row) {
         if (row.stream().skip(columnPaths.size()).anyMatch(cell -> !cell.isEmpty())) {
             throw new IllegalArgumentException(
-                    "this row has " + row.size() + " cells, the first has " + columnPaths.size());
+                    "this row has " + row.size() + " cells, but the header row has " + columnPaths.size());
         }
         Map<List<Object>, Json> values = new LinkedHashMap<>();
         for (int i = 0; i < Math.min(row.size(), columnPaths.size()); i++) {

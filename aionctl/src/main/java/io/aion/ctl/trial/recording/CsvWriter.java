@@ -49,7 +49,7 @@ final class CsvWriter {
                         .map(column -> values.get(column) instanceof Json value ? CsvValues.format(value) : "")));
             });
             if (out.checkError()) {
-                throw new IOException("is the disk full?");
+                throw new IOException("the write failed; the disk may be full");
             }
         }
     }

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  */
 public final class RecordingFile implements Recording {
 
-    private static final String USAGE_HINT = "aionctl get kanban --save FILE writes a recording";
+    private static final String USAGE_HINT = "to create a recording, run: aionctl get kanban --save FILE";
 
     private static final String TIME_ERROR = "'at' must be a time with its zone, such as 2026-01-31T10:20:30Z";
 
