@@ -1,3 +1,3 @@
-# warning 2:1 the file has no microservice, so none runs
+# warning 2:1 the file defines no microservices, so nothing will run
 deviceName: device-001
 microservices: {}

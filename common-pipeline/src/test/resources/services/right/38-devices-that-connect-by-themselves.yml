@@ -1,4 +1,4 @@
-# warning 8:5 'aionPort' has no effect without 'addr' (add 'addr', or remove it if 'edge-9' connects by itself)
+# warning 8:5 'aionPort' has no effect without 'addr' (add 'addr', or remove 'aionPort' if 'edge-9' opens the connection)
 deviceName: head
 devices:
   edge-7: {}

@@ -1,4 +1,4 @@
-# error 6:15 'interval: -5' is not a whole number from 0 to 31536000000 (it is in milliseconds
+# error 6:15 'interval: -5' is not a whole number from 0 to 31536000000 (the unit is milliseconds
 # error 8:15 'interval: 99999999999999' is not
 # error 10:15 'interval: 10y' is not a length of time
 microservices:

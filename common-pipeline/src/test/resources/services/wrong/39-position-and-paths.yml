@@ -1,7 +1,7 @@
 # error 8:15 'position: runtime' is not one of Runtime, BackendService, UI (did you mean Runtime?)
-# error 9:20 leaves the position's folder by '..'
+# error 9:20 uses '..' to leave the 'position' folder
 # error 11:15 'position: Backend' is not one of
-# error 12:20 begins with '/', but it is a path below the position's folder
+# error 12:20 begins with '/', but must be relative to the 'position' folder
 # error 13:10 'tag: my tag' is not an image tag
 microservices:
   a:

@@ -1,4 +1,4 @@
-# error 7:4 with its aliases resolved, this has more than 400000 values (use fewer aliases)
+# error 7:4 with its aliases resolved, this entry has more than 400000 values (use fewer aliases)
 a: &a [x, x, x, x, x, x, x, x, x, x]
 b: &b [*a, *a, *a, *a, *a, *a, *a, *a, *a, *a]
 c: &c [*b, *b, *b, *b, *b, *b, *b, *b, *b, *b]

@@ -1,4 +1,4 @@
-# error 4:18 this value contains an alias for itself
+# error 4:18 this value contains an alias that refers to the value itself
 microservices:
   a:
     nextService: &n

@@ -1,5 +1,5 @@
-# error 5:1 in the file (it has the character U+3000 (full-width space): write a plain space)
-# error 6:1 in the file (it has the character U+3000 (full-width space): write a plain space)
+# error 5:1 in the file (the text contains the character U+3000 (full-width space): write a plain space)
+# error 6:1 in the file (the text contains the character U+3000 (full-width space): write a plain space)
 microservices:
   w:
 　　always: yes

@@ -1,4 +1,4 @@
-# error 4:14 'maxRate' is less than 1K a second
+# error 4:14 'maxRate' is less than 1K per second
 devices:
   a:
     maxRate: 0K

@@ -78,7 +78,7 @@ final class AlarmTrigger {
         if (!hasOperator) {
             // A boolean rings at these limits, but a number must pass them.
             if (!mode.meaning().isOperator() && (mode.meaning().side + limit.operand()).matches("high1|low0")) {
-                warnings.accept("'" + modeCell + "' with the limit " + cell + " never rings if '" + tag
+                warnings.accept("'" + modeCell + "' with the limit " + cell + " never raises an alarm if '" + tag
                         + "' is a flag sent as the number 0 or 1 (write =, > or < before the limit)");
             }
             return mode.meaning().isOperator() || !mode.meaning().side.isEmpty()
@@ -86,8 +86,8 @@ final class AlarmTrigger {
                     : withoutDirection(limit);
         }
         if (isModeUnknown) {
-            warnings.accept("AION does not understand the condition '" + modeCell + "', so the row rings at '" + cell
-                    + "' alone");
+            warnings.accept("AION does not understand the condition '" + modeCell + "', so the alarm uses only the limit '" + cell
+                    + "'");
         }
         String side = limit.meaning().side;
         return side.isEmpty() || mode.meaning().side.isEmpty() || side.equals(mode.meaning().side)
@@ -104,7 +104,7 @@ final class AlarmTrigger {
             return missingNumber();
         }
         if (cells.get("polarity") instanceof String cell && mode.meaning() != Meaning.CLEAR) {
-            warnings.accept("AION ignores '" + cell + "', so the row rings while '" + tag
+            warnings.accept("AION ignores '" + cell + "', so the alarm is raised while '" + tag
                     + "' is true (if that is wrong, add a column Condition, as in = 0 or > 80)");
         }
         isUnstated = mode.meaning() != Meaning.SET && mode.meaning() != Meaning.CLEAR;
@@ -122,8 +122,8 @@ final class AlarmTrigger {
             return contradiction(number);
         }
         if (kind == Meaning.BIT && !isState) {
-            return error("'" + number + "' beside '" + modeCell + "' may be a bit number from 0 or 1, or a mask (remove"
-                    + " it, and name the bit from 0 in the tag, as in '" + tag + " bit 2')");
+            return error("'" + number + "' beside '" + modeCell + "' is ambiguous: it may be a mask, or a bit number counted from 0 or from 1 (remove"
+                    + " it, and add the bit number to the tag, counted from 0, as in '" + tag + " bit 2')");
         }
         String name = cells.getOrDefault("name", tag);
         // A tag such as TANK_LL with the limit 1 is the alarm's own bit, and not the level of the tank.
@@ -139,7 +139,7 @@ final class AlarmTrigger {
                 && suffix.find()
                 && (suffix.group(1).length() > 1 || !name.equals(tag))) {
             if (isValue) {
-                warnings.accept("the name '" + name + "' makes " + number + " a limit (for a fault code, write = "
+                warnings.accept("because of the name '" + name + "', AION reads " + number + " as a limit (for a fault code, write = "
                         + number + ")");
             }
             compare(ConditionPhrase.of(suffix.group(1), tag).meaning(), limit);

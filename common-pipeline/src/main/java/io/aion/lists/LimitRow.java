@@ -59,7 +59,7 @@ final class LimitRow {
         addLevels(tag, trigger == null ? Comparison.BEYOND : trigger.copyLimitToColumn(format.isAnalogSheet));
         lacksTrigger = trigger != null && trigger.isUnstated;
         if (levels.size() > 1 && tripsBeforeWarning(levels.getFirst(), levels.getLast())) {
-            warnings.add("'" + tag + "' trips before it warns (swap the two limits)");
+            warnings.add("'" + tag + "' reaches its trip limit before its warning limit (swap the two limits)");
         }
     }
 
@@ -145,7 +145,7 @@ final class LimitRow {
         TagPath path = parseTagPath(cell);
         if ((path.word() == null && cell.matches("(?s).*[\\s<>=].*"))
                 || ENABLED_BY_WORD.containsKey(cell.toLowerCase(Locale.ROOT))) {
-            warnings.add("the row rings without its condition '" + cell + "', unless a tag of that name arrives");
+            warnings.add("the alarm ignores its condition '" + cell + "', unless a reading has a tag of that name");
         }
         return path;
     }
@@ -188,13 +188,13 @@ final class LimitRow {
             // "1,500" counts as a decimal only if another number, such as "0,5", shows that the file uses that
             // separator.
             format.hasAmbiguousNumber = true;
-            String fix = " (add a 0 to its decimals, or remove the mark)";
+            String fix = " (for a decimal, append a 0; for thousands, remove the separator)";
             if (format.isSecondPass && !format.decimalSeparators.contains(matcher.group(1))) {
-                onInvalid.accept("'" + cell + "' may mean thousands" + fix);
+                onInvalid.accept("'" + cell + "' may contain a thousands separator" + fix);
                 return null;
             }
             if (format.decimalSeparators.size() > 1) {
-                warnings.add("the file has both decimal marks, so '" + cell + "' may mean thousands. AION reads it as "
+                warnings.add("the file uses both decimal points and decimal commas, so '" + cell + "' is ambiguous. AION reads it as "
                         + number.stripTrailingZeros().toPlainString() + fix);
             }
         } else if (matcher.group(1) != null) {
@@ -218,7 +218,7 @@ final class LimitRow {
     }
 
     private void leaveOut(String reason) {
-        warnings.add(reason + ". The row rings without it");
+        warnings.add(reason + ". The alarm works without this setting");
     }
 
     /** Adds an error if the condition is false, and returns the condition. */

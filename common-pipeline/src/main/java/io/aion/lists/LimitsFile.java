@@ -43,7 +43,7 @@ public final class LimitsFile extends ListFile {
     /** The number of leading bytes that {@link #of} examines to tell a list of limits from an alarm list. */
     private static final int PROBE_BYTES = 8 << 10;
 
-    private static final String NO_TRIGGER_WARNING = "these lines have no condition or limit, so they ring while their"
+    private static final String NO_TRIGGER_WARNING = "these lines have no condition or limit, so they raise an alarm while their"
             + " tag is true or not 0 (write true, false or a comparison such as > 80 in a column Condition)";
 
     /** The limits by machine and {@link Limit#key}. The empty machine name stands for all machines. */
@@ -145,7 +145,7 @@ public final class LimitsFile extends ListFile {
         if (isTruncated && lastRowLine <= previousLineCount) {
             error(
                     lastRowLine,
-                    "the file ends within this row, so it may be half saved (if it is complete, add a line end)");
+                    "the file ends within this row, so it may be only partly saved (if it is complete, add a line break)");
         }
     }
 
@@ -163,7 +163,7 @@ public final class LimitsFile extends ListFile {
                     && !knownFields.contains(Limit.fieldOf(TagValues.wordOf(tag)))
                     && Stream.of(tag.split("[.\\[]")).noneMatch(knownNames::contains)
                     && !knownNames.containsAll(List.of(tag.split("/", 2)))) {
-                warning(line, "no sender of this alarm reads '" + tag + "' (check its spelling)");
+                warning(line, "no microservice that sends to this alarm reads '" + tag + "' (check its spelling)");
             }
         });
     }
@@ -182,7 +182,7 @@ public final class LimitsFile extends ListFile {
                 reject(source, limit.tag(), List.of(AlarmTrigger.noDirection(number) + bitHint));
             } else if (!sides.isEmpty()) {
                 String reason = Coverage.unreachableReason(sides);
-                warning(source.line(), "'" + limit.key() + "' is blind: " + reason + " (correct the row or the type)");
+                warning(source.line(), "'" + limit.key() + "' is not monitored: " + reason + " (correct the row or the type)");
             } else if (limit.terms().comparison() == Comparison.UNEQUAL
                     && limit.high() == 0
                     && ranges.isNumber(limit.field())) {
@@ -191,7 +191,7 @@ public final class LimitsFile extends ListFile {
                 warning(
                         source.line(),
                         "'" + limit.tag()
-                                + "' is a floating-point number, which rarely has an exact value (use > or <)");
+                                + "' is a floating-point number, which rarely equals an exact value (use > or <)");
             }
         });
     }
@@ -200,7 +200,7 @@ public final class LimitsFile extends ListFile {
     public List<String> notes() {
         return Stream.of(
                         format.isAlarmList && isHeaderless
-                                ? "the list has no header, so each S7 bit address is a tag"
+                                ? "the list has no header, so AION uses each S7 bit address as a tag"
                                 : "",
                         format.priorityScale.describeMapping().isEmpty()
                                 ? ""
@@ -341,7 +341,7 @@ public final class LimitsFile extends ListFile {
                 : limit.withLevelAndTerms((limit.level() + " " + limit.triggerText()).strip(), limit.terms());
         if (limit.equals(existing)
                 || limits.putIfAbsent(keyed.key(), internedLimits.computeIfAbsent(keyed, _ -> keyed)) != null) {
-            ignoreRow(row, "the tag and limit of an earlier row");
+            ignoreRow(row, "the same tag and limit as an earlier row");
         } else {
             sourceByLimit.putIfAbsent(keyed, source);
         }

@@ -75,7 +75,7 @@ public final class MachineList extends ListFile {
             names.add(row.cells().getOrDefault("name", ""));
             checkMachine(row.line(), row.cells());
         } else if (!row.isComment()) {
-            warning(row.line(), "this row has no " + addressKey + ", so it is left out");
+            warning(row.line(), "this row has no " + addressKey + ", so AION ignores it");
         }
     }
 
@@ -94,8 +94,7 @@ public final class MachineList extends ListFile {
             if (firstLine != null) {
                 error(
                         line,
-                        "line " + firstLine + " has that " + (identity instanceof Map ? "address" : "name")
-                                + " already");
+                        "line " + firstLine + " has the same " + (identity instanceof Map ? "address" : "name"));
             }
         }
     }

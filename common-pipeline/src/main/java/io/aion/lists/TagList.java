@@ -58,7 +58,7 @@ public final class TagList extends ListFile {
             list.cannotStart(
                     connector, "no line has the headers 'name' and 'address' (add them, and save the file as CSV)");
         } else if (list.validTagCount == 0) {
-            list.cannotStart(connector, "the list has no tag that it can read (correct the addresses and types)");
+            list.cannotStart(connector, "the list has no readable tag (correct the addresses and types)");
         } else if (list.validTagCount > MAX_TAGS) {
             list.cannotStart(
                     connector,
@@ -110,7 +110,7 @@ public final class TagList extends ListFile {
         } else if (normalize(cells.getOrDefault("scale", "")).equals("squareroot")) {
             ignoreRow(row, "square root scaling");
         } else if (cells.containsKey("address") && !seenTags.add(List.of(tag, cells.getOrDefault("scope", "")))) {
-            ignoreRow(row, "the name of an earlier row");
+            ignoreRow(row, "the same name as an earlier row");
         } else if (cells.getOrDefault("address", "").contains(" ") || checkFormats(row)) {
             // An address with a space, such as "40001 REAL", may have its own type, so its row is not checked.
             validTagCount++;

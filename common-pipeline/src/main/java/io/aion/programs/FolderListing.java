@@ -153,7 +153,7 @@ public final class FolderListing {
             try {
                 ignoreRules = new IgnoreRules(new String(text, StandardCharsets.UTF_8));
             } catch (IllegalArgumentException e) {
-                throw new IOException(IGNORE_FILE + " has a wrong range of characters", e);
+                throw new IOException(IGNORE_FILE + " has a pattern with an invalid character range", e);
             }
         }
 
@@ -189,27 +189,27 @@ public final class FolderListing {
             }
             if (!ProgramManifest.isValidPath(path)) {
                 errors.add("the name of " + path.replaceAll("\\p{Cntrl}", "?")
-                        + " has a character that AION can't pass on");
+                        + " contains a character that AION does not support");
                 return;
             }
             if (isLink && !Files.exists(entry)) {
-                errors.add("the link " + path + " leads nowhere");
+                errors.add("the link " + path + " points to a file that does not exist");
                 return;
             }
             Path realPath = entry.toRealPath();
             PosixFileAttributes attributes = Files.readAttributes(realPath, PosixFileAttributes.class);
             // Only in a user's own folder (home is null) may a link lead outside, and only to a regular file.
             if (!realPath.startsWith(root) && (home != null || !attributes.isRegularFile())) {
-                errors.add("the link " + path + " leads out of the folder");
+                errors.add("the link " + path + " points outside the folder");
             } else if (ancestors.contains(realPath)) {
-                errors.add("the link " + path + " leads in a circle");
+                errors.add("the link " + path + " forms a loop");
             } else if (!Files.isReadable(realPath)) {
-                errors.add("AION's user may not read " + path);
+                errors.add("AION's user has no permission to read " + path);
             } else if (attributes.isDirectory()) {
                 addFolder(realPath, path + "/", ancestors);
             } else if (attributes.isRegularFile()) {
                 if (files.size() == ProgramManifest.MAX_FILES) {
-                    throw new IOException("it has more than " + ProgramManifest.MAX_FILES + " files");
+                    throw new IOException("the folder has more than " + ProgramManifest.MAX_FILES + " files");
                 }
                 files.add(describeFile(realPath, path));
             }

@@ -58,7 +58,7 @@ public record ProgramManifest(List<ProgramFile> files) {
             Matcher matcher = LINE.matcher(line);
             if (!matcher.matches() || !isValidPath(matcher.group(4))) {
                 throw new IOException(
-                        "line " + (files.size() + 1) + " of its list of files names no file inside the folder");
+                        "line " + (files.size() + 1) + " of the program's file list is not a valid entry for a file inside the folder");
             }
             files.add(new ProgramFile(
                     matcher.group(4),

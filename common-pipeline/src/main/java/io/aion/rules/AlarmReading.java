@@ -150,7 +150,7 @@ final class AlarmReading {
         boolean isSamePath = !input.rerouted() && !alarm.latestSenderDiffersFrom(input.sender());
         if (isOvertaken && isSamePath && settings.context.arrivalOrder() == ArrivalOrder.BY_TIME) {
             throw new RuleRefusalException(
-                    "it is late: its time is " + RuleTimeFormat.format(eventTime)
+                    "the kanban is late: its time is " + RuleTimeFormat.format(eventTime)
                             + ", but the alarm has already processed readings up to "
                             + RuleTimeFormat.format(alarm.latestEventTime),
                     state.planUpdate(entryName, SourceClock.KEY, clock.stateToStore()));

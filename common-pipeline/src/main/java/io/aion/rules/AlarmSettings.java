@@ -214,7 +214,7 @@ final class AlarmSettings {
         if (raiseMatcher.group(2).equals(clearMatcher.group(2))
                 || (isUpperLimit ? clearVersusRaise > 0 : clearVersusRaise < 0)) {
             settings.addWarning(
-                    "holds for values that raise the alarm, and those do not clear it",
+                    "is also true for some values that raise the alarm, but such values never clear the alarm",
                     "write " + raiseMatcher.group(1) + (isUpperLimit ? " < a limit below " : " > a limit above ")
                             + raiseMatcher.group(3),
                     "until");

@@ -95,7 +95,7 @@ final class EvaluationGuard {
                 return uncomputable.getError();
             }
             if (cause instanceof OutOfMemoryError) {
-                return "the expression needs more memory than AION has; let it make smaller values";
+                return "the expression needs more memory than AION has; change it to produce smaller values";
             }
         }
         if (!lastNullField.isEmpty()) {
@@ -110,13 +110,13 @@ final class EvaluationGuard {
                     .filter(name -> !name.isEmpty())
                     .findFirst()
                     .map(name -> "$" + name
-                            + " can't work with these arguments; check their types and its picture or pattern")
-                    .orElse("JSONata can't compute it for these values");
+                            + " can't work with these arguments; check their types and the format string or pattern")
+                    .orElse("JSONata could not evaluate the expression for these values");
         }
         // Replace two of the library's messages, which have their arguments in the wrong places.
         return switch (jsonataError.getError()) {
-            case "T1006" -> "it calls something that is not a function; " + ExpressionLinter.BACKTICKS_HINT;
-            case "D1001" -> "a number is out of range, as after a division by zero";
+            case "T1006" -> "the expression calls something that is not a function; " + ExpressionLinter.BACKTICKS_HINT;
+            case "D1001" -> "a number is out of range, for example after a division by zero";
             default -> String.valueOf(jsonataError.getMessage()).replace("Object", "function");
         };
     }
@@ -131,7 +131,7 @@ final class EvaluationGuard {
             fail("the expression takes more than " + MAX_STEPS + " steps");
         }
         if (openNodes.size() > MAX_DEPTH) {
-            fail("the expression goes more than " + MAX_DEPTH + " levels deep");
+            fail("the expression is nested more than " + MAX_DEPTH + " levels deep");
         }
     }
 
@@ -156,7 +156,7 @@ final class EvaluationGuard {
             checkUndefined(node, parent);
         }
         switch (result) {
-            case String text when text.length() > MAX_TEXT_LENGTH -> fail("a text gets longer than " + MAX_TEXT_LENGTH);
+            case String text when text.length() > MAX_TEXT_LENGTH -> fail("a text would be longer than " + MAX_TEXT_LENGTH + " characters");
             case List<?> list -> checkList(list, parent);
             case Number number -> checkNumber(number, node, parent);
             case null, default -> {}
@@ -179,7 +179,7 @@ final class EvaluationGuard {
         long bytesOnEntry = retainedBytesOnEntry.pop();
         retainedBytes = bytes + (result instanceof List || result instanceof Map ? retainedBytes : bytesOnEntry);
         if (retainedBytes > MAX_RETAINED_BYTES) {
-            fail("the expression makes more than " + (MAX_RETAINED_BYTES >> 20) + " MiB of texts, lists and objects");
+            fail("the expression creates more than " + (MAX_RETAINED_BYTES >> 20) + " MiB of texts, lists and objects");
         }
         // In a $reduce, each $append releases the previous list.
         if (SyntaxTree.calledName(node).equals("append") && openNodes.stream().anyMatch(EvaluationGuard::isReduce)) {
@@ -199,10 +199,10 @@ final class EvaluationGuard {
     /** Fails for the kinds of undefined results that a condition would silently treat as false. */
     private void checkUndefined(Symbol node, Symbol parent) {
         if (isOperator(node, Set.of("/", "%"))) {
-            fail("a division has no result");
+            fail("a division has no result, because an operand is missing or the divisor is 0");
         }
         if (SyntaxTree.calledName(node).equals("not")) {
-            fail("$not(...) of no value is never true; write $not($exists(...))");
+            fail("$not(...) of a missing value is never true; write $not($exists(...))");
         }
         // A path into a list, such as rows[0].heat, must exist unless it is only being tested.
         boolean isOnlyTested = isOperator(parent, Set.of("!=", "in"))
@@ -223,7 +223,7 @@ final class EvaluationGuard {
 
     private void checkList(List<?> list, Symbol parent) {
         if (list.size() > MAX_ELEMENTS) {
-            fail("a list gets more than " + MAX_ELEMENTS + " elements");
+            fail("a list would have more than " + MAX_ELEMENTS + " elements");
         }
         // A path returns a single value wrapped in a list.
         if (list.size() == 1 && list.getFirst() instanceof Number number) {
@@ -236,14 +236,14 @@ final class EvaluationGuard {
         boolean isBeyondExactRange = number instanceof BigInteger
                 || (number instanceof Long integer && (integer > MAX_EXACT_INTEGER || integer < -MAX_EXACT_INTEGER));
         if (isBeyondExactRange && (isOperator(parent, EXACT_OPERATORS) || producesNumber(node))) {
-            fail("JSONata would round a whole number above 2^53; pass it on as it is, or compare $string(...) of it");
+            fail("JSONata would round a whole number above 2^53; leave the number unchanged, or convert it with $string(...) to compare it");
         }
         if (Math.abs(number.doubleValue()) >= 0x1p63
                 && Set.of("formatInteger", "formatBase").contains(SyntaxTree.calledName(parent))) {
             fail("$" + SyntaxTree.calledName(parent) + " takes only numbers below 2^63");
         }
         if (SyntaxTree.calledName(parent).equals("pad") && Math.abs(number.doubleValue()) > MAX_TEXT_LENGTH) {
-            fail("a text gets longer than " + MAX_TEXT_LENGTH);
+            fail("a text would be longer than " + MAX_TEXT_LENGTH + " characters");
         }
     }
 

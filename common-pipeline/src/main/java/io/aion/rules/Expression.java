@@ -135,7 +135,7 @@ final class Expression {
         Object result = evaluate(jsonata, metadata, scope);
         if (result == null) {
             throw new RuleRefusalException(
-                    "'" + settingName + "' has no value for this kanban; give it one with ??, as in: a[0] ?? null");
+                    "'" + settingName + "' has no value for this kanban; add a default with ??, as in: a[0] ?? null");
         }
         return toJson(result, new int[1]);
     }
@@ -239,10 +239,10 @@ final class Expression {
     /** Guesses the cause of a syntax error, and returns advice or an empty text. */
     private static String syntaxHint(String text) {
         if (text.contains("==") || text.contains("&&") || text.contains("||") || text.matches("(?s).*![^=].*")) {
-            return "JSONata writes =, and, or and $not(...)";
+            return "instead of ==, &&, || and !, JSONata uses '=', 'and', 'or' and $not(...)";
         }
         if (text.matches("(?s).*\\p{L}\\.[0-9].*")) {
-            return "an expression writes rows[0].most, where a placeholder has rows.0.most";
+            return "in an expression, write a list index as rows[0].max; rows.0.max works only in placeholders";
         }
         // Mask keywords and quoted text. Then look for field names that need backticks, such as "motor load", "2nd" or
         // "load %".

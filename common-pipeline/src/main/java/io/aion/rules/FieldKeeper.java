@@ -76,7 +76,7 @@ final class FieldKeeper {
         }
         if (initialValues.containsKey(series.by())) {
             settings.addError(
-                    "each kanban needs '" + series.by() + "' for 'by', so it can't be kept",
+                    "'" + series.by() + "' is the 'by' field, which every kanban must contain, so it can't be in 'keep'",
                     "remove it from 'keep'",
                     "keep",
                     series.by());

@@ -126,7 +126,7 @@ final class FieldTally {
         List<Map<String, @Nullable Object>> items = copyOfList();
         items.add(Map.of("at", time, "value", value));
         if (items.size() > MAX_LIST_VALUES || Metadata.estimateSize(items) > MAX_LIST_BYTES) {
-            throw new RuleRefusalException("the list of " + field + " is full: it takes " + MAX_LIST_VALUES
+            throw new RuleRefusalException("the list of " + field + " is full: it holds at most " + MAX_LIST_VALUES
                     + " values, or " + (MAX_LIST_BYTES >> 10) + " KiB; choose shorter windows");
         }
         Comparator<Map<String, @Nullable Object>> byTime =
@@ -144,12 +144,12 @@ final class FieldTally {
                 || value instanceof List
                 || value.toString().length() > SeriesGrouping.MAX_KEY_LENGTH) {
             throw new RuleRefusalException(field + " is " + Metadata.describeType(value)
-                    + ", but seconds needs a number, true, false, or a text of at most " + SeriesGrouping.MAX_KEY_LENGTH
+                    + ", but the function 'seconds' needs a number, true, false, or a text of at most " + SeriesGrouping.MAX_KEY_LENGTH
                     + " characters");
         }
         if (copyOfStateMillis().size() >= MAX_STATES && !copyOfStateMillis().containsKey(Metadata.toText(value))) {
             throw new RuleRefusalException(field + " has had " + MAX_STATES
-                    + " values in this window, which is the limit of seconds; let a compute turn it into a few states");
+                    + " different values in this window, the limit for 'seconds'; use a compute rule to map them to a few states");
         }
     }
 

@@ -72,7 +72,7 @@ final class LimitRule extends AlarmRule {
         for (String key : List.of("when", Expiry.SETTING)) {
             if (ruleSettings.has(key)) {
                 ruleSettings.addError(
-                        "'" + key + "' does not go with 'limits'", "remove it, or give it an alarm of its own", key);
+                        "'" + key + "' can't be combined with 'limits'", "remove it, or move it to a separate alarm", key);
             }
         }
     }

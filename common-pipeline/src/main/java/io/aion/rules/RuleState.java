@@ -175,12 +175,12 @@ public final class RuleState {
         // that case, refuse only further growth.
         if (newCount > Math.max(MAX_ENTRIES, entries.size())) {
             throw new RuleRefusalException(
-                    "the rule follows " + MAX_ENTRIES + " values of 'by' already, which is its limit;"
-                            + " choose a field with fewer values, or give a compute or an alarm 'forgetAfter'."
+                    "the rule already tracks " + MAX_ENTRIES + " values of 'by', which is its limit;"
+                            + " choose a field with fewer values, or set 'forgetAfter' (compute and alarm rules only)."
                             + " With 'limits', divide the file among several alarms");
         }
         if (newBytes > MAX_BYTES) {
-            throw new RuleRefusalException("the rule would have to remember more than " + (MAX_BYTES >> 20)
+            throw new RuleRefusalException("the rule would have to store more than " + (MAX_BYTES >> 20)
                     + " MiB; send it smaller kanban, or fewer values of 'by'");
         }
         return new Step(step.outputs(), step.written(), removedNames);

@@ -78,7 +78,7 @@ final class ScheduleRule implements Rule {
     @Override
     public Step receive(RuleState state, RuleInput input, long now) {
         throw new RuleRefusalException(
-                "a schedule takes no kanban; send it to the microservice that follows the schedule");
+                "a schedule does not accept kanban; send the kanban to the microservice that follows the schedule");
     }
 
     /** Emits one kanban for the latest scheduled time, even if several have been missed. */

@@ -130,7 +130,7 @@ final class WindowRule implements Rule {
         long time = series.eventTime(input, windows.latestEventTime);
         if (clock.detectJumpAhead(time, windows.latestEventTime, input)) {
             throw new RuleRefusalException(
-                    "its time, " + RuleTimeFormat.format(time)
+                    "the kanban's time, " + RuleTimeFormat.format(time)
                             + ", is in the future; check the clock and the time zone of its source",
                     state.planUpdate(entryName, SourceClock.KEY, clock.stateToStore()));
         }
@@ -147,7 +147,7 @@ final class WindowRule implements Rule {
             return addToSeries(state, EARLIER_PREFIX + entryName, input, now);
         } else if (isLate) {
             throw new RuleRefusalException(
-                    "it is late: its time is " + RuleTimeFormat.format(time) + ", and the windows until "
+                    "the kanban is late: its time is " + RuleTimeFormat.format(time) + ", and the windows until "
                             + RuleTimeFormat.format(windows.closedUntil)
                             + " are closed. A longer 'wait' keeps them open",
                     state.planUpdate(entryName, SourceClock.KEY, clock.stateToStore()));

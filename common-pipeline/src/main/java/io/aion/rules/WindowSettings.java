@@ -130,7 +130,7 @@ final class WindowSettings {
                 && !zone.normalized().equals(ZoneOffset.UTC)) {
             settings.addWarning(
                     "counts from midnight in UTC, not in " + zone,
-                    "for local days or shifts, write cron: \"0 0 * * *\" or the like",
+                    "for local days or shifts, use 'cron', as in cron: \"0 0 * * *\"",
                     "every");
         }
     }
@@ -140,19 +140,19 @@ final class WindowSettings {
             List<?> names = functions instanceof List<?> list ? list : List.of();
             functionsByField.put(field, names.stream().map(Object::toString).toList());
             if (names.isEmpty()) {
-                settings.addError("'" + field + "' has no function", "as in: [min, mean, max]", "fields", field);
+                settings.addError("'" + field + "' has no aggregate function", "as in: [min, mean, max]", "fields", field);
             }
             if (field.equals(series.by()) || field.equals("window")) {
-                settings.addError("the output has '" + field + "' already", "choose another field", "fields", field);
+                settings.addError("the output already has a field '" + field + "'", "choose another field", "fields", field);
             }
         });
         if (settings.has("fields") && functionsByField.isEmpty()) {
-            settings.addError("'fields' names no field", "as in: {bar: [min, mean, max]}", "fields");
+            settings.addError("'fields' is empty", "as in: {bar: [min, mean, max]}", "fields");
         }
         for (String field : counterBitsByField.keySet()) {
             if (!isCounter(field)) {
                 settings.addError(
-                        "'counterBits' names '" + field + "', but 'fields' asks for no increase of it",
+                        "'counterBits' lists '" + field + "', but 'fields' does not compute its 'increase' or 'rate'",
                         "as in: fields: {" + field + ": [increase]}",
                         "counterBits",
                         field);

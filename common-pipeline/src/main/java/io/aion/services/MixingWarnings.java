@@ -88,7 +88,7 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
                 .map(node -> mixes(
                         "the values of '" + node.setting("by") + "' that '" + node.name() + "' separates",
                         "write by: " + node.setting("by")))
-                .or(() -> Optional.of(mixes("the alarms of several rules", "give each its own rule"))
+                .or(() -> Optional.of(mixes("the alarms of several rules", "use a separate rule for each"))
                         .filter(_ -> alarms.size() > 1 && !inherited.separatesAlarms()));
     }
 
@@ -105,7 +105,7 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
                 .filter(node -> settings(node).get("drop") instanceof List<?> dropped
                         && (!Collections.disjoint(dropped, needed) || (isNamed && dropped.contains("machine"))))
                 .findFirst()
-                .map(node -> mixes("the origins whose names '" + node.name() + "' drops", "drop them after the alarm"));
+                .map(node -> mixes("the origins whose names '" + node.name() + "' drops", "drop those fields only after the alarm"));
     }
 
     /** Returns the value of {@code by} that would keep the origins apart, or empty if the rule needs no change. */

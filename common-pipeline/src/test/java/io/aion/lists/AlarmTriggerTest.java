@@ -118,7 +118,7 @@ class AlarmTriggerTest {
                             .errors())
                     .singleElement()
                     .asString()
-                    .contains("may be a bit number", "Faults bit 2");
+                    .contains("or a bit number", "Faults bit 2");
         }
     }
 

@@ -221,10 +221,10 @@ class LimitsFileTest {
                         "a.csv:4: error: the row needs a tag of one line and at most 256 characters",
                         "a.csv:5: error: the low limit is above the high limit",
                         "a.csv:6: error: the high '80 bar' is not a plain number, as in 80 or -0.5",
-                        "a.csv:7: warning: the hysteresis is negative. The row rings without it",
-                        "a.csv:8: warning: the hysteresis is wider than the range from low to high. The row rings without it",
+                        "a.csv:7: warning: the hysteresis is negative. The alarm works without this setting",
+                        "a.csv:8: warning: the hysteresis is wider than the range from low to high. The alarm works without this setting",
                         "a.csv:9: error: the row has more cells than the header (put quotes around a cell with a comma)",
-                        "a.csv:10: error: '1,200' may mean thousands (add a 0 to its decimals, or remove the mark)",
+                        "a.csv:10: error: '1,200' may contain a thousands separator (for a decimal, append a 0; for thousands, remove the separator)",
                         "a.csv:11: error: a quote is not closed");
         assertThat(file.limits().isComplete()).isFalse();
     }
@@ -248,7 +248,7 @@ class LimitsFileTest {
                 .containsExactly(7.0);
 
         LimitsFile file = file("Tag;High\na;1.500\nb;0,5\nc;0.5");
-        assertThat(file.faults()).singleElement().asString().startsWith("a.csv:2: warning: the file has both");
+        assertThat(file.faults()).singleElement().asString().startsWith("a.csv:2: warning: the file uses both");
         assertThat(file.limits().limitsOf("")).extracting(Limit::high).containsExactly(1.5, 0.5, 0.5);
     }
 

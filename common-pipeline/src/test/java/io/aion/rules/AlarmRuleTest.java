@@ -102,7 +102,7 @@ class AlarmRuleTest {
     void anOldKanbanDoesNotClearIt() {
         RuleBench bench = new RuleBench(HIGH).live(10_000, "{bar: 200}").live(20_000, "{bar: 200}");
 
-        assertThatThrownBy(() -> bench.old(5_000, "{bar: 1}")).hasMessageContaining("it is late");
+        assertThatThrownBy(() -> bench.old(5_000, "{bar: 1}")).hasMessageContaining("the kanban is late");
         assertThat(bench.raised()).hasSize(1);
     }
 

@@ -37,7 +37,7 @@ class ArrivalOrderTest {
 
     @Test
     void onASingleWayItIsLate() {
-        assertThatThrownBy(() -> overtaken(alarm(PROGRAM, PLAIN, ""), true)).hasMessageContaining("it is late");
+        assertThatThrownBy(() -> overtaken(alarm(PROGRAM, PLAIN, ""), true)).hasMessageContaining("the kanban is late");
     }
 
     /** The keys of what the overtaken kanban gives. The newer one has said the opposite. */

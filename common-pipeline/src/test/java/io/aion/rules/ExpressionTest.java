@@ -81,8 +81,8 @@ class ExpressionTest {
         refuses("($f := function($n) {$f($n + 1)}; $f(0))", "steps");
         refuses("($f := function($n) {1 + $f($n + 1)}; $f(0))", "levels deep");
         refuses("[1..9000000]", "elements");
-        refuses("($f := function($t) {$f($t & $t)}; $f('a'))", "a text gets longer");
-        refuses("$pad('a', 2000000000)", "a text gets longer");
+        refuses("($f := function($t) {$f($t & $t)}; $f('a'))", "a text would be longer");
+        refuses("$pad('a', 2000000000)", "a text would be longer");
     }
 
     @Test
@@ -135,9 +135,9 @@ class ExpressionTest {
         gives("$fromMillis($toMillis('10:20:30.5', '[H]:[m]:[s].[f]'))", "2026-03-02T10:20:30.500Z");
         gives("$contains('STÖRUNG', /störung/i)", "true");
         refuses("$toMillis('1.3.26', '[D].[M].[Y]')", "a year of four digits");
-        refuses("$toMillis('20260301')", "needs a picture");
+        refuses("$toMillis('20260301')", "needs a format string");
         refuses("$number('72F')", "not a number");
-        refuses("$formatNumber(1, '#,##,##0')", "does not take this picture");
+        refuses("$formatNumber(1, '#,##,##0')", "does not support this format string");
         refuses("$now('[Q]')", "$now can't work with these arguments");
     }
 
@@ -165,7 +165,7 @@ class ExpressionTest {
     void whatCannotBeMeantIsAWarning() {
         warns("degrees > $limit", "uses $limit");
         warns("on and 'Motor State' = 'fault'", "a text in quotes");
-        warns("'Door Open'", "names no field");
+        warns("'Door Open'", "uses no field");
         warns("温度　> 80", "as the name of a field");
         warns("温度(℃) > 80", "calls the field 温度");
         warns("state = 'jam' or 'fault'", "only a text");
@@ -175,7 +175,7 @@ class ExpressionTest {
                 List.of("true", "$sender = 'm1'", "`a b` > 1", "($n := 2; a#$i[$i < $n])", "$map(a, $string)")) {
             assertThat(new Expression("when", right).warnings()).as(right).isEmpty();
         }
-        Map.of("Motor State = 1", "backticks", "rows.0.most > 1", "rows[0].most")
+        Map.of("Motor State = 1", "backticks", "rows.0.most > 1", "rows[0].max")
                 .forEach((text, hint) -> assertThatThrownBy(() -> value(text))
                         .isInstanceOfSatisfying(
                                 InvalidTextException.class,

@@ -124,7 +124,7 @@ class LimitRuleTest {
         bench.live(8_000, of("p", "heat: 91, bar: 1")).change(ALARM, HEADER + ",heat,,80\n,bar,,9");
         bench.take();
 
-        assertThatThrownBy(() -> bench.old(4_000, of("p", "heat: 20, bar: 10"))).hasMessageStartingWith("it is late");
+        assertThatThrownBy(() -> bench.old(4_000, of("p", "heat: 20, bar: 10"))).hasMessageStartingWith("the kanban is late");
         bench.old(4_000, of("q", "bar: 10"));
 
         assertThat(bench.take("alarm.text")).containsExactly("q, bar is above 9");
@@ -236,7 +236,7 @@ class LimitRuleTest {
         assertThat(RuleBench.parse("alarm: {limits: a.csv, when: a > 1}")
                         .faults()
                         .toString())
-                .contains("'when' does not go with 'limits'");
+                .contains("'when' can't be combined with 'limits'");
         assertThat(RuleBench.parse("alarm: {limits: ../a.csv}").file()).isEmpty();
     }
 

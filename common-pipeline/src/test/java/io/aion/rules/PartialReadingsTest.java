@@ -58,8 +58,8 @@ class PartialReadingsTest {
                 .satisfiesExactly(
                         warning -> assertThat(warning)
                                 .isEqualTo(
-                                        "5:54 'when' of 'next' needs heat, which 'plc' leaves out while it stays within its"
-                                                + " 'deadband'; let a rule remember it, as in: compute: {by: machine.name, keep: {heat: null}}"),
+                                        "5:54 'when' of 'next' needs heat, which 'plc' omits while the value stays within its"
+                                                + " 'deadband'; keep the last value with a rule, as in: compute: {by: machine.name, keep: {heat: null}}"),
                         warning -> assertThat(warning).contains("needs zones"));
         assertThat(warnings("compute: {set: {a: 1, b: a + heat}}"))
                 .singleElement()

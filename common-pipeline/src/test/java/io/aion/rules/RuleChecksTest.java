@@ -21,7 +21,7 @@ class RuleChecksTest {
                 .satisfiesExactly(
                         fault -> assertThat(fault)
                                 .startsWith("5:21 'where' is not valid JSONata")
-                                .contains("writes ="),
+                                .contains("JSONata uses '='"),
                         fault -> assertThat(fault).startsWith("7:21 'a' is not valid JSONata at character 8"),
                         fault -> assertThat(fault).startsWith("8:18 'b' calls $rund, which is not a JSONata"),
                         fault -> assertThat(fault).startsWith("9:14 'c' calls $random"),
@@ -32,10 +32,10 @@ class RuleChecksTest {
     void aBadScheduleSaysWhichField() {
         assertThat(faults("schedule: {cron: 0 24 * * *, timeZone: Tokyo}"))
                 .satisfiesExactly(
-                        fault -> assertThat(fault).startsWith("4:26 'cron' has '24' as hour, which is 0 to 23"),
+                        fault -> assertThat(fault).startsWith("4:26 'cron' has '24' as hour, but the allowed range is 0 to 23"),
                         fault -> assertThat(fault).startsWith("4:46 'timeZone' is not a time zone"));
         assertThat(faults("schedule: {cron: 0 0 6 * * *}").toString()).contains("needs 5 fields, but has 6");
-        assertThat(faults("schedule: {cron: 0 6 30 2 *}").toString()).contains("a day that its month does not have");
+        assertThat(faults("schedule: {cron: 0 6 30 2 *}").toString()).contains("a day that does not exist");
         assertThat(faults("schedule: {cron: '*/90 * * * *'}").toString()).contains("a step of 90");
     }
 
@@ -45,7 +45,7 @@ class RuleChecksTest {
         assertThat(faults("window: {every: 0s, by: v, fields: {v: [sum]}, counterBits: {w: 16}}"))
                 .hasSize(3);
         assertThat(faults("window: {every: 10, fields: {v: [avg], w: [sum]}}")).hasSize(2);
-        assertThat(faults("window: {every: 1s, fields: {}}").toString()).contains("names no field");
+        assertThat(faults("window: {every: 1s, fields: {}}").toString()).contains("'fields' is empty");
     }
 
     @Test
@@ -59,7 +59,7 @@ class RuleChecksTest {
                 .satisfiesExactly(
                         fault -> assertThat(fault).contains("no program that could use 'command'"),
                         fault -> assertThat(fault).contains("a rule always runs"),
-                        fault -> assertThat(fault).contains("takes no kanban"));
+                        fault -> assertThat(fault).contains("does not accept kanban"));
     }
 
     @Test
@@ -67,12 +67,12 @@ class RuleChecksTest {
         String next = "\n    nextService: {default: [], clear: [], seen: []}";
         assertThat(faults("alarm: {when: bar > 180, until: bar < 185}" + next))
                 .satisfiesExactly(
-                        fault -> assertThat(fault).contains("'until' holds for values that raise"),
+                        fault -> assertThat(fault).contains("'until' is also true for some values that raise"),
                         fault -> assertThat(fault).contains("never sends the key 'clear'"));
         assertThat(faults("alarm: {when: bar < 5, until: bar >= 6}")).isEmpty();
         assertThat(faults("window: {every: 1d, soFar: 1m, fields: {v: [sum]}}" + next + "\ntimeZone: Asia/Tokyo")
                         .toString())
-                .contains("midnight in UTC", "also sends open windows");
+                .contains("midnight in UTC", "also sends interim results");
         assertThat(faults("compute: {key: a}\ntimeZone: Europe/Berln").toString())
                 .contains("did you mean Europe/Berlin?");
     }

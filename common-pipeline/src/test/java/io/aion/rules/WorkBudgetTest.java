@@ -49,7 +49,7 @@ class WorkBudgetTest {
             "parts.$merge([$$])"
         }) {
             assertThatThrownBy(() -> run("set: {x: \"" + huge + "\"}", wide(1_000)), huge)
-                    .hasMessageContaining("the expression makes more than");
+                    .hasMessageContaining("the expression creates more than");
         }
     }
 

@@ -174,16 +174,16 @@ class UserPageTest {
         assertThat(parsed.faults().toString())
                 .contains(
                         "'receptoin' is in 'show' but not in 'microservices' (did you mean reception?)",
-                        "'value: reception' is not a microservice, a dot and a field",
+                        "'value: reception' is not a field in the form microservice.field",
                         "'bars' is in 'show' but not in 'read' of 'line.press'",
                         "'limit: 1,5' is not a number",
                         "'bar' is in 'show' but not in 'write' of 'line.press'",
-                        "'limit' has no meaning beside 'input'",
+                        "'limit' can't be used with 'input'",
                         "'reception' is in 'alarms', but is not an alarm",
                         "needs exactly one of value, curve",
                         "the button has nothing to send",
                         "the name 'aionPage'",
-                        "'screen', which takes no kanban");
+                        "'screen', which does not accept kanban");
     }
 
     @Test
@@ -204,8 +204,8 @@ class UserPageTest {
                         "did you mean reception?",
                         "a repeated item",
                         "'station' is in 'show' but not in 'read'",
-                        "without its microservice (did you mean desk?)",
-                        "'show' has no meaning beside 'value'");
+                        "without the microservice prefix (did you mean desk?)",
+                        "'show' can't be used with 'value'");
     }
 
     @Test

@@ -47,7 +47,7 @@ public final class CallContext {
     void countRead() {
         if (++characterReads > MAX_CHARACTER_READS) {
             throw new UncomputableException("a regular expression takes more than " + MAX_CHARACTER_READS
-                    + " steps; say where each part ends, as in [^,]* instead of .*");
+                    + " steps; make the pattern more specific, as in [^,]* instead of .*");
         }
     }
 }

@@ -17,7 +17,7 @@ public final class ExpressionLinter {
 
     /** The hint on how to quote a field name. */
     public static final String BACKTICKS_HINT =
-            "a field with a space or a sign in its name needs backticks, as in: `Motor State`";
+            "a field with a space or a special character in its name needs backticks, as in: `Motor State`";
 
     /** Spaces and symbols from Japanese keyboards and word processors, which JSONata treats as letters. */
     private static final Pattern LOOKS_LIKE_SYNTAX = Pattern.compile("[\\p{Zs}＜＞＝≤≥≦≧≠“”‘’]");
@@ -56,7 +56,7 @@ public final class ExpressionLinter {
                 && !readsInput
                 && linter.findings.isEmpty()
                 && !text.strip().matches("true|false")) {
-            return List.of(new Finding(0, "names no field, so it is the same for each kanban", BACKTICKS_HINT));
+            return List.of(new Finding(0, "uses no field, so its result is the same for every kanban", BACKTICKS_HINT));
         }
         return linter.findings.stream()
                 .sorted(Comparator.comparingInt(Finding::offset))
@@ -93,7 +93,7 @@ public final class ExpressionLinter {
                     findings.add(new Finding(
                             Math.max(0, SyntaxTree.position(node) - value.length() - 1),
                             "uses $" + value + ", which has no value",
-                            "a field has no dollar sign: " + value));
+                            "write a field without the dollar sign: " + value));
                 }
             }
             case "name" -> {
@@ -102,7 +102,7 @@ public final class ExpressionLinter {
                     addFinding(
                             node,
                             "reads '" + value + "' as the name of a field",
-                            "use the spaces, signs and quotes of ASCII; " + BACKTICKS_HINT);
+                            "use only ASCII spaces, operators and quotes; " + BACKTICKS_HINT);
                 }
             }
             case "function" -> checkCall(node);
@@ -128,7 +128,7 @@ public final class ExpressionLinter {
             try {
                 TimeFunctions.parseZone(SyntaxTree.value(arguments.getLast()));
             } catch (UncomputableException e) {
-                addFinding(arguments.getLast(), "names an unknown time zone", e.getError());
+                addFinding(arguments.getLast(), "uses an unknown time zone", e.getError());
             }
         }
     }

@@ -106,7 +106,7 @@ public final class ListFunctions {
         return comparator == null
                 ? compare(first, second)
                                 .orElseThrow(() -> new UncomputableException(
-                                        "$sort needs only numbers, only texts, or a function that compares"))
+                                        "$sort needs a list of only numbers or only texts, or else a comparison function"))
                         > 0
                 : Jsonata.boolize(Functions.funcApply(comparator, Arrays.asList(first, second)));
     }

@@ -84,10 +84,10 @@ public final class PatternFunctions {
                     instanceof String computed) {
                 result.append(computed);
             } else {
-                throw new UncomputableException("the function in $replace must give a text");
+                throw new UncomputableException("the function in $replace must return a text");
             }
             if (result.length() > MAX_RESULT_LENGTH) {
-                throw new UncomputableException("$replace makes a text longer than " + MAX_RESULT_LENGTH);
+                throw new UncomputableException("$replace would create a text longer than " + MAX_RESULT_LENGTH + " characters");
             }
             previousEnd = match.end();
         }
@@ -117,7 +117,7 @@ public final class PatternFunctions {
         while (matches.size() < max && (matches.isEmpty() || matcher.end() < text.length()) && matcher.find()) {
             if (!matches.isEmpty() && matcher.start() == matcher.end()) {
                 throw new UncomputableException(
-                        "a pattern matches the empty text again and again; write + instead of *");
+                        "a pattern repeatedly matches the empty text; write + instead of *");
             }
             if (matches.size() == MAX_MATCHES) {
                 throw new UncomputableException("a pattern matches more than " + MAX_MATCHES + " times");

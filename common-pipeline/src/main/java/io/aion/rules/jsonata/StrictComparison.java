@@ -52,7 +52,7 @@ record StrictComparison(String operator, Symbol leftNode, Symbol rightNode, bool
                 operator.equals("in") ? left != null : operator.equals("!=") && Jsonata.NULL_VALUE.equals(right);
         if (!allowsUndefined && !isExistenceCheck) {
             throw new UncomputableException(operandName(left == null)
-                    + " has no value to compare; ask with $exists(...), or give it one with ??");
+                    + " has no value to compare; test it with $exists(...), or add a default with ??");
         }
         // As in JSONata, an ordering is undefined, and any other comparison is false.
         return operator.startsWith("<") || operator.startsWith(">") ? null : Boolean.FALSE;
@@ -71,7 +71,7 @@ record StrictComparison(String operator, Symbol leftNode, Symbol rightNode, bool
                     ? "to search a list, write: value in list"
                     : "$number(...) and $string(...) convert a value";
             throw new UncomputableException(
-                    describeMismatch(value, nonBlank.getFirst()) + ", which it never equals; " + hint);
+                    describeMismatch(value, nonBlank.getFirst()) + ", so they can never be equal; " + hint);
         }
         Object normalized = ListFunctions.normalize(value);
         return candidates.stream().map(ListFunctions::normalize).anyMatch(normalized::equals);
@@ -83,7 +83,7 @@ record StrictComparison(String operator, Symbol leftNode, Symbol rightNode, bool
         }
         return ListFunctions.compare(left, right)
                 .orElseThrow(() -> new UncomputableException(describeMismatch(left, right)
-                        + ", but only two numbers or two texts can be compared; $number(...) reads a text"));
+                        + ", but only two numbers or two texts can be compared; $number(...) converts a text to a number"));
     }
 
     /** Describes a type mismatch without the values, which may be personal data. */

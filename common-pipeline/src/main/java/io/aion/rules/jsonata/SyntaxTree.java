@@ -41,7 +41,7 @@ public final class SyntaxTree {
             }
             return (Symbol) root.get(expression);
         } catch (ReflectiveOperationException e) {
-            throw new LinkageError("this version of JSONata has another syntax tree", e);
+            throw new LinkageError("this version of JSONata has an unsupported syntax tree", e);
         }
     }
 

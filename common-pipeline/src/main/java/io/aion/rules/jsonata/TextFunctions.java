@@ -63,7 +63,7 @@ public final class TextFunctions {
         String[] pictures = picture.split(Pattern.quote(symbols.getOrDefault("pattern-separator", ";")), -1);
         if (pictures.length > 2 || !Stream.of(pictures).allMatch(part -> isSupported(part, symbols))) {
             throw new UncomputableException(
-                    "$formatNumber does not take this picture; it takes such as 0.0, #,##0.00 and 0.00e0");
+                    "$formatNumber does not support this format string; use one such as 0.0, #,##0.00 or 0.00e0");
         }
         BigDecimal exact = new BigDecimal(value.toString());
         // A second picture, if present, applies to negative numbers.

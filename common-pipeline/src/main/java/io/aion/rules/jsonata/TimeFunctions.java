@@ -88,7 +88,7 @@ public final class TimeFunctions {
         }
         if (text.matches("[0-9]{5,}")) {
             throw new UncomputableException(
-                    "$toMillis needs a picture for a text of digits, such as '[Y0001][M01][D01]'");
+                    "$toMillis needs a format string to parse a text of digits, such as '[Y0001][M01][D01]'");
         }
         // Without a picture, the text is in ISO 8601. If it has no offset, parse it as UTC and then reinterpret it.
         try {
@@ -98,7 +98,7 @@ public final class TimeFunctions {
                     : toLocalZone(Functions.dateTimeToMillis(text.contains("T") ? text + "Z" : text, null));
         } catch (DateTimeException e) {
             throw new UncomputableException(
-                    "$toMillis needs a time such as 2026-03-02T08:15:07Z, or a picture such as '[D].[M].[Y] [H]:[m]'");
+                    "$toMillis needs a time such as 2026-03-02T08:15:07Z, or a format string such as '[D].[M].[Y] [H]:[m]'");
         }
     }
 

@@ -155,20 +155,20 @@ public record MovedEdges(
                     : "is not shrinking. That backlog would skip or repeat a step, so it moves to the dead-letter queue";
             return Fault.warning(
                     1,
-                    "this change moves an edge around " + names + ", whose backlog " + outcome,
-                    "to bypass " + names + " and keep the backlog on its path, remove only the edge that leads to it,"
+                    "this change reroutes kanban around " + names + ", whose backlog " + outcome,
+                    "to bypass " + names + " and keep the backlog on its path, remove only the 'nextService' entry that leads to it,"
                             + " and keep its own 'nextService'");
         }
         if (sources.isEmpty()) {
             return Fault.warning(
                     1,
                     "a queue after " + String.join(", ", senders) + " has a backlog, so this change waits",
-                    "it takes effect automatically, usually within 3 minutes");
+                    "the change takes effect automatically, usually within 3 minutes");
         }
         return Fault.warning(
                 1,
-                "this change moves an edge, so it waits for the kanban that are in " + String.join(", ", intermediates),
-                "new kanban of " + String.join(", ", sources) + " wait meanwhile, usually for about 20 s."
+                "this change reroutes kanban, so it waits for the kanban that are still in " + String.join(", ", intermediates),
+                "new kanban from " + String.join(", ", sources) + " wait meanwhile, usually for about 20 s."
                         + " If a program in between stalls, its backlog moves to the dead-letter queue");
     }
 

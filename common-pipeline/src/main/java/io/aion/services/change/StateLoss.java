@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 public final class StateLoss {
 
     private static final String RECOVERABLE_HINT =
-            "AION keeps them for " + RuleState.UNUSED_RETENTION_DAYS + " days, and a rollback brings them back";
-    private static final String UNRECOVERABLE_HINT = "a rollback does not bring them back";
+            "AION keeps them for " + RuleState.UNUSED_RETENTION_DAYS + " days, and a rollback restores them";
+    private static final String UNRECOVERABLE_HINT = "a rollback does not restore them";
 
     private StateLoss() {}
 
@@ -53,7 +53,7 @@ public final class StateLoss {
                     1,
                     oldRule,
                     "is removed with its " + stateDescription,
-                    RECOVERABLE_HINT + ". For a new name, write renamedFrom: " + oldRule.name());
+                    RECOVERABLE_HINT + ". To rename the rule instead, write renamedFrom: " + oldRule.name());
         }
         if (!newRule.isRule()
                 || !stateDescription.equals(describeState(newRule))

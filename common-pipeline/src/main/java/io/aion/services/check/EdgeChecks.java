@@ -113,7 +113,7 @@ public final class EdgeChecks implements ServicesCheck {
                     edge.positionOf("name"),
                     describeScaleMismatch(edge.sender, target),
                     edge.sender.scale() > target.scale()
-                            ? "pattern \"0\" sends all kanban to number 1"
+                            ? "pattern \"0\" sends all kanban to instance 1"
                             : sharingHint(target));
         }
     }
@@ -141,7 +141,7 @@ public final class EdgeChecks implements ServicesCheck {
                 + "' on " + describeNode(target) + ": AION can't pass kanban between nodes";
         String hint = "give both the same targetNode";
         if (senderNode.isEmpty() || targetNode.isEmpty()) {
-            faults.warning(edge.positionOf("name"), message, hint + ", unless that is this node");
+            faults.warning(edge.positionOf("name"), message, hint + ", unless the named node is this node");
         } else {
             faults.error(
                     edge.positionOf("name"),
@@ -154,12 +154,12 @@ public final class EdgeChecks implements ServicesCheck {
         String message = "pattern n between '" + from.name() + "' (scale " + from.scale() + ") and '" + to.name()
                 + "' (scale " + to.scale() + "): ";
         return from.scale() > to.scale()
-                ? message + "number " + (to.scale() + 1) + " sends to number 1, and so on"
+                ? message + "instance " + (to.scale() + 1) + " wraps around and sends to instance 1, and so on"
                 : message
                         + (from.scale() + 1 == to.scale()
-                                ? "number " + to.scale() + " receives"
-                                : "numbers " + (from.scale() + 1) + " to " + to.scale() + " receive")
-                        + " nothing from it";
+                                ? "instance " + to.scale() + " receives"
+                                : "instances " + (from.scale() + 1) + " to " + to.scale() + " receive")
+                        + " nothing from '" + from.name() + "'";
     }
 
     /** Returns the hint on sharing work, which is what users usually want when they scale only the receiver. */

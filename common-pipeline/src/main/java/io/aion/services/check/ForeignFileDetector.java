@@ -60,7 +60,7 @@ public final class ForeignFileDetector {
                     List.of(keyPattern("apiVersion"), keyPattern("kind"))),
             new FileKind(
                     "a Compose file",
-                    "AION lists its programs below 'microservices', with keys of its own",
+                    "a services.yml lists programs below 'microservices', and uses different keys",
                     List.of(Pattern.compile("(?m)^services:"), keyPattern("image|build"))),
             new FileKind(
                     "a data-sweeper.yml",
@@ -128,7 +128,7 @@ public final class ForeignFileDetector {
                     indented.group(1).length() + 1);
             return Optional.of(new InvalidYamlException(
                     position,
-                    IndentationCheck.MESSAGE_PREFIX + "'microservices' belongs in the top level",
+                    IndentationCheck.MESSAGE_PREFIX + "'microservices' belongs at the top level",
                     "indent it less"));
         }
         boolean isKeyMissing = KEY_OF_MICROSERVICE.matcher(text).find()

@@ -108,7 +108,7 @@ public final class NameChecks implements ServicesCheck {
             if (draft.namesIn("microservices").contains(oldName)) {
                 faults.error(
                         position,
-                        "'renamedFrom: " + oldName + "' names a microservice that is still in the file",
+                        "'renamedFrom: " + oldName + "' refers to a microservice that is still in the file",
                         "remove one of the two");
             }
             String otherSuccessor = successorsByOldName.putIfAbsent(oldName.toLowerCase(Locale.ROOT), service.name());

@@ -43,7 +43,7 @@ public final class OptionChecks implements ServicesCheck {
         if (instanceCount > INSTANCE_WARNING_THRESHOLD) {
             faults.warning(
                     draft.keyPositionAt("microservices"),
-                    "the file asks for " + instanceCount + " instances, and RabbitMQ needs a queue for each",
+                    "the file defines " + instanceCount + " instances, and RabbitMQ needs a queue for each",
                     "is a 'scale' too large?");
         }
         if (faults.errorCount() == 0) {
@@ -57,7 +57,7 @@ public final class OptionChecks implements ServicesCheck {
             faults.warning(
                     draft.keyPositionAt("devices", device.name(), "aionPort"),
                     "'aionPort' has no effect without 'addr'",
-                    "add 'addr', or remove it if '" + device.name() + "' connects by itself");
+                    "add 'addr', or remove 'aionPort' if '" + device.name() + "' opens the connection");
         }
     }
 
@@ -66,7 +66,7 @@ public final class OptionChecks implements ServicesCheck {
         if (device.maxRate() > 0 && device.maxRate() < MIN_BYTES_PER_SECOND) {
             faults.error(
                     draft.positionAt("devices", device.name(), "maxRate"),
-                    "'maxRate' is less than 1K a second",
+                    "'maxRate' is less than 1K per second",
                     "to stop sending, use 'aionctl transfer pause " + device.name() + "'");
         }
     }
@@ -106,7 +106,7 @@ public final class OptionChecks implements ServicesCheck {
             faults.warning(
                     draft.keyPositionOf(service, "cycle"),
                     "'cycle' has no effect, because '" + service.name() + "' neither gets nor sends kanban",
-                    "AION measures cycles by their kanban");
+                    "AION measures a cycle by the kanban that are sent or received");
         }
     }
 

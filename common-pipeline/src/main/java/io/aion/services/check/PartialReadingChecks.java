@@ -150,8 +150,8 @@ public final class PartialReadingChecks implements ServicesCheck {
                             Stream.concat(Stream.of("readyMade", builtIn.name()), Stream.of(path.split("\\.", 2)))
                                     .toArray()),
                     "'" + path + "' of '" + target.name() + "' needs " + tag + ", which '" + connectorName
-                            + "' leaves out while it stays within its 'deadband'",
-                    (builtIn.has(Trait.WRITES_ROWS) ? "use 'perTag', or " : "") + "let a rule remember it, as in: "
+                            + "' omits while the value stays within its 'deadband'",
+                    (builtIn.has(Trait.WRITES_ROWS) ? "use 'perTag', or " : "") + "keep the last value with a rule, as in: "
                             + exampleRule);
         }
 

@@ -54,7 +54,7 @@ final class ProtocolChecks {
         if (machines.value() instanceof Fields inlineMachines
                 && inlineMachines.fields().isEmpty()
                 && inlineMachines.invalidKeys().isEmpty()) {
-            faults.errorIfNew(machines.keyPosition(), "'machines' has no entries", "list them, or name a CSV file");
+            faults.errorIfNew(machines.keyPosition(), "'machines' has no entries", "list the machines, or give the name of a CSV file");
         }
         // For modbus, 'machines' excludes 'host', 'serial' and 'units'. Its JSON Schema can't express that: the schema
         // can have only one 'not', which already forbids 'host' together with 'serial'.
@@ -78,7 +78,7 @@ final class ProtocolChecks {
                 .filter(address -> NOT_OCTAL.matcher(address.value().toString()).matches())
                 .forEach(address -> faults.errorIfNew(
                         address.position(),
-                        "there is no " + address.value() + ", because X and Y are octal on the series " + series,
+                        "the address " + address.value() + " does not exist, because X and Y addresses are octal on the series " + series,
                         "correct the address or 'series'"));
     }
 
@@ -90,7 +90,7 @@ final class ProtocolChecks {
         Field field = settings.fields().get(key);
         if (field != null && FieldValues.group(settings, "read").isPresent()) {
             faults.errorIfNew(
-                    field.keyPosition(), "'" + key + "' has no effect unless 'read' names a tag list", "remove it");
+                    field.keyPosition(), "'" + key + "' has no effect unless 'read' is the file name of a tag list", "remove it");
         }
     }
 
@@ -108,8 +108,8 @@ final class ProtocolChecks {
                 .filter(name -> !groupNames.contains(name) && !name.contains("$"))
                 .forEach(name -> faults.errorIfNew(
                         Objects.requireNonNull(settings.fields().get("numbers")).keyPosition(),
-                        "'numbers' takes named groups of 'pattern', which has no '" + name + "'",
-                        "write it there as (?<" + name + ">...)"));
+                        "'numbers' lists '" + name + "', but 'pattern' has no group of that name",
+                        "add the group to 'pattern' as (?<" + name + ">...)"));
     }
 
     /**

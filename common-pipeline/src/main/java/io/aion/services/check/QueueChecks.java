@@ -94,10 +94,10 @@ public final class QueueChecks implements ServicesCheck {
                     && AION_QUEUE_PREFIXES.stream().noneMatch(value::startsWith)) {
                 faults.warning(
                         draft.positionOf(service, "env", key),
-                        "'" + key + "' seems to name a queue, but AION neither creates nor watches it",
+                        "'" + key + "' looks like a queue name, but AION neither creates nor monitors that queue",
                         key.startsWith("RMQ_") && !service.env().containsKey(NamedQueues.ADDRESS_VARIABLE)
                                 ? "also set RMQ_ADDRESS, RMQ_PORT, RMQ_USER, RMQ_PASS and RMQ_VHOST"
-                                : "if it is on RabbitMQ, also name it in "
+                                : "if the queue is on RabbitMQ, also put its name in "
                                         + (service.env().containsKey(NamedQueues.ADDRESS_VARIABLE)
                                                 ? "RMQ_QUEUE_FROM or RMQ_QUEUE_TO_..."
                                                 : "QUEUE_ORIGIN or QUEUE_TO_..."));
@@ -121,14 +121,14 @@ public final class QueueChecks implements ServicesCheck {
             faults.warning(
                     draft.positionOf(service, "interval"),
                     "'" + service.name()
-                            + "' is a next service, but gets kanban in its queue only in runs that last over 15 s",
+                            + "' is a 'nextService' target, but its queue receives kanban only during runs that last over 15 s",
                     "use 'always: yes' instead of 'interval'");
         }
         if (isRemote) {
             faults.warning(
                     draft.positionOf(service, "env", urlVariable(service, queues)),
                     "'" + service.name()
-                            + "' is a next service, but AION can't deliver kanban to a queue on another RabbitMQ",
+                            + "' is a 'nextService' target, but AION can't deliver kanban to a queue on another RabbitMQ",
                     "use the host 'rabbitmq' for this device's RabbitMQ");
         }
     }
@@ -152,10 +152,10 @@ public final class QueueChecks implements ServicesCheck {
         Optional<String> similarQueue =
                 Spelling.nearest(queue, vhostsByReadQueue.keySet()).filter(name -> Spelling.isTypoOf(queue, name));
         String hint = readerVhost != null
-                ? "it is read in the virtual host '" + readerVhost + "', but written in '" + vhost(queues) + "'"
+                ? "the queue is read in the virtual host '" + readerVhost + "', but written in '" + vhost(queues) + "'"
                 : similarQueue
                         .map(ScalarReader::didYouMean)
-                        .orElse("its messages wait until a microservice names the queue in QUEUE_ORIGIN");
+                        .orElse("its messages wait until a microservice sets QUEUE_ORIGIN to this queue");
         faults.warning(
                 draft.positionOf(service, "env", key),
                 "no microservice of the file reads the queue '" + queue + "'",

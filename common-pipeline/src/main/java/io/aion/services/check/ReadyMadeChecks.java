@@ -60,8 +60,8 @@ public final class ReadyMadeChecks implements ServicesCheck {
                     .skip(1)
                     .forEach(extra -> faults.error(
                             extra.keyPosition(),
-                            "'" + service.name() + "' has more than one ready-made",
-                            "give each a microservice of its own"));
+                            "'" + service.name() + "' has more than one entry in 'readyMade'",
+                            "use a separate microservice for each"));
         });
         service.readyMade().ifPresent(readyMade -> checkOtherKeys(draft, service, readyMade, faults));
         if (service.has(Trait.REACHES_MACHINE)) {
@@ -84,8 +84,8 @@ public final class ReadyMadeChecks implements ServicesCheck {
                 .findFirst()
                 .ifPresent(server -> faults.warning(
                         draft.keyPositionOf(connector, "nextService"),
-                        "while the machine of '" + connector.name() + "' is unreachable, the host of '" + server.name()
-                                + "' shows its last values as current",
+                        "while the machine of '" + connector.name() + "' is unreachable, clients of '" + server.name()
+                                + "' show the machine's last values as current",
                         "add to 'nextService': offline: [{name: " + server.name() + "}]"));
     }
 
@@ -112,7 +112,7 @@ public final class ReadyMadeChecks implements ServicesCheck {
             faults.warning(
                     draft.keyPositionOf(service, READY_MADE_KEY),
                     "'" + service.name() + "' may mix the readings of several machines",
-                    (writesColumns ? "add to 'columns', and to any 'key': machine" : "write device")
+                    (writesColumns ? "add this entry to 'columns' (and list it in 'key', if set): machine" : "write device")
                             + ": \"{machine.name}\"");
         }
         if (service.withoutKanban()) {
@@ -124,7 +124,7 @@ public final class ReadyMadeChecks implements ServicesCheck {
         if (service.multiple()) {
             faults.error(
                     draft.keyPositionOf(service, "multiple"),
-                    "copies of a ready-made microservice would share one session and lose the order",
+                    "copies of a ready-made microservice would share one session and process kanban out of order",
                     "use 'scale' instead");
         }
         if (readyMade.toJson(Map.of()).getBytes(StandardCharsets.UTF_8).length > MAX_SETTINGS_BYTES) {
@@ -217,7 +217,7 @@ public final class ReadyMadeChecks implements ServicesCheck {
         faults.error(
                 field.keyPosition(),
                 "'" + key + "' of " + name + " needs " + missingKeys,
-                "add that, or remove '" + key + "'");
+                "add the missing setting, or remove '" + key + "'");
     }
 
     private static String quoteAndJoin(List<String> keys, String separator) {

@@ -52,8 +52,8 @@ public final class RuleChecks implements ServicesCheck {
                     if (isSchedule(draft, targets.get(i))) {
                         faults.error(
                                 draft.positionOf(service, "nextService", key, i),
-                                "'" + targets.get(i).name() + "' is a schedule, which takes no kanban",
-                                "name the microservice that follows it");
+                                "'" + targets.get(i).name() + "' is a schedule, which does not accept kanban",
+                                "send to the microservice that follows the schedule");
                     }
                 }
             });
@@ -113,7 +113,7 @@ public final class RuleChecks implements ServicesCheck {
                 faults.warning(
                         draft.keyPositionOf(service, "nextService", key),
                         "'" + service.name() + "' never sends the key '" + key + "'",
-                        "docs/ready-made/" + builtIn.name() + ".md names its keys");
+                        "docs/ready-made/" + builtIn.name() + ".md lists its keys");
             }
         }
         if (builtIn.settings().containsKey(SO_FAR)
@@ -121,8 +121,8 @@ public final class RuleChecks implements ServicesCheck {
                 && !service.nextService().containsKey(SO_FAR)) {
             faults.error(
                     draft.keyPositionOf(service, "nextService"),
-                    "'" + service.name() + "' also sends open windows, which must not be mistaken for closed ones",
-                    "give them an entry, as in: soFar: [{name: board}], or soFar: []");
+                    "'" + service.name() + "' also sends interim results with the key 'soFar', which must not be mistaken for final results",
+                    "add that key to 'nextService', as in: soFar: [{name: display}], or soFar: []");
         }
     }
 

@@ -86,7 +86,7 @@ final class ShowChecks {
             faults.error(
                     draft.keyPositionAt("pages"),
                     "the pages have " + curveCount + " different curves; at most " + MAX_CURVES + " are allowed",
-                    "write 'value' for some of them");
+                    "change some of them from 'curve' to 'value'");
         }
     }
 
@@ -107,7 +107,7 @@ final class ShowChecks {
         entry.fields().forEach((key, field) -> {
             if (!key.equals(kind)
                     && !OPTIONS_BY_KIND.getOrDefault(kind, List.of()).contains(key)) {
-                faults.error(field.keyPosition(), "'" + key + "' has no meaning beside '" + kind + "'", "remove it");
+                faults.error(field.keyPosition(), "'" + key + "' can't be used with '" + kind + "'", "remove it");
             }
         });
         if (kind.equals("picture") && FieldValues.has(entry, "button") != FieldValues.has(entry, "send")) {
@@ -175,7 +175,7 @@ final class ShowChecks {
                     prefix + "reads no rows",
                     "name a microservice with readyMade: {sql: {query: select ...}}");
         } else if (service.nextService().values().stream().anyMatch(targets -> !targets.isEmpty())) {
-            faults.error(position, prefix + "has a 'nextService'", "give the screen a query of its own");
+            faults.error(position, prefix + "has a 'nextService'", "use a separate sql microservice for the lookup");
         }
         PLACEHOLDER
                 .matcher(query)
@@ -208,7 +208,7 @@ final class ShowChecks {
             if (repeat.by().startsWith(name + ".")) {
                 faults.warning(
                         position,
-                        "'" + repeat.kind() + "' takes a field without its microservice",
+                        "'" + repeat.kind() + "' needs a field name without the microservice prefix",
                         ScalarReader.didYouMean(repeat.by().substring(name.length() + 1)));
             }
         }
@@ -249,7 +249,7 @@ final class ShowChecks {
     private void checkWrite(Microservice service, Set<String> fields, FilePosition position) {
         if (!service.hasQueue()) {
             faults.error(
-                    position, "'show' sends to '" + service.name() + "', which takes no kanban", "name another one");
+                    position, "'show' sends to '" + service.name() + "', which does not accept kanban", "name another one");
             return;
         }
         tagNames(service, "write")

@@ -15,7 +15,7 @@ public final class TroubleCheck implements ServicesCheck {
     public void check(ServicesDraft draft, Faults faults) {
         String name = draft.file().trouble().to();
         Set<String> serviceNames = draft.namesIn("microservices");
-        String prefix = "'trouble' goes to '" + name + "', which ";
+        String prefix = "'trouble' sends health alerts to '" + name + "', which ";
         if (!name.isEmpty() && !serviceNames.contains(name)) {
             faults.error(
                     draft.positionAt("trouble", "to"),
@@ -23,7 +23,7 @@ public final class TroubleCheck implements ServicesCheck {
                     Spelling.hint(
                             name,
                             serviceNames,
-                            "name one without 'targetNode'; a master also sends its workers' health alerts"));
+                            "choose a microservice without 'targetNode'; on a master, it also receives the workers' health alerts"));
         } else if (draft.file()
                 .microservice(name)
                 .filter(receiver -> !receiver.hasQueue() || (receiver.isRule() && receiver.has(Trait.SOURCE)))

@@ -24,25 +24,25 @@ final class GuessedKeys implements KeyHints {
     }
 
     private static final Guess CONDITION = new Guess(
-            "put a rule before the microservice, as in: readyMade: {compute: {where: bar > 180}}; an 'alarm' sends once",
+            "put a rule before the microservice, as in: readyMade: {compute: {where: bar > 180}}; to send only once when a condition becomes true, use 'alarm'",
             "when if unless condition conditions filter filters where match only threshold");
     private static final Guess SCHEDULE = new Guess(
-            "let a rule send to it, as in: readyMade: {schedule: {cron: \"0 6 * * *\"}}; 'interval' starts a program repeatedly",
+            "trigger the microservice with a schedule rule, as in: readyMade: {schedule: {cron: \"0 6 * * *\"}}; 'interval' starts a program repeatedly",
             "schedule schedules cron crontab at timer period every daily hourly");
     private static final Guess THROTTLING = new Guess(
-            "put a rule before the microservice: 'window' combines many kanban into one, and 'alarm' waits with 'for'",
+            "put a rule before the microservice: 'window' combines many kanban into one, and 'alarm' with 'for' waits until a condition has lasted",
             "delay wait throttle debounce cooldown ratelimit maxrate rate sample batch batchsize window");
     private static final Guess ENABLING = new Guess(
             "remove the entry, or put '#' before its lines", "enabled enable disabled disable active paused suspend");
     private static final Guess EDGE = new Guess(
-            "name the receiver at the sender, as in: nextService: {default: [{name: report}]}",
+            "list the receiver in the sender's 'nextService', as in: nextService: {default: [{name: report}]}",
             "next to then target targets sendto output outputs wires from input inputs source sources subscribe trigger triggers"
                     + " route routes flow flows pipeline pipelines edges connections");
     private static final Guess FAILURE = new Guess(
-            "a kanban that fails goes to 'dead'; a handler can choose a connection key of 'nextService' instead",
+            "a failed kanban goes to the dead-letter queue; to route errors, let the handler choose a connection key of 'nextService'",
             "onerror onfailure fallback deadletter");
     private static final Guess PLACEMENT =
-            new Guess("'targetNode' says where it runs", "node nodename nodeselector device worker runon");
+            new Guess("use 'targetNode' to choose where the microservice runs", "node nodename nodeselector device worker runon");
     private static final Guess RULES = new Guess(
             "a rule is a microservice, as in: too-high: {readyMade: {alarm: {when: bar > 180}}}", "rules alarms");
 
@@ -94,8 +94,8 @@ final class GuessedKeys implements KeyHints {
         // routing.
         return advice(normalizedKey, CONDITION, SCHEDULE, THROTTLING, ENABLING, FAILURE)
                 .or(() -> Optional.of(
-                        "a next service has name, pattern, device and priority; the rule 'compute' changes fields"
-                                + " and chooses the connection key"));
+                        "a 'nextService' entry has only name, pattern, device and priority; use a 'compute' rule to change fields"
+                                + " or choose the connection key"));
     }
 
     @Override

@@ -53,7 +53,7 @@ public final class MicroserviceKeys {
                             "pattern",
                             new Choice(List.of("n", "0")),
                             "n",
-                            "the receiving instance: `n` has the sender's number, `\"0\"` always means number 1",
+                            "which instance receives: `n` means the instance with the sender's number, `\"0\"` always means instance 1",
                             "numberPattern"),
                     Key.of(
                             "device",
@@ -66,7 +66,7 @@ public final class MicroserviceKeys {
                             "priority",
                             new Choice(List.of("normal", "high")),
                             "normal",
-                            "with `device`: kanban of `high` priority overtake those that already wait for that device",
+                            "with `device`: kanban of `high` priority are sent before other kanban queued for that device",
                             "urgent")));
 
     public static final Group PORT_ENTRY = GuessedKeys.group(
@@ -115,14 +115,14 @@ public final class MicroserviceKeys {
                             "requests",
                             RESOURCE_AMOUNTS,
                             "none",
-                            "reserved for the microservice on Kubernetes",
+                            "resources reserved for the microservice on Kubernetes",
                             "reservations",
                             "request"),
                     Key.of(
                             "limits",
                             RESOURCE_AMOUNTS,
                             "none",
-                            "maximum that the microservice may use on Kubernetes",
+                            "maximum resources that the microservice may use on Kubernetes",
                             "limit")));
 
     /** The maximum number of folders or fields with personal data. An erasure searches all stored data for each. */
@@ -154,7 +154,7 @@ public final class MicroserviceKeys {
                             "metadata",
                             new ListOf(new Text(TextRules.METADATA_FIELD), MAX_PERSONAL_DATA_ENTRIES, "- person.id"),
                             "none",
-                            "fields of the metadata that name a person, by which `aionctl erase person` finds kanban",
+                            "metadata fields that identify a person. `aionctl erase person` uses them to find kanban",
                             "fields",
                             "field")),
             true);
@@ -188,15 +188,15 @@ public final class MicroserviceKeys {
                             "always",
                             BOOL,
                             "no",
-                            "keeps the microservice running. Without this key, a waiting kanban starts it, and it exits by"
-                                    + " itself",
+                            "keeps the microservice running. Without this key, AION starts it when a kanban is waiting, and the program"
+                                    + " decides when to exit",
                             "restart",
                             "keepAlive"),
                     Key.of(
                             "scale",
                             new WholeNumber(1, MAX_SCALE, "instance numbers have three digits"),
                             "1",
-                            "number of instances, each with its own queue. To share the kanban of one sender, use `multiple`",
+                            "number of instances, each with its own queue. To spread one sender's kanban over several processes, use `multiple`",
                             "replicas",
                             "instances",
                             "count"),
@@ -204,13 +204,13 @@ public final class MicroserviceKeys {
                             "multiple",
                             BOOL,
                             "no",
-                            "several copies of an instance share its queue; kanban then lose their order",
+                            "runs several copies of an instance that share its queue; kanban may then be processed out of order",
                             "parallel"),
                     Key.of(
                             "minInstances",
                             new WholeNumber(1, MAX_SCALE, "a device cannot run more processes"),
                             "1",
-                            "copies of one instance that AION keeps running, with `multiple: yes` and `always: yes`",
+                            "number of copies of one instance that AION keeps running, with `multiple: yes` and `always: yes`",
                             "minReplicas"),
                     Key.of(
                             "maxInstances",
@@ -221,7 +221,7 @@ public final class MicroserviceKeys {
                     Key.of(
                             "interval",
                             // The last argument, 1, is the unit in milliseconds. It also allows values such as 5s.
-                            new WholeNumber(0, YEAR_MILLIS, "it is in milliseconds, and at most a year", 1),
+                            new WholeNumber(0, YEAR_MILLIS, "the unit is milliseconds, and the maximum is one year", 1),
                             "none",
                             "time between two starts, in milliseconds",
                             "period"),
@@ -244,7 +244,7 @@ public final class MicroserviceKeys {
                                     MAX_ENTRIES,
                                     "default: [{name: recorder}]"),
                             "none",
-                            "connection key -> the microservices that receive a finished kanban. `default` applies to"
+                            "maps each connection key to the microservices that receive the output kanban. `default` applies to"
                                     + " keys without an entry",
                             "next",
                             "nextServices",
@@ -267,7 +267,7 @@ public final class MicroserviceKeys {
                             "fromFolder",
                             new Bool(),
                             "no",
-                            "on Kubernetes, its `command` runs from the folder of this file, in AION's image with Python. It needs no image of its own"),
+                            "on Kubernetes, runs `command` from the folder of this file, in AION's Python image, so no custom image is needed"),
                     Key.of(
                             "position",
                             new Choice(List.of("Runtime", "BackendService", "UI")),
@@ -303,7 +303,7 @@ public final class MicroserviceKeys {
                             "targetNode",
                             new Text(TextRules.TARGET_NODE),
                             "this node",
-                            "where it runs: a [worker](../operating/workers.md), a group of workers such as `press-*`, or else a node of the cluster",
+                            "where the microservice runs: a [worker](../operating/workers.md), a worker group such as `press-*`, or else a cluster node",
                             "node",
                             "nodeName",
                             "nodeSelector"),
@@ -322,7 +322,7 @@ public final class MicroserviceKeys {
                             "gpu",
                             new WholeNumber(0, MAX_GPUS, "no device has more GPUs"),
                             "none",
-                            "number of GPUs (`nvidia.com/gpu`) reserved for it on Kubernetes",
+                            "number of GPUs (`nvidia.com/gpu`) reserved for the microservice on Kubernetes",
                             "gpus"),
                     Key.of(
                             "supplementalGroups",
@@ -331,7 +331,7 @@ public final class MicroserviceKeys {
                                     MAX_ENTRIES,
                                     "- 104"),
                             "none",
-                            "further group ids of its pod on Kubernetes, such as the group of a device file",
+                            "additional group ids of the microservice's pod on Kubernetes, such as the group of a device file",
                             "groups"),
                     Key.of(
                             "order",
@@ -351,8 +351,8 @@ public final class MicroserviceKeys {
                             "inMemory",
                             BOOL,
                             "no",
-                            "for cycles of a few milliseconds: as `fast`, and its kanban stay in memory; a restart of"
-                                    + " RabbitMQ loses those that wait",
+                            "for cycles of a few milliseconds: like `fast`, but kanban stay in memory only. A restart of"
+                                    + " RabbitMQ loses the queued kanban",
                             "transient"),
                     Key.of(
                             "cycle",
@@ -371,7 +371,7 @@ public final class MicroserviceKeys {
                             "traced",
                             BOOL,
                             "no",
-                            "routes messages for queues named in its `env` through AION, so that the log, traces and live status"
+                            "routes messages for the queues in `env` through AION, so that the log, traces and live status"
                                     + " show them",
                             "trace"),
                     Key.of(
@@ -385,7 +385,7 @@ public final class MicroserviceKeys {
                             "whenFull",
                             new Choice(List.of("wait", "dropOldest")),
                             "wait",
-                            "what happens when it is stalled and its disk buffer is full: its senders wait, or AION"
+                            "what happens when the microservice is stalled and its disk buffer is full: its senders wait, or AION"
                                     + " drops the oldest kanban on disk",
                             "overflow"),
                     Key.of(

@@ -70,19 +70,19 @@ public final class ServicesKeys {
                                     MicroserviceKeys.MAX_ENTRIES,
                                     "plc: 10.0.4.2"),
                             "none",
-                            "what `${value:name}` stands for on this device, in a file with [workers](../operating/workers.md#values-that-differ-by-device)",
+                            "this device's values for `${value:name}`, in a file with [workers](../operating/workers.md#values-that-differ-by-device)",
                             "vars",
                             "variables"),
                     Key.of(
                             "allow",
                             new ListOf(new Text(TextRules.SERVICE_NAME), MAX_MICROSERVICES, "[recorder]"),
                             "none",
-                            "local microservices that the device may send to, besides those of `aionctl device allow`. A master sets this for each worker"),
+                            "local microservices that the device may send to, besides those set by `aionctl device allow`. A master sets this for each worker"),
                     Key.of(
                             "publicKey",
                             new Text(TextRules.PUBLIC_KEY),
                             "none",
-                            "trusts the device with this public key without a join. A master sets this for workers that exchange kanban")));
+                            "the device's public key, which AION then trusts without a join. A master sets this for workers that exchange kanban")));
 
     public static final Group FILE = GuessedKeys.group(
             "the file",
@@ -98,7 +98,7 @@ public final class ServicesKeys {
                             "debug",
                             new Bool(),
                             "no",
-                            "asks the microservices for verbose logs, by the variable `DEBUG`",
+                            "turns on verbose logs in the microservices through the environment variable `DEBUG`",
                             "verbose"),
                     Key.of(
                             "timeZone",
@@ -111,7 +111,7 @@ public final class ServicesKeys {
                             "aionArchives",
                             new Text(TextRules.OTHER_NAME),
                             "none",
-                            "on a master: a folder beside this file with [the AION that its workers run](../operating/upgrade.md)"),
+                            "on a master: a folder next to this file with [the AION release for the workers](../operating/upgrade.md)"),
                     Key.of(
                             "devices",
                             new MapOf(TextRules.DEVICE_NAME, DEVICE, MAX_DEVICES, "device-002: {addr: 192.168.0.12}"),
@@ -128,7 +128,7 @@ public final class ServicesKeys {
                             "none",
                             "the microservices by name",
                             "services"),
-                    Key.of("pages", UserPageKeys.PAGES, "none", "web pages of your own by name"),
+                    Key.of("pages", UserPageKeys.PAGES, "none", "your custom web pages, by name"),
                     Key.of("trouble", TroubleKeys.TROUBLE, "none", "where AION sends its health alerts")));
 
     /** The groups in the order of the reference documentation. */

@@ -36,16 +36,16 @@ public final class ShowKeys {
     private static final int MAX_FIELDS = 5;
 
     private static final Text SERVICE_FIELD = new Text(TextRule.of(
-            "[^.\\u0000]+(\\.[^.\\u0000]+)+", 300, "a microservice, a dot and a field of its kanban", "press.speed"));
+            "[^.\\u0000]+(\\.[^.\\u0000]+)+", 300, "a field in the form microservice.field", "press.speed"));
     private static final Text NUMBER =
-            new Text(TextRule.of("-?[0-9]+(\\.[0-9]+)?", 30, "a number, with a point before its decimals", "180.5"));
+            new Text(TextRule.of("-?[0-9]+(\\.[0-9]+)?", 30, "a number with '.' as its decimal separator", "180.5"));
     static final Text LABEL = new Text(TextRule.of("[^\\u0000]+", 100, "a text", ""));
     /**
      * The name of a field that a widget sends. Excludes {@code aion-*} and {@code aionPage}, which AION itself adds to
      * a kanban.
      */
     private static final TextRule SENT_FIELD_NAME =
-            TextRule.of("(?!aion-|aionPage$)[^\\u0000]+", 300, "the name of a field that is not AION's", "lamp");
+            TextRule.of("(?!aion-|aionPage$)[^\\u0000]+", 300, "a field name that AION does not reserve", "lamp");
 
     private static final Text FIELD_PATH = new Text(TextRule.of(
             "(?!aion-|aionPage(\\.|$)|\\$)[^.\\u0000]+(\\.[^.\\u0000]+)*", 300, "a field of the kanban", "machine"));
@@ -75,9 +75,9 @@ public final class ShowKeys {
                             new Text(TextRules.SERVICE_NAME),
                             "none",
                             "lists all fields of this microservice, each with its trend"),
-                    Key.of("input", SERVICE_FIELD, "none", "sends what a person types as this field", "setpoint"),
-                    Key.of("text", new Bool(), "no", "the `input` sends a text, such as `001002`, and no number"),
-                    Key.of("button", LABEL, "none", "a button with this text, which sends `send`"),
+                    Key.of("input", SERVICE_FIELD, "none", "shows an input box, and sends the entered value in this field", "setpoint"),
+                    Key.of("text", new Bool(), "no", "makes the `input` send a text, such as `001002`, instead of a number"),
+                    Key.of("button", LABEL, "none", "shows a button with this text. A click sends the metadata in `send`"),
                     Key.of(
                             "send",
                             new MapOf(
@@ -86,12 +86,12 @@ public final class ShowKeys {
                                     1,
                                     "press: {lamp: true}"),
                             "none",
-                            "for a `button`: one microservice, and the metadata that it gets"),
+                            "for a `button`: the receiving microservice, and the metadata to send"),
                     Key.of(
                             "label",
                             LABEL,
                             "the field",
-                            "what the entry, or the first column of `rows`, is called",
+                            "the label of the entry, or of the first column of `rows`",
                             "name",
                             "title"),
                     Key.of("unit", LABEL, "none", "the unit, shown after the number"),
@@ -100,7 +100,7 @@ public final class ShowKeys {
                             "decimals",
                             new WholeNumber(0, 15, "a number has about 15 digits"),
                             "as needed",
-                            "digits after the point of a `value` or `curve`",
+                            "number of decimal places of a `value` or `curve`",
                             "digits",
                             "precision")),
             true);
@@ -110,14 +110,14 @@ public final class ShowKeys {
                     "lookup",
                     new Text(TextRules.SERVICE_NAME),
                     "none",
-                    "asks this `sql` with a `query`, and shows the rows as a table with a download",
+                    "runs the `query` of this `sql` microservice, and shows the rows as a downloadable table",
                     "query",
                     "search"),
             Key.of(
                     "fields",
                     new MapOf(SENT_FIELD_NAME, LABEL, MAX_FIELDS, "serial: Serial number"),
                     "none",
-                    "for a `lookup`: the fields that a person types, each with its label"),
+                    "for a `lookup`: the input fields, each with its label"),
             Key.of(
                     "picture",
                     new Text(TextRules.SERVICE_NAME),
@@ -133,19 +133,19 @@ public final class ShowKeys {
                     "tiles",
                     FIELD_PATH,
                     "none",
-                    "a tile for each value of this field, in the order of their names",
+                    "shows a tile for each value of this field, sorted by name",
                     "cards"),
             Key.of(
                     "rows",
                     FIELD_PATH,
                     "none",
-                    "a row for each value of this field, those with an alarm first",
+                    "shows a row for each value of this field. Rows with an alarm come first",
                     "table"),
             Key.of(
                     "show",
                     new ListOf(REPEATED_ITEM, MAX_REPEATED_ITEMS, "- {value: line.state}"),
                     "none",
-                    "what each tile or row has: any show items but `lookup`, `picture`, `tiles` and `rows`"));
+                    "the content of each tile or row: any `show` items except `lookup`, `picture`, `tiles` and `rows`"));
 
     /** The keys of an entry directly in a page's {@code show}. This group is strict too. */
     public static final Group ITEM = new Group(

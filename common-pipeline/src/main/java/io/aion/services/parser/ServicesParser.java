@@ -126,7 +126,7 @@ public final class ServicesParser {
     private static ServicesFile validate(Fields fields, Faults faults) {
         ServicesDraft draft = new ServicesDraft(ModelBuilder.build(fields), fields);
         if (draft.file().microservices().isEmpty() && faults.errorCount() == 0) {
-            faults.warning(fields.position(), "the file has no microservice, so none runs", "");
+            faults.warning(fields.position(), "the file defines no microservices, so nothing will run", "");
         }
         CHECKS.forEach(check -> check.check(draft, faults));
         return draft.file();

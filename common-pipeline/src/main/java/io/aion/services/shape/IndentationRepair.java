@@ -84,7 +84,7 @@ public final class IndentationRepair {
                 new FilePosition(shift.from() + 1, indentOf(shift.from()) + 1),
                 IndentationCheck.MESSAGE_PREFIX + "this line begins with " + indentOf(shift.from()) + " spaces",
                 "the expected indentation is " + shift.indent()
-                        + (shift.to() > shift.from() + 1 ? "; move the lines up to " + shift.to() + " with it" : "")));
+                        + (shift.to() > shift.from() + 1 ? "; also shift the following lines, through line " + shift.to() : "")));
     }
 
     /**

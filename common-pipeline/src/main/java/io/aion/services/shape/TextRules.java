@@ -56,7 +56,7 @@ public final class TextRules {
                     "a host name or an address",
                     "192.168.0.12")
             .withReason(text -> text.contains("://") || text.contains(":")
-                    ? "is more than a host name or an address: leave out scheme and port"
+                    ? "must be only a host name or an address, without scheme or port"
                     : "");
     public static final TextRule ABSOLUTE_PATH =
             TextRule.of("/[^\\u0000]*", 1_024, "a path that begins with '/'", "/var/lib/aion");
@@ -64,11 +64,11 @@ public final class TextRules {
     public static final TextRule RELATIVE_PATH = TextRule.of(
                     "(?!(.*/)?\\.\\.(/|$))[^/\\u0000][^\\u0000]*",
                     512,
-                    "a path below the position's folder",
+                    "a path below the 'position' folder",
                     "vision/face")
             .withReason(text -> text.startsWith("/")
-                    ? "begins with '/', but it is a path below the position's folder"
-                    : text.contains("..") ? "leaves the position's folder by '..'" : "");
+                    ? "begins with '/', but must be relative to the 'position' folder"
+                    : text.contains("..") ? "uses '..' to leave the 'position' folder" : "");
     /** A relative path without {@code .} or {@code ..} segments. */
     public static final TextRule DATA_FOLDER = TextRule.of(
                     "(?!(.*/)?\\.\\.?(/|$))[^/\\u0000]+(/[^/\\u0000]+)*/?",
@@ -76,7 +76,7 @@ public final class TextRules {
                     "a subfolder of the instance's folder, AION_HOME/Data/<service>_<number>",
                     "frames")
             .withReason(text -> text.startsWith("/")
-                    ? "begins with '/', but it is a folder below AION_HOME/Data/<service>_<number>"
+                    ? "begins with '/', but must be relative to AION_HOME/Data/<service>_<number>"
                     : "");
     /** A field path as written after {@code meta.} in {@code GET /api/kanban}. */
     public static final TextRule METADATA_FIELD = TextRule.of(

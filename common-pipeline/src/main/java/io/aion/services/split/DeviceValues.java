@@ -89,7 +89,7 @@ public final class DeviceValues {
                                         NodeInfo.positionOf(scalar),
                                         "'" + device + "' has no secret '" + name + "'",
                                         "write it to AION_HOME/secrets/" + name
-                                                + " there; a connected worker reports it within seconds"));
+                                                + " on that device; a connected worker reports a new secret within seconds"));
                         return scalar;
                     }));
         }

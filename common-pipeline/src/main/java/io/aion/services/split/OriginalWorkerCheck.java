@@ -40,14 +40,14 @@ final class OriginalWorkerCheck {
         String hint = "update that worker, or change targetNode";
         YamlNodes.entries(service).forEach((key, value) -> {
             if (key.equals("readyMade")) {
-                faults.error(NodeInfo.positionOf(value), prefix + "has no ready-made microservices", hint);
+                faults.error(NodeInfo.positionOf(value), prefix + "does not support ready-made microservices", hint);
             } else if (!SUPPORTED_KEYS.contains(key)) {
                 faults.warning(NodeInfo.positionOf(value), prefix + "ignores '" + key + "'", hint);
             }
         });
         YamlNodes.mapScalars(service, scalar -> {
             if (scalar.getValue().contains("${secret:")) {
-                faults.error(NodeInfo.positionOf(scalar), prefix + "has no secrets", hint);
+                faults.error(NodeInfo.positionOf(scalar), prefix + "does not support secrets", hint);
             }
             return scalar;
         });

@@ -118,7 +118,7 @@ public final class Placement {
                 .filter(device -> workers.get(device) instanceof Worker worker && worker.removed())
                 .forEach(device -> faults.warning(
                         position,
-                        "the worker '" + device + "' was removed, so kanban for it wait",
+                        "the worker '" + device + "' was removed, so kanban for it stay queued",
                         "join it again, or change targetNode"));
         if (devices.isEmpty()) {
             faults.warning(position, "no worker matches '" + target + "' yet", "on each worker: " + JOIN_COMMAND);
@@ -129,7 +129,7 @@ public final class Placement {
         String hint = joinedDevices.contains(target)
                 ? "the device has joined; to make it a worker, run on that device: aionctl device allow "
                         + (masterName.isEmpty() ? "MASTER" : masterName)
-                        + " --manage. If it does not know --manage, update its AION"
+                        + " --manage. If --manage is not recognized, update AION on that device"
                 : Spelling.hint(target, workers.keySet(), "to make it a worker, run on that device: " + JOIN_COMMAND);
         if (!TextRules.KUBERNETES_NAME.problem(target).isEmpty()) {
             faults.error(
@@ -137,7 +137,7 @@ public final class Placement {
                     "'" + target + "' is not a worker, and not " + TextRules.KUBERNETES_NAME.description(),
                     hint);
         } else if (!target.equals(masterName) && (joinedDevices.contains(target) || !workers.isEmpty())) {
-            faults.warning(position, "'" + target + "' is not a worker, so AION takes it for a Kubernetes node", hint);
+            faults.warning(position, "'" + target + "' is not a worker, so AION treats it as a Kubernetes node", hint);
         }
     }
 

@@ -43,7 +43,7 @@ public final class ServiceImages {
             throw new IllegalArgumentException("line " + e.position().line() + ": " + e.getMessage(), e);
         }
         Map<String, Node> services = YamlNodes.entries(YamlNodes.find(root, "microservices")
-                .orElseThrow(() -> new IllegalArgumentException("it has no microservices")));
+                .orElseThrow(() -> new IllegalArgumentException("the file has no microservices")));
         SortedSet<String> images = new TreeSet<>();
         services.forEach((name, service) -> {
             if (isRule(service)) {

@@ -53,14 +53,14 @@ final class AliasCheck {
         if (!visiting.add(node)) {
             throw new InvalidYamlException(
                     NodeInfo.positionOf(node),
-                    "this value contains an alias for itself",
-                    "write the value out, or check the indentation");
+                    "this value contains an alias that refers to the value itself",
+                    "replace the alias with a value, or check the indentation");
         }
         if (depth > MAX_DEPTH) {
             throw new InvalidYamlException(
                     NodeInfo.positionOf(node),
                     "aliases are nested deeper than " + MAX_DEPTH + " levels",
-                    "write the value out");
+                    "replace the aliases with their values");
         }
         long size = 1;
         switch (node) {
@@ -83,7 +83,7 @@ final class AliasCheck {
         if (size > MAX_VALUES) {
             throw new InvalidYamlException(
                     NodeInfo.positionOf(node),
-                    "with its aliases resolved, this has more than " + MAX_VALUES + " values",
+                    "with its aliases resolved, this entry has more than " + MAX_VALUES + " values",
                     "use fewer aliases");
         }
         visiting.remove(node);

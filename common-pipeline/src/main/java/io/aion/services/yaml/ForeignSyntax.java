@@ -75,6 +75,6 @@ public record ForeignSyntax(int index, String description, String remedy, String
 
     /** Returns the hint for a fault in the affected key or value. */
     public String hint() {
-        return "it has " + description + ": " + remedy;
+        return "the text contains " + description + ": " + remedy;
     }
 }

@@ -53,7 +53,7 @@ public final class LimitedParser implements Parser {
             case CollectionStartEvent start -> {
                 rejectTag(start.getTag(), position);
                 if (++depth > MAX_DEPTH) {
-                    throw new InvalidYamlException(position, "nested deeper than " + MAX_DEPTH + " levels", "");
+                    throw new InvalidYamlException(position, "the YAML is nested deeper than " + MAX_DEPTH + " levels", "");
                 }
             }
             case ScalarEvent scalar -> rejectTag(scalar.getTag(), position);
@@ -61,8 +61,8 @@ public final class LimitedParser implements Parser {
                 if (++aliasCount > MAX_ALIASES) {
                     throw new InvalidYamlException(
                             position,
-                            "more than " + MAX_ALIASES + " aliases (*" + alias.getAnchor() + ")",
-                            "write the values out");
+                            "the file has more than " + MAX_ALIASES + " aliases (*" + alias.getAnchor() + ")",
+                            "replace the aliases with their values");
                 }
             }
             default -> {
@@ -79,7 +79,7 @@ public final class LimitedParser implements Parser {
             // Don't show the tag. It is most likely an unquoted value that starts with '!', and may be a secret.
             throw new InvalidYamlException(
                     position,
-                    "a word after '!' is a tag, which is not supported",
+                    "a word after '!' is a YAML tag, which is not supported",
                     "a text that begins with '!' needs quotes");
         }
         if (tag != null) {

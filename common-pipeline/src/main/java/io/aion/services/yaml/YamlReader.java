@@ -32,7 +32,7 @@ public final class YamlReader {
             "could not find expected ':'",
                     "the line before has no ': ' between key and value, or a quote is not closed",
             "mapping values are not allowed",
-                    "two keys on one line, a wrong indentation, or a value with ': ' that needs quotes",
+                    "look for two keys on one line, wrong indentation, or a value with ': ' that needs quotes",
             "expected <block end>", "the indentation differs from that of the lines around it",
             "expected '<document start>', but found '<block", "the indentation of the first key is too deep",
             "expected ',' or", "a bracket or brace is not closed");

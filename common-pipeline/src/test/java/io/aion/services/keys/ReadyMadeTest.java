@@ -147,14 +147,14 @@ class ReadyMadeTest {
                         "4 mqtt needs 'publish' or 'subscribe'; as in: mqtt: {url: mqtt://localhost, publish: plant/readings}",
                         "6 unknown key 'pasword' in mqtt; did you mean password?",
                         "7 'qos: 2' is not a whole number from 0 to 1; ",
-                        "8 'certificate' of mqtt needs 'privateKey'; add that, or remove 'certificate'",
+                        "8 'certificate' of mqtt needs 'privateKey'; add the missing setting, or remove 'certificate'",
                         "8 'certificate' has a '${secret...' without a valid name; as in: ${secret:mysql-password}",
                         "11 unknown key 'sqll' in 'readyMade'; did you mean sql?",
                         "16 'url' and 'listen' of webhook exclude each other; remove one",
                         "17 'folder' has no settings; as in: folder: {path: inbox}",
                         "19 'readyMade' does not name a built-in microservice; there are "
                                 + String.join(", ", ReadyMadeCatalog.names()),
-                        "21 copies of a ready-made microservice would share one session and lose the order; use 'scale' instead",
+                        "21 copies of a ready-made microservice would share one session and process kanban out of order; use 'scale' instead",
                         "23 'to' has too few entries; as in: [shift@example.com]",
                         "26 'url: tcp://broker' is not a URL of mqtt, mqtts, ws or wss without a user; as in: mqtts://broker.example.com:8883");
     }
@@ -234,7 +234,7 @@ class ReadyMadeTest {
         assertThat(faults(file("s7: {host: h, block: 1, read: {a: MW0}}")))
                 .singleElement()
                 .asString()
-                .contains("names a tag list");
+                .contains("the file name of a tag list");
     }
 
     @Test

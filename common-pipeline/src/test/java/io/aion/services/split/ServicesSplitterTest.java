@@ -205,7 +205,7 @@ class ServicesSplitterTest {
         assertThat(split(file.replace("pres-1", "old-1"), List.of()).faults())
                 .singleElement()
                 .satisfies(fault ->
-                        assertThat(fault.hint()).contains("the device has joined", "--manage", "update its AION"));
+                        assertThat(fault.hint()).contains("the device has joined", "--manage", "update AION"));
     }
 
     @Test
@@ -219,7 +219,7 @@ class ServicesSplitterTest {
         assertThat(last.masterFile().orElseThrow().devices()).containsOnlyKeys("press-2");
         assertThat(last.faults())
                 .extracting(Fault::message)
-                .containsExactly("the worker 'press-2' was removed, so kanban for it wait");
+                .containsExactly("the worker 'press-2' was removed, so kanban for it stay queued");
     }
 
     @Test
