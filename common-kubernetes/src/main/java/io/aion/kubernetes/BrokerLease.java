@@ -95,7 +95,7 @@ final class BrokerLease extends LeaseLock {
             throw e;
         } catch (RuntimeException e) {
             onFailure.accept(e);
-            throw new KubernetesClientException("the lease could not be read or written", e);
+            throw new KubernetesClientException("could not read or write the Kubernetes lease for leader election", e);
         }
     }
 

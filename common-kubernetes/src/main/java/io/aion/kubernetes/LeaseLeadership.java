@@ -123,7 +123,7 @@ public final class LeaseLeadership implements Leadership {
             } catch (InterruptedException e) {
                 return;
             }
-            stepDown("the lease was not renewed in time");
+            stepDown("its Kubernetes lease was not renewed in time");
             try {
                 // lookEvery is the interval at which a standby checks the lease.
                 Thread.sleep(settings.lookEvery());
@@ -222,7 +222,7 @@ public final class LeaseLeadership implements Leadership {
                 }
                 String reason = KubernetesErrors.describe(e);
                 if (!reason.equals(lastLoggedReason)) {
-                    LOG.warn("could not label this pod, so the Service does not route to it yet: {}; retrying", reason);
+                    LOG.warn("could not label this pod as the leader, so the Kubernetes Service does not route to it yet: {}; retrying", reason);
                 }
                 lastLoggedReason = reason;
             }

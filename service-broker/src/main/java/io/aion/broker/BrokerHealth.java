@@ -37,7 +37,7 @@ final class BrokerHealth implements HealthIndicator {
         }
         if (!leadership.receivesRequests()) {
             return Health.down()
-                    .withDetail("reason", "the Service does not route to this pod yet")
+                    .withDetail("reason", "the Kubernetes Service does not route to this pod yet")
                     .build();
         }
         return Health.up()

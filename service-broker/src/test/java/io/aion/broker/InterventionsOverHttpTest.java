@@ -118,7 +118,7 @@ class InterventionsOverHttpTest {
                     .body()
                     .contains("hangs-001"));
             await().until(() ->
-                    instance("hangs").path("reason").asString().contains("nothing handles the 1 kanban left"));
+                    instance("hangs").path("reason").asString().contains("no instance is processing the 1 kanban left"));
         }
         assertThat(json(call("GET", "/api/services/hangs", "")).path("removed").asBoolean())
                 .isTrue();

@@ -196,7 +196,7 @@ public final class KubernetesRuntime implements InstanceRuntime {
         if (launch instanceof PodLaunch podLaunch) {
             return podLaunch;
         }
-        throw new IllegalArgumentException("a runtime on Kubernetes makes pods, not " + launch);
+        throw new IllegalArgumentException("the Kubernetes runtime can start only pods, not " + launch);
     }
 
     @Override

@@ -204,7 +204,7 @@ final class ManagedCluster implements AutoCloseable {
 
     private void requireLeader() {
         if (!isLeader.getAsBoolean()) {
-            throw new IllegalStateException("this service broker is not the active one, so it changes nothing");
+            throw new IllegalStateException("this service broker is not the active one, so it may not change Kubernetes objects");
         }
     }
 

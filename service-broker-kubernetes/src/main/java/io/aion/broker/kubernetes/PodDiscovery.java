@@ -65,7 +65,7 @@ final class PodDiscovery implements PodFinder {
                 _ -> true);
         if (!discovery.getServices().contains(SERVICE_NAME)) {
             throw new IOException(
-                    "the namespace has no Service " + SERVICE_NAME + "; apply the manifests of this version");
+                    "the namespace has no Service " + SERVICE_NAME + "; apply the Kubernetes manifests of this AION version");
         }
         List<EndpointAddress> addresses = endpoints.list().stream()
                 .flatMap(endpoint -> endpoint.getSubsets().stream())
@@ -113,7 +113,7 @@ final class PodDiscovery implements PodFinder {
                             + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
                     e);
         } catch (TimeoutException e) {
-            throw new IOException("Kubernetes has not answered within " + timeout.toSeconds() + " s", e);
+            throw new IOException("Kubernetes did not respond within " + timeout.toSeconds() + " s", e);
         } finally {
             if (informers == null) {
                 newInformers.services().close();

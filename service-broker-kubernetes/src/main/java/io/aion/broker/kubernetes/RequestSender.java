@@ -194,13 +194,13 @@ final class RequestSender implements AutoCloseable {
                         .getName()
                         .equals(desired.getMetadata().getName()));
         String uid = cluster.apply(desired, isKnownManaged).getMetadata().getUid();
-        LOG.info("{} runs on Kubernetes as {}", request.id(), launch.fingerprint());
+        LOG.info("deployed {} to Kubernetes (definition fingerprint {})", request.id(), launch.fingerprint());
         return uid;
     }
 
     private String createJob(PendingRequest request, PodLaunch launch) {
         Job created = jobCreator.create(request, launch);
-        LOG.info("{} was started as {}", request.id(), created.getMetadata().getName());
+        LOG.info("started {} as the Kubernetes Job {}", request.id(), created.getMetadata().getName());
         // The new Job counts as one of the runs to keep.
         for (Job oldJob :
                 Jobs.finishedExceptNewest(cluster.jobs(), request.id().withoutCopy(), settings.runsKept() - 1)) {

@@ -42,10 +42,10 @@ public final class DrainController {
         if (!drain.hasLeftovers(name)) {
             throw file.current().microservice(name).isPresent()
                     ? ProblemException.conflict(name
-                            + " is still in services.yml, so its instances handle their kanban themselves; remove it from"
-                            + " the file and apply that first")
+                            + " is still in services.yml, so its instances handle their kanban themselves; to drain it, first remove it from"
+                            + " services.yml and apply the file")
                     : ProblemException.notFound(
-                            "there is no queue of " + name + " to drain; GET /api/topology lists the draining ones");
+                            "there is no queue of " + name + " to drain; GET /api/topology lists the queues that can be drained");
         }
         Microservice target = to.isEmpty() ? null : requireTarget(to);
         // An empty launch() means that the instance is no longer in services.yml.

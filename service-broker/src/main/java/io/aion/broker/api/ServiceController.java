@@ -202,7 +202,7 @@ public final class ServiceController {
         }
         Optional<? extends InstanceLog> log = reconciler.log(InstanceId.firstCopy(name, number));
         if (log.isEmpty() && !(follow && instanceExists(name, number))) {
-            throw ProblemException.notFound("there is no output of " + name + " number " + number
+            throw ProblemException.notFound("there is no output of " + name + " instance " + number
                     + (instanceExists(name, number) ? ": it has not run yet" : ""));
         }
         response.setContentType("text/plain;charset=UTF-8");
@@ -229,7 +229,7 @@ public final class ServiceController {
             throws IOException {
         validateLogRequest(number, lines);
         String text = runtime.previousLog(InstanceId.firstCopy(name, number), lines)
-                .orElseThrow(() -> ProblemException.notFound("no run of " + name + " number " + number + " has ended"));
+                .orElseThrow(() -> ProblemException.notFound(name + " instance " + number + " has no previous run"));
         response.setContentType("text/plain;charset=UTF-8");
         response.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
     }
@@ -305,7 +305,7 @@ public final class ServiceController {
             }
             return hadOutput;
         } catch (UncheckedIOException e) {
-            LOG.debug("the output can't be followed yet", e);
+            LOG.debug("the instance's output is not available for streaming yet", e);
             return hadOutput;
         }
     }

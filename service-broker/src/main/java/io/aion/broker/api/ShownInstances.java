@@ -163,7 +163,7 @@ public final class ShownInstances {
     private static InstanceFacts placeholder(InstanceId id, long kanbanCount) {
         // Nothing runs, so the status has no process ID, times or counters.
         InstanceState state =
-                new InstanceState.Draining("nothing handles the " + kanbanCount + " kanban left in its queue");
+                new InstanceState.Draining("no instance is processing the " + kanbanCount + " kanban left in its queue");
         InstanceStatus status = new InstanceStatus(
                 id,
                 StartMode.ON_DEMAND,

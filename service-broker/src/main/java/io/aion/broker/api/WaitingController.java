@@ -52,7 +52,7 @@ public final class WaitingController {
         }
         if (!emptier.start(name, setAside)) {
             throw ProblemException.conflict(
-                    "the queues of " + name + " are being emptied already; wait until that is done");
+                    "the queues of " + name + " are already being emptied; wait until that has finished");
         }
     }
 }

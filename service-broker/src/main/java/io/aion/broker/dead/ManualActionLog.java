@@ -55,7 +55,7 @@ final class ManualActionLog {
         } catch (IOException | ShutdownSignalException e) {
             KanbanLogLine.withIds(log.atWarn(), properties)
                     .log(
-                            "the trace of kanban {} lacks the step '{}': {}",
+                            "could not add a step to the trace of kanban {} (step '{}'): {}",
                             properties.getMessageId(),
                             action,
                             e.toString());

@@ -68,7 +68,7 @@ record ParkedResender(ParkedConnections connections, Duration confirmTimeout, St
                     + " copy has the same id, so receivers can detect it");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while waiting for the confirm", e);
+            throw new IOException("interrupted while waiting for RabbitMQ to confirm the resent kanban", e);
         } catch (ShutdownSignalException e) {
             throw new ResendException(destination + " no longer exists: " + e.getMessage());
         } finally {

@@ -174,7 +174,7 @@ public final class QueueEmptier {
             oldInstancesExited.countDown();
             takeovers.values().forEach(QueueTakeover::close);
         }
-        log.info("{} {} kanban that waited for {}", setAside ? "set aside" : "dropped", count, service);
+        log.info("{} {} kanban from the queues of {}", setAside ? "set aside" : "dropped", count, service);
         return new EmptyingProgress(false, count, String.join("; ", errors));
     }
 

@@ -25,7 +25,7 @@ final class ExitCauses {
                 "aionctl logs " + status.id().service() + " -n " + status.id().number();
         if (status.lastExit().isEmpty() || !status.lastExit().get().wasStarted()) {
             return new Cause(
-                    CauseCode.NOT_STARTED, problem, "Fix the error in the message. To see its output: " + logCommand);
+                    CauseCode.NOT_STARTED, problem, "Fix the reported error. To see the program's output: " + logCommand);
         }
         Exit exit = status.lastExit().get();
         return switch (exit.code().orElse(UNKNOWN_EXIT_CODE)) {
@@ -33,8 +33,8 @@ final class ExitCauses {
                 new Cause(
                         CauseCode.COMMAND_NOT_FOUND,
                         problem,
-                        "Check that the program in `command` exists, or is in PATH, and so is the interpreter that a"
-                                + " script names in its first line. Its output: " + logCommand);
+                        "Check that the program in `command` exists or is in PATH. For a script, also check the"
+                                + " interpreter in its first line. To see the output: " + logCommand);
             case Exit.NOT_EXECUTABLE ->
                 new Cause(
                         CauseCode.COMMAND_NOT_EXECUTABLE,
@@ -44,7 +44,7 @@ final class ExitCauses {
                 new Cause(
                         CauseCode.KILLED,
                         problem,
-                        "If nobody sent the signal, the system ran out of memory: check `dmesg`, and reduce the load.");
+                        "Unless someone killed the process, the system ran out of memory. Check `dmesg`, and reduce the load.");
             case 0 ->
                 shouldKeepRunning
                         ? new Cause(
@@ -60,7 +60,7 @@ final class ExitCauses {
                 new Cause(
                         failures > 1 ? CauseCode.CRASH_LOOP : CauseCode.EXITED,
                         problem,
-                        "Fix the error in its last lines. To see its full output: " + logCommand);
+                        "Fix the error in the program's last output lines. To see its full output: " + logCommand);
         };
     }
 }

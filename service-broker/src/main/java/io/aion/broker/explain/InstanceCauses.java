@@ -47,7 +47,7 @@ public final class InstanceCauses {
                         new Cause(
                                 CauseCode.RULE_NOT_RUN,
                                 problem,
-                                "Wait a moment. If nothing changes, check that status-kanban runs. Its log says what it waits for."));
+                                "Wait a moment. If nothing changes, check that the service status-kanban is running, and look for the cause in its log."));
             case InstanceState.NotHandling(InstanceStall stall) ->
                 List.of(resourceAlarmCause(facts, rabbit)
                         .orElseGet(() -> stalledProgramCause(facts.id(), stall, problem, rabbit)));
@@ -59,9 +59,9 @@ public final class InstanceCauses {
                                 CauseCode.NOT_CONNECTED,
                                 problem,
                                 isRunning
-                                        ? "Check that the program uses the variables in its env. See 'aionctl get queues' and its output: aionctl logs "
+                                        ? "Check that the program uses its 'env' variables. See 'aionctl get queues' and its output: aionctl logs "
                                                 + facts.id().service()
-                                        : "Such messages do not start a microservice. Set `startup: yes` and `always: yes` in services.yml."));
+                                        : "Messages in a queue named in 'env' do not start a microservice. Set `startup: yes` and `always: yes`."));
             case InstanceState.Stopping stopping ->
                 List.of(new Cause(
                         CauseCode.ENDING,
@@ -71,7 +71,7 @@ public final class InstanceCauses {
                 List.of(new Cause(
                         CauseCode.DRAINING,
                         problem,
-                        "To keep it, put it back into services.yml. To move its waiting kanban: aionctl drain "
+                        "To keep the microservice, add it to services.yml again. To move its waiting kanban, run: aionctl drain "
                                 + facts.id().service()));
             case InstanceState.Waiting waiting -> List.of(waitingCause(facts, rabbit, problem));
             case InstanceState.BackingOff backingOff ->
@@ -90,17 +90,17 @@ public final class InstanceCauses {
                                 : new Cause(
                                         CauseCode.FINISHED,
                                         problem,
-                                        "Nothing is wrong. Set `always: yes` if it should keep running."));
+                                        "Nothing is wrong. Set `always: yes` if the microservice should keep running."));
             case InstanceState.NoCommand noCommand ->
                 List.of(new Cause(
-                        CauseCode.NO_COMMAND, problem, "Set `command` in services.yml, or create that file."));
+                        CauseCode.NO_COMMAND, problem, "Set `command` in services.yml, or create the missing `run` file."));
             case InstanceState.Failed failed ->
                 List.of(
                         facts.launch().orElse(null) instanceof Launchable.Invalid
                                 ? new Cause(
                                         CauseCode.DEFINITION_INVALID,
                                         problem,
-                                        "Fix this, then run: aionctl apply -f services.yml")
+                                        "Fix the microservice's definition, then run: aionctl apply -f services.yml")
                                 // Count one failure, and treat exit code 0 as an unexpected exit.
                                 : ExitCauses.diagnose(facts.status(), problem, 1, true));
         };
@@ -120,11 +120,11 @@ public final class InstanceCauses {
                 ? new Cause(
                         CauseCode.STUCK,
                         problem,
-                        "A rule waits while the queue of a next service is full. 'aionctl get services' shows where kanban wait.")
+                        "A rule waits while a downstream queue is full. Run 'aionctl get services' to see which queues have a backlog.")
                 : new Cause(
                         CauseCode.RULE_CANT_JUDGE,
                         problem,
-                        "Fix the cause. The rule then continues by itself. Until then, its outputs and alarms may be"
+                        "Fix the cause. The rule then resumes automatically. Until then, its outputs and alarms may be"
                                 + " missing.");
     }
 
@@ -137,7 +137,7 @@ public final class InstanceCauses {
         return new Cause(
                 code,
                 id + ": it is blocked, because the queue of " + String.join(" and of ", receivers) + " is full",
-                "It continues by itself when that queue has space. See: aionctl "
+                "Processing resumes automatically when the full queue has space. For details, run: aionctl "
                         + (Names.deviceOf(firstQueue).isEmpty() ? "explain " + receivers.getFirst() : "get devices"));
     }
 
@@ -151,24 +151,24 @@ public final class InstanceCauses {
                     CauseCode.COUNTERPART_AWAY,
                     problem,
                     "Check the remote system, the network, and the settings of " + id.service()
-                            + " in services.yml. It keeps trying, and then continues by itself. Its output: aionctl logs "
+                            + " in services.yml. The microservice keeps retrying and resumes automatically. To see its output: aionctl logs "
                             + instanceArgs);
         }
         return new Cause(
                 CauseCode.STUCK,
                 problem,
-                "Check its output (aionctl logs " + instanceArgs + ")"
+                "Check the program's output (aionctl logs " + instanceArgs + ")"
                         + (stall.flowId().isEmpty() ? "" : " and the kanban (aionctl trace " + stall.flowId() + ")")
                         + ". If the program hangs, fix it and run: aionctl restart " + instanceArgs
-                        + ". It then receives the same kanban again. If the work takes that long, make the program"
-                        + " report progress. A full queue of a next service also blocks it.");
+                        + ". The program then receives the same kanban again. If the work is just slow, make the program"
+                        + " report progress. A full downstream queue can also block the program.");
     }
 
     private static Cause waitingCause(InstanceFacts facts, RabbitFacts rabbit, String problem) {
         Optional<Launchable> launch = facts.launch();
         if (launch.orElse(null) instanceof Launchable.NotYet) {
             return rabbit.reachable()
-                    ? new Cause(CauseCode.NOT_YET, problem, "Wait a moment. If nothing changes, AION's log says why.")
+                    ? new Cause(CauseCode.NOT_YET, problem, "Wait a moment. If nothing changes, check AION's log for the reason.")
                     : unreachableCause(
                             facts,
                             rabbit,
@@ -192,8 +192,8 @@ public final class InstanceCauses {
                         ? new Cause(
                                 CauseCode.BROKER_FULL,
                                 facts.id() + ": " + rabbit.resourceAlarm(),
-                                "Free space on that disk, or let the microservices process the queued kanban that fill the"
-                                        + " memory. Senders wait, and then continue by themselves.")
+                                "Free space on RabbitMQ's disk, or let the microservices process the queued kanban that fill its"
+                                        + " memory. Senders are blocked until then, and resume automatically.")
                         : unreachableCause(facts, rabbit, rabbit.resourceAlarm()));
     }
 
@@ -216,11 +216,11 @@ public final class InstanceCauses {
                 ? new Cause(
                         CauseCode.QUEUE_MISSING,
                         problem,
-                        "AION creates it in a moment. If nothing changes, AION's log and GET /api/topology say why.")
+                        "AION will create the queue shortly. If it stays missing, check AION's log and GET /api/topology.")
                 : new Cause(
                         CauseCode.QUEUE_MISSING,
-                        facts.id() + ": RabbitMQ refuses its queue " + facts.queue() + ": " + rejections.getFirst(),
-                        "Correct that in RabbitMQ. AION tries again every two seconds.");
+                        facts.id() + ": RabbitMQ refused to create its queue " + facts.queue() + ": " + rejections.getFirst(),
+                        "Fix the reported problem in RabbitMQ. AION retries every two seconds.");
     }
 
     private static Cause unreachableCause(InstanceFacts facts, RabbitFacts rabbit, String message) {
@@ -229,7 +229,7 @@ public final class InstanceCauses {
         return new Cause(
                 CauseCode.BROKER_UNREACHABLE,
                 facts.id() + ": " + message + detail,
-                "Check that RabbitMQ runs and aion.rabbitmq.url is correct. AION then continues by itself.");
+                "Check that RabbitMQ runs and aion.rabbitmq.url is correct. AION then resumes automatically.");
     }
 
     /**
@@ -238,7 +238,7 @@ public final class InstanceCauses {
      */
     private static Cause idleCause(InstanceFacts facts, String problem) {
         if (facts.isEvaluating()) {
-            return new Cause(CauseCode.LAST_RUN_OPEN, problem, "Wait a moment: AION is checking its queue.");
+            return new Cause(CauseCode.LAST_RUN_OPEN, problem, "Wait a moment. AION is checking the instance's queue.");
         }
         String advice = failureAdvice(facts.status());
         if (facts.status().mode() == StartMode.INTERVAL) {
@@ -246,12 +246,12 @@ public final class InstanceCauses {
                     CauseCode.INTERVAL_NOT_DUE,
                     problem,
                     advice.isEmpty()
-                            ? "Nothing is wrong. Set `startup: yes` to start it immediately, or shorten `interval` to run"
+                            ? "Nothing is wrong. Set `startup: yes` to start the microservice immediately, or shorten `interval` to run"
                                     + " it more often."
                             : advice);
         }
         String service = facts.id().service();
-        String sendAdvice = "To send it a kanban: aionctl send " + service + " -n "
+        String sendAdvice = "To send this microservice a kanban, run: aionctl send " + service + " -n "
                 + facts.id().number() + ". Otherwise check the microservices that should send to it.";
         return new Cause(
                 CauseCode.WAITING_FOR_KANBAN,
@@ -267,7 +267,7 @@ public final class InstanceCauses {
         return status.lastExit()
                 .filter(exit -> !exit.stopRequested() && !exit.isSuccess())
                 .map(exit ->
-                        "Its last run failed. Fix the error in its last lines. To see its full output: aionctl logs "
+                        "The last run failed. Fix the error in the program's last output lines. To see its full output: aionctl logs "
                                 + status.id().service() + " -n " + status.id().number())
                 .orElse("");
     }

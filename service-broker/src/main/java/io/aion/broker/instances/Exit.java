@@ -57,7 +57,7 @@ public record Exit(OptionalInt code, Instant endedAt, boolean stopRequested, Str
             return "was stopped";
         }
         if (code.isEmpty()) {
-            return "ended, its exit code is not known";
+            return "ended with an unknown exit code";
         }
         int value = code.getAsInt();
         // Linux numbers its signals from 1 to 64.

@@ -63,8 +63,8 @@ public record InstanceStall(
                     + outage;
         }
         String detail = unackedCount == 0
-                ? "it has taken none"
-                : kanbanId.isEmpty() ? "it holds " + unackedCount + " of them" : "it holds kanban " + kanbanId;
+                ? "it has not fetched any of them"
+                : kanbanId.isEmpty() ? "it has fetched " + unackedCount + " of them without acknowledging" : "it has not acknowledged kanban " + kanbanId;
         return "has handled nothing for " + Exit.formatDuration(Duration.between(since, now)) + " while " + waitingCount
                 + (waitingCount == 1 ? " kanban waits; " : " kanban wait; ") + detail;
     }

@@ -127,7 +127,7 @@ final class InstanceStatusBuilder {
                         .<InstanceState>map(InstanceState.NotHandling::new)
                         .orElseGet(() -> new InstanceState.Running(""));
             case Backlog.Known _, Backlog.None _ ->
-                new InstanceState.Starting("status-kanban does not run this rule yet");
+                new InstanceState.Starting("the service status-kanban has not started this rule yet");
             case Backlog.Missing _ -> waitingState("its queue " + desired.queue() + " does not exist yet");
             case Backlog.Unknown _ ->
                 waitingState("could not find out from RabbitMQ whether status-kanban runs this rule");
@@ -186,7 +186,7 @@ final class InstanceStatusBuilder {
             return waitingState(
                     backlog instanceof Backlog.Unknown
                             ? "could not read the length of its queue from RabbitMQ" + lastFailureClause()
-                            : "AION is checking whether its last run acknowledged a kanban" + lastFailureClause());
+                            : "AION is checking whether the instance's last run acknowledged a kanban" + lastFailureClause());
         }
         FailureState backoff = plannerState.backoff;
         boolean hasWaitingKanban = backlog.readyCount() > 0;
@@ -242,7 +242,7 @@ final class InstanceStatusBuilder {
             return new InstanceState.Starting("it is about to start");
         }
         Exit exit = plannerState.lastExit.get();
-        String nextStartClause = desired.hasQueue() ? "; a kanban starts it again" : "; it starts again with AION";
+        String nextStartClause = desired.hasQueue() ? "; the next kanban starts it again" : "; it runs again when AION restarts";
         return exit.isSuccess() || exit.stopRequested()
                 ? new InstanceState.Stopped(exit.describe() + nextStartClause)
                 : new InstanceState.Failed(exit.describe() + nextStartClause + exit.lastLinesClause());

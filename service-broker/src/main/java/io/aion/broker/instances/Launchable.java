@@ -27,7 +27,7 @@ public sealed interface Launchable {
 
         /** Its files must first follow a rename. A program that shares the database stops meanwhile. */
         public static final NotYet MOVING_FILES =
-                new NotYet("AION moves the files of a renamed microservice once that has stopped");
+                new NotYet("the microservice was renamed; AION moves its files once the old instance has stopped");
 
         /** The outputs would not reach the receivers that services.yml names. */
         public static final NotYet NO_ROUTES = new NotYet("RabbitMQ does not have the routes for its outputs yet");

@@ -116,7 +116,7 @@ final class RemovedInstancePlan {
             case Backlog.Unknown unknown -> "could not read the length of its queue from RabbitMQ";
             case Backlog.Known known ->
                 known.ready() > 0
-                        ? known.total() + " kanban are still waiting for it"
+                        ? known.total() + " kanban are still in its queue"
                         : known.unacked() > 0
                                 ? "it is still handling " + known.unacked() + " kanban"
                                 : "it stops when no kanban has arrived for "

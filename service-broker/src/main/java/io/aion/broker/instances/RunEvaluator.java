@@ -148,7 +148,7 @@ final class RunEvaluator {
                 isLastAttempt ? backoff.head().map(Head::id) : Optional.empty(),
                 mayFailWithoutKanban(exit) ? deliveriesBeforeRun(backoff.head()) : -1,
                 (backoff.headFailures() + 1) + " runs of " + desired.key()
-                        + " ended without acknowledging it; the last one " + exit.describe()
+                        + " ended without acknowledging this kanban; the last run " + exit.describe()
                         + exit.lastLinesClause());
     }
 

@@ -168,7 +168,7 @@ final class SingleInstancePlan {
     private void applyVerdict(RunVerdict verdict, Run run, Exit exit) {
         Duration duration = Duration.between(run.startedAt(), exit.endedAt());
         switch (verdict) {
-            case RunVerdict.Undecided undecided -> throw new IllegalStateException("an open verdict teaches nothing");
+            case RunVerdict.Undecided undecided -> throw new IllegalStateException("cannot apply the verdict of a run that is still undecided");
             case RunVerdict.Progressed(Optional<Head> head) -> {
                 state.backoff = FailureState.cleared(head);
                 // The progress may be due to other copies, while this copy fails at every start. Back off to be safe.
@@ -239,7 +239,7 @@ final class SingleInstancePlan {
                 state.lastFingerprint = Optional.empty();
                 actions.add(new Action.Stop(run.id(), run.runId(), "its definition has changed"));
             } else if (run.id().copy() > desired.maxCopies()) {
-                actions.add(new Action.Stop(run.id(), run.runId(), "more copies run than maxInstances allows"));
+                actions.add(new Action.Stop(run.id(), run.runId(), "more copies are running than maxInstances allows"));
             } else if (desired.launch() instanceof Launchable.Ready ready
                     && !ready.fingerprint().equals(run.fingerprint())) {
                 // Ensures a new start even if services.yml is reverted before this run has exited.

@@ -124,7 +124,7 @@ final class BridgePlan {
                     + "Delete it, or remove 'traced'";
         }
         if (!host.queues().containsKey(route.target()) && !namedQueues.contains(route.target())) {
-            return "the queue '" + route.target() + "', its target, does not exist";
+            return "the target queue '" + route.target() + "' does not exist";
         }
         return patternLength > VirtualHostPlan.MAX_PATTERN_LENGTH ? VirtualHostPlan.TOO_MANY_QUEUES_REASON : "";
     }

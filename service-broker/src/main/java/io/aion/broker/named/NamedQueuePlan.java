@@ -128,7 +128,7 @@ public record NamedQueuePlan(
                 if (!isReadOk || !isWriteOk) {
                     return Optional.of("the user '" + user + "' lacks the permission in the virtual host '"
                             + id.virtualHost() + "' to " + (isReadOk ? "publish to queues by name" : "read this queue")
-                            + "; nothing was changed. Grant it");
+                            + "; nothing was changed. Grant this permission in RabbitMQ");
                 }
             }
         }

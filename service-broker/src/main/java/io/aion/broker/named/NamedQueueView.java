@@ -85,7 +85,7 @@ public record NamedQueueView(
         desired.queues().forEach((id, users) -> {
             String fault = faults.getOrDefault(id, "");
             boolean exists = findQueue(observed, id) != null;
-            String reason = !fault.isEmpty() || exists ? fault : "it does not exist yet";
+            String reason = !fault.isEmpty() || exists ? fault : "the queue does not exist yet";
             // A queue that has no fault but is missing is reported as a fault too.
             views.add(createView(
                     id,
@@ -96,7 +96,7 @@ public record NamedQueueView(
         });
         desired.bridges().forEach((id, route) -> {
             QueueUsers users = QueueUsers.ofWriter(route.service(), "");
-            String fault = faults.getOrDefault(id, findQueue(observed, id) == null ? "it does not exist yet" : "");
+            String fault = faults.getOrDefault(id, findQueue(observed, id) == null ? "the queue does not exist yet" : "");
             views.add(createView(id, users, observed, fault.isEmpty() ? BRIDGE : FAULT, fault));
         });
         for (SkippedQueue skipped : desired.skippedQueues()) {

@@ -131,7 +131,7 @@ final class NamedTopologyBuilder {
         if (url.password().isEmpty()) {
             userErrors.putIfAbsent(user, "the RABBITMQ_URL of " + service + " has no password for '" + user + "'");
         } else if (previousPassword != null && !previousPassword.equals(url.password())) {
-            userErrors.putIfAbsent(user, "the file names the user '" + user + "' with different passwords");
+            userErrors.putIfAbsent(user, "services.yml gives different passwords for the RabbitMQ user '" + user + "'");
         }
     }
 

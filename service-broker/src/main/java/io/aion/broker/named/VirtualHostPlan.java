@@ -146,13 +146,13 @@ final class VirtualHostPlan {
                 .filter(id -> id.virtualHost().equals(hostName))
                 .forEach(id -> {
                     if (desired.bridges().containsKey(id) || id.name().equals(desired.copyQueue())) {
-                        conflicts.put(id, "AION uses this name for 'traced'; choose another one");
+                        conflicts.put(id, "this queue name is reserved for AION's 'traced' option; choose another name");
                     } else if (!desired.isOwnHost(hostName) || !Ownership.isReserved(id.name())) {
                         desiredNames.add(id.name());
                     } else if (!host.queues().containsKey(id.name())) {
                         conflicts.put(
                                 id,
-                                "names like this are reserved for AION, and no microservice of the file has this one");
+                                "this queue name has a form reserved for AION's own queues, but matches no microservice in services.yml");
                     }
                 });
         return desiredNames;

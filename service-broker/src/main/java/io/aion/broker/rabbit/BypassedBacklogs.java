@@ -73,7 +73,7 @@ public final class BypassedBacklogs {
     /** Starts moving the backlogs to the dead-letter queue. The moves wait for {@link #onRoutesSwitched}. */
     void deadLetterBacklogs(Set<String> services) throws InterruptedException {
         routesSwitched = new CountDownLatch(services.isEmpty() ? 0 : 1);
-        raiseAlert(services, "It was stalled, so AION moves its backlog to the dead-letter queue");
+        raiseAlert(services, "The microservice was stalled, so AION moves its backlog to the dead-letter queue");
         for (String service : services) {
             backlogMover.startMove(service, routesSwitched);
         }

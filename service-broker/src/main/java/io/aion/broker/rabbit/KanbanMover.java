@@ -63,7 +63,7 @@ public final class KanbanMover {
      */
     private static final int MAX_EMPTY_POLLS = 50;
 
-    private static final String NO_ANSWER_SUFFIX = " does not answer; AION tries again";
+    private static final String NO_ANSWER_SUFFIX = " did not respond; AION will retry";
 
     private final ConnectionFactory connectionFactory;
     private final Duration confirmTimeout;
@@ -221,7 +221,7 @@ public final class KanbanMover {
                             from
                                     + (remaining.isEmpty()
                                             ? NO_ANSWER_SUFFIX
-                                            : " has kanban that another consumer is handling; AION tries again"));
+                                            : " has kanban that another consumer is handling; AION will retry"));
                 }
                 continue;
             }
@@ -250,7 +250,7 @@ public final class KanbanMover {
                 isBypassOpen = true;
             }
         }
-        return new MoveResult(kanbanCount, from + " is being moved, " + kanbanCount + " so far");
+        return new MoveResult(kanbanCount, from + " is being moved (" + kanbanCount + " kanban so far)");
     }
 
     /**

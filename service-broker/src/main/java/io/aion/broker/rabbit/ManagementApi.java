@@ -168,7 +168,7 @@ final class ManagementApi implements AutoCloseable {
     }
 
     private IOException unreachable(String reason, Exception cause) {
-        return new IOException("RabbitMQ's management API at " + baseUri + " does not answer: " + reason, cause);
+        return new IOException("RabbitMQ's management API at " + baseUri + " did not respond: " + reason, cause);
     }
 
     private static String causeMessage(ExecutionException failure) {
@@ -181,7 +181,7 @@ final class ManagementApi implements AutoCloseable {
         // For other methods, 401 can also mean a forbidden operation, such as declaring a queue named "amq.*".
         if (status == UNAUTHORIZED && method.equals("GET")) {
             throw new ManagementRefusedException("RabbitMQ's management API at " + baseUri
-                    + " refuses the user for GET " + path
+                    + " denied access to GET " + path
                     + ". Check the password in aion.rabbitmq.management-url. The user needs"
                     + " the tag policymaker and all permissions in the virtual host, or the tag administrator");
         }

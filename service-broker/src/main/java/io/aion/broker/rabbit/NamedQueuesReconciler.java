@@ -152,7 +152,7 @@ public final class NamedQueuesReconciler implements AutoCloseable {
         return bridges.routes().keySet().stream()
                 .filter(id -> !ready.contains(id))
                 .map(id -> "'traced' needs the queue " + id.name() + " in the virtual host " + id.virtualHost()
-                        + ", which does not work yet; 'aionctl get queues' says why")
+                        + ", but that queue is not ready; run 'aionctl get queues' to see why")
                 .findFirst();
     }
 
@@ -269,7 +269,7 @@ public final class NamedQueuesReconciler implements AutoCloseable {
             return false;
         } catch (RuntimeException e) {
             // A bug must not end the only reconciler thread. The next run starts from scratch.
-            log.error("could not set up the queues that microservices name in 'env': {}", e, e);
+            log.error("could not set up the queues that microservices specify in 'env': {}", e, e);
             return false;
         }
         return currentFile != desiredFile;
@@ -304,7 +304,7 @@ public final class NamedQueuesReconciler implements AutoCloseable {
             settings.history().addAll(observed.hostDetails().keySet());
         } catch (IOException e) {
             // A full disk must not stop the queues. The next reconciliation tries again.
-            log.warn("could not record the virtual hosts that services.yml names: {}", e.toString());
+            log.warn("could not record the virtual hosts used in services.yml: {}", e.toString());
         }
     }
 
@@ -350,7 +350,7 @@ public final class NamedQueuesReconciler implements AutoCloseable {
         }
         isUnreachable = true;
         log.warn(
-                "could not set up the queues that microservices name in 'env': {}. Retrying every {} s",
+                "could not set up the queues that microservices specify in 'env': {}. Retrying every {} s",
                 e.getMessage(),
                 settings.retryInterval().toSeconds());
     }

@@ -85,7 +85,7 @@ public final class QueueTakeover implements AutoCloseable {
                 return depth.get();
             }
         }
-        throw new IOException("the queue does not answer");
+        throw new IOException("the queue did not respond");
     }
 
     /** Returns whether the queue already had a consumer, which the caller must stop. */
@@ -153,14 +153,14 @@ public final class QueueTakeover implements AutoCloseable {
             }
         }
         if (readyAtLastPoll.isEmpty()) {
-            return new MoveResult(kanbanCount, queue + " does not answer; try again");
+            return new MoveResult(kanbanCount, queue + " did not respond; try again");
         }
         // If kanban are waiting but none arrived here, another consumer must still be the active one.
         boolean isHeldByOtherConsumer = kanbanCount == 0 && readyAtTakeover > 0 && readyAtLastPoll.getAsInt() > 0;
         return new MoveResult(
                 kanbanCount,
                 isHeldByOtherConsumer
-                        ? "a consumer that AION did not start reads " + queue + "; stop it and try again"
+                        ? "a consumer that AION did not start is reading " + queue + "; stop that consumer and try again"
                         : "");
     }
 

@@ -31,7 +31,7 @@ public final class RabbitConnections {
         try {
             return connectionFactory.createConnection().getDelegate().createChannel();
         } catch (AmqpException e) {
-            throw new IOException("RabbitMQ does not answer: " + e.getMessage(), e);
+            throw new IOException("RabbitMQ did not respond: " + e.getMessage(), e);
         }
     }
 

@@ -105,7 +105,7 @@ public final class RoutesInPlace {
     }
 
     private static String describeWait(TopologyStatus status) {
-        return "it does not run on the new services.yml until RabbitMQ has its routes"
+        return "the new services.yml takes effect for this microservice only when its routes exist in RabbitMQ"
                 + Stream.of(List.of(status.trouble()), status.refused(), status.pending())
                         .flatMap(List::stream)
                         .filter(cause -> !cause.isEmpty())

@@ -8,7 +8,7 @@ final class ServerAlarm {
     /**
      * The message for an unreachable RabbitMQ. Do not change its first words, because AION's web page looks for them.
      */
-    static final String UNREACHABLE_MESSAGE = "RabbitMQ takes no kanban: it does not answer";
+    static final String UNREACHABLE_MESSAGE = "RabbitMQ accepts no kanban: it is unreachable";
 
     /** The field that marks an alarm if AION's user may not read the nodes, and thus the alarm's figures. */
     static final String UNSPECIFIED_ALARM = "unspecified_alarm";
@@ -25,15 +25,15 @@ final class ServerAlarm {
     static String describe(JsonNode nodes) {
         for (JsonNode node : nodes) {
             if (node.path("disk_free_alarm").asBoolean(false)) {
-                return "RabbitMQ takes no kanban: its disk has " + formatMegabytes(node, "disk_free")
+                return "RabbitMQ accepts no kanban: its disk has " + formatMegabytes(node, "disk_free")
                         + " free, and it needs " + formatMegabytes(node, "disk_free_limit");
             }
             if (node.path("mem_alarm").asBoolean(false)) {
-                return "RabbitMQ takes no kanban: it uses " + formatMegabytes(node, "mem_used")
+                return "RabbitMQ accepts no kanban: it uses " + formatMegabytes(node, "mem_used")
                         + " of memory, and its limit is " + formatMegabytes(node, "mem_limit");
             }
             if (node.has(UNSPECIFIED_ALARM)) {
-                return "RabbitMQ takes no kanban: it is low on disk space or memory";
+                return "RabbitMQ accepts no kanban: it is low on disk space or memory";
             }
         }
         return "";

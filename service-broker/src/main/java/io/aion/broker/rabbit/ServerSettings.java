@@ -22,10 +22,10 @@ final class ServerSettings {
     private static final int MIN_VERSION = 3010;
     /** The settings that the management API does not expose in any version from 3.10 to 4.3. */
     static final List<String> UNCHECKABLE_SETTINGS = List.of(
-            "consumer timeout: RabbitMQ's management API does not report it; 'rabbitmqctl environment'"
-                    + " shows consumer_timeout, which should be 604800000 (7 days)",
-            "size of the write-ahead log: RabbitMQ's management API does not report it; 'rabbitmqctl"
-                    + " environment' shows wal_max_size_bytes of ra, which should be 16777216 (16 MB)");
+            "consumer timeout: RabbitMQ's management API does not report it. Run 'rabbitmqctl environment'"
+                    + " and check that consumer_timeout is 604800000 (7 days)",
+            "size of the write-ahead log: RabbitMQ's management API does not report it. Run 'rabbitmqctl"
+                    + " environment' and check that wal_max_size_bytes in the section 'ra' is 16777216 (16 MB)");
 
     private ServerSettings() {}
 
@@ -44,7 +44,7 @@ final class ServerSettings {
         List<String> differences = new ArrayList<>();
         if (versionNumber(actual.version()) < MIN_VERSION) {
             differences.add("RabbitMQ " + actual.version()
-                    + " is older than 3.10: a bridge (to.<service>.<NNN>) needs its message TTL of quorum queues");
+                    + " is older than 3.10 and lacks message TTL for quorum queues, which bridge queues (to.<service>.<NNN>) need");
         }
         // Skip the check while RabbitMQ reports no plugins at all.
         for (String plugin : actual.plugins().isEmpty() ? Set.<String>of() : REQUIRED_PLUGINS) {
@@ -56,13 +56,13 @@ final class ServerSettings {
                 && actual.diskFreeLimit() != DISK_FREE_LIMIT_DECIMAL
                 && actual.diskFreeLimit() != DISK_FREE_LIMIT_BINARY) {
             differences.add("free-disk limit is " + actual.diskFreeLimit()
-                    + " bytes, not 1 GB: disk_free_limit.absolute = 1GB");
+                    + " bytes, not 1 GB; set disk_free_limit.absolute = 1GB");
         }
         if (actual.memoryLimit() > 0
                 && actual.memoryLimit() != MEMORY_LIMIT_DECIMAL
                 && actual.memoryLimit() != MEMORY_LIMIT_BINARY) {
             differences.add("memory limit is " + actual.memoryLimit()
-                    + " bytes, not 400 MB: vm_memory_high_watermark.absolute = 400MB");
+                    + " bytes, not 400 MB; set vm_memory_high_watermark.absolute = 400MB");
         }
         return differences;
     }

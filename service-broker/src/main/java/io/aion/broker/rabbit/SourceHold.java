@@ -161,7 +161,7 @@ final class SourceHold {
             if (!enterAndCheckElapsed(HoldPhase.CLOSING, INTERNAL_TIMEOUT)) {
                 return false;
             }
-            bypassedBacklogs.raiseAlert(movedEdges.sources(), "AION could not pause its new kanban");
+            bypassedBacklogs.raiseAlert(movedEdges.sources(), "AION could not pause new kanban from this microservice");
             return true;
         }
         // The hold is in place. Wait until the microservices on the old path have finished their backlogs.
@@ -173,7 +173,7 @@ final class SourceHold {
         }
         if (currentBacklogs.keySet().stream().allMatch(bypassedBacklogs::hasOutage)) {
             // No microservice is busy, except those that report an outage.
-            bypassedBacklogs.raiseAlert(currentBacklogs.keySet(), "It reports an outage");
+            bypassedBacklogs.raiseAlert(currentBacklogs.keySet(), "The microservice reports an outage");
             return true;
         }
         boolean isAnyProgramBusy = currentBacklogs.keySet().stream()
@@ -191,7 +191,7 @@ final class SourceHold {
             return false;
         }
         currentBacklogs.forEach((name, remaining) ->
-                bypassedBacklogs.raiseAlert(Set.of(name), "It still had " + remaining + " kanban at the time limit"));
+                bypassedBacklogs.raiseAlert(Set.of(name), "The microservice still had " + remaining + " kanban queued when the wait timed out"));
         return true;
     }
 

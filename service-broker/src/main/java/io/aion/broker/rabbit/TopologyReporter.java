@@ -60,7 +60,7 @@ final class TopologyReporter {
      * be stuck publishing.
      */
     void onBlocked(String reason) {
-        state.updateStatus(last -> last.withAlarm(clock.instant(), "RabbitMQ takes no kanban: it is " + reason));
+        state.updateStatus(last -> last.withAlarm(clock.instant(), "RabbitMQ accepts no kanban: it is " + reason));
     }
 
     boolean hasAlarm() {
@@ -127,7 +127,7 @@ final class TopologyReporter {
         TopologyStatus previousStatus = state.status();
         if (previousStatus.reachable() || !reason.equals(previousStatus.trouble())) {
             log.warn(
-                    "RabbitMQ ({}) does not answer: {}. Retrying every {} s",
+                    "RabbitMQ ({}) did not respond: {}. Retrying every {} s",
                     address,
                     reason,
                     settings.resyncInterval().toSeconds());

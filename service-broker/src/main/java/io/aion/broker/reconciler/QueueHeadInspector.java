@@ -87,7 +87,7 @@ final class QueueHeadInspector {
             }
             return remaining.getAsInt() == 0
                     ? new HeadInspection.Empty(request.runId())
-                    : new HeadInspection.Failed(request.runId(), "someone else reads " + request.queue());
+                    : new HeadInspection.Failed(request.runId(), "another consumer is reading " + request.queue());
         }
         for (int step = 1; step < MAX_FETCHES && mayHaveMoreRequeued(); step++) {
             channel.basicCancel(consumerTag);

@@ -66,7 +66,7 @@ public final class StuckQueuePoller implements AutoCloseable {
             // Warn only after a minute, because status-kanban may start later than the service broker.
             if (++consecutiveFailures == 60_000 / POLL_INTERVAL_MILLIS) {
                 LOG.warn(
-                        "could not read the stuck instances from status-kanban ({}). Check that it is running, and"
+                        "could not get the list of stalled instances from status-kanban ({}). Check that status-kanban is running, and"
                                 + " that aion.service-broker.kanban-url is correct",
                         e.toString());
             }

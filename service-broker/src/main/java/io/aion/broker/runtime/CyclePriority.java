@@ -63,7 +63,7 @@ public final class CyclePriority {
                 ? Optional.empty()
                 : warningFor(
                         service,
-                        "has no real-time priority, so other work can make its cycles late",
+                        "has no real-time priority, so other processes can delay its cycles",
                         "begin its command with: chrt, --rr, \"" + DEFAULT_PRIORITY + "\""
                                 + (isPermitted.test(DEFAULT_PRIORITY) ? "" : "; " + howToAllow));
     }

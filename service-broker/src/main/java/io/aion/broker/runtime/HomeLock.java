@@ -41,7 +41,7 @@ final class HomeLock implements AutoCloseable {
         Files.createDirectories(home);
         Path realHome = home.toRealPath();
         if (!LOCKED_HOMES.add(realHome)) {
-            throw new IllegalStateException("AION home " + home + " already has an owner in this process");
+            throw new IllegalStateException("AION home " + home + " is already locked by this process");
         }
         try {
             return lockFile(home, realHome);
@@ -68,7 +68,7 @@ final class HomeLock implements AutoCloseable {
         }
         channel.close();
         String holderPid = Files.readString(file).trim();
-        throw new IllegalStateException("AION home " + home + " belongs to the running process "
+        throw new IllegalStateException("AION home " + home + " is in use by the running process "
                 + (holderPid.isEmpty() ? "that holds " + file : holderPid)
                 + "; stop that process, or choose another home with AION_HOME");
     }

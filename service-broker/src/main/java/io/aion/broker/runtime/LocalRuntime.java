@@ -87,11 +87,11 @@ public final class LocalRuntime implements InstanceRuntime {
     static LocalRuntime open(LocalRuntimeSettings settings, Clock clock, Optional<String> setsidPath)
             throws IOException {
         if (!Files.isReadable(Path.of("/proc/self/stat"))) {
-            throw new IllegalStateException("microservices as local processes need Linux with /proc mounted");
+            throw new IllegalStateException("running microservices as local processes requires Linux with /proc mounted");
         }
         if (setsidPath.isEmpty()) {
-            LOG.warn("setsid (package util-linux) is not installed: microservices share AION's session;"
-                    + " a program that cleans its environment can't be found again");
+            LOG.warn("setsid (package util-linux) is not installed, so microservices share AION's process session."
+                    + " AION will lose track of any program that clears its environment variables");
         }
         HomeLock lock = HomeLock.acquire(settings.home());
         try {
@@ -110,7 +110,7 @@ public final class LocalRuntime implements InstanceRuntime {
     @Override
     public void start(InstanceId id, Launch definition, OptionalInt waitingCount) {
         if (!(definition instanceof ProcessLaunch launch)) {
-            throw new IllegalArgumentException("a local runtime starts processes, not " + definition);
+            throw new IllegalArgumentException("the local runtime can start only processes, not " + definition);
         }
         LocalRun previousRun = runsByInstance.get(id);
         if (previousRun != null && previousRun.isAlive()) {
@@ -240,7 +240,7 @@ public final class LocalRuntime implements InstanceRuntime {
                     RunFolder.of(runsFolder, run.record().id()).clear();
                 } catch (IOException e) {
                     LOG.warn(
-                            "the record of {} could not be removed: {}",
+                            "could not delete the run record of {}: {}",
                             run.record().id(),
                             e.getMessage());
                 }

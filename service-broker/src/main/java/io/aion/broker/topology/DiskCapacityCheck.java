@@ -31,8 +31,8 @@ public final class DiskCapacityCheck {
         // The warning concerns the whole file, so it points at line 1.
         return List.of(Fault.warning(
                 1,
-                "if every queue and the log fill up they hold " + maxBytes / MEGABYTE + " MB, and RabbitMQ's disk has "
+                "when full, the queues and the kanban log need " + maxBytes / MEGABYTE + " MB, but RabbitMQ's disk has "
                         + freeDiskBytes.get() / MEGABYTE + " MB free",
-                "free disk space, or lower aion.service-broker.queue-limit or log-limit"));
+                "free up disk space, or lower aion.service-broker.queue-limit or log-limit"));
     }
 }

@@ -49,7 +49,7 @@ public record SpillBudget(long freeBytes, long reserveBytes, long totalBytes) {
     public String warning() {
         return freeBytes > reserveBytes && freeBytes < reserveBytes + reserveBytes / 2
                 ? "RabbitMQ's disk has " + freeBytes / MEGABYTE + " MB free. Below " + reserveBytes / MEGABYTE
-                        + " MB all kanban stop, and with them all alarms and notifications"
+                        + " MB, RabbitMQ blocks all kanban, including alarms and notifications"
                 : "";
     }
 }

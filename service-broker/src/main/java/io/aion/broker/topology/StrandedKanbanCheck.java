@@ -49,7 +49,7 @@ public final class StrandedKanbanCheck {
         return Fault.warning(
                 1,
                 kanbanCount + " kanban are queued for " + service
-                        + ", or for instances of it, that this file does not have, so nothing will handle them",
+                        + ", but this file lacks that microservice or some of its instances, so nothing will handle them",
                 "after you apply the file, 'aionctl drain " + service
                         + "' moves them to the dead-letter queue, or with --to SERVICE to another microservice");
     }

@@ -84,7 +84,7 @@ public final class TopologyCompiler {
                 .map(service -> Fault.warning(
                         service.line(),
                         service.name() + " gets a quorum queue despite '" + (service.inMemory() ? "inMemory" : "fast")
-                                + "', because RabbitMQ has several nodes and a classic queue would lose kanban with its node",
+                                + "', because RabbitMQ has several nodes and a classic queue would lose kanban if its node failed",
                         "expect the latency and the disk writes of a quorum queue"))
                 .toList();
     }

@@ -143,7 +143,7 @@ public final class TopologyPlan {
                 actions.add(new TopologyAction.DeclareQueue(queue));
             } else if (!Ownership.owns(existing.queue())) {
                 foreignQueues.add(queue.name());
-                problems.add("queue " + queue.name() + " exists, but AION did not create it, and needs it as "
+                problems.add("queue " + queue.name() + " exists, but was not created by AION, which needs it to be "
                         + queue.kind() + "; nothing was changed. Delete it, or give AION a virtual host of its own");
             } else if (existing.queue().kind() != queue.kind()) {
                 problems.add("queue " + queue.name() + " exists as "

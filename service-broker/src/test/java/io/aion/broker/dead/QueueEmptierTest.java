@@ -136,7 +136,7 @@ class QueueEmptierTest {
         await().until(() -> prefetched.size() == 10);
         EmptyingProgress done = empty(false, service -> {});
         assertThat(done.count()).isEqualTo(1);
-        assertThat(done.trouble()).contains("a consumer that AION did not start reads " + FIRST);
+        assertThat(done.trouble()).contains("a consumer that AION did not start is reading " + FIRST);
     }
 
     private EmptyingProgress empty(boolean keep, QueueEmptier.Restarter restart) {

@@ -66,7 +66,7 @@ class InstanceCausesTest {
                 missing,
                 new RabbitFacts(true, "", false, List.of("queue before.camera.001: not of type quorum"), "", List.of()),
                 CauseCode.QUEUE_MISSING,
-                "RabbitMQ refuses its queue before.camera.001: queue before.camera.001: not of type quorum");
+                "RabbitMQ refused to create its queue before.camera.001: queue before.camera.001: not of type quorum");
         RabbitFacts away = new RabbitFacts(false, "connection refused", false, List.of(), "", List.of());
         assertCause(missing, away, CauseCode.BROKER_UNREACHABLE, "connection refused");
         assertCause(
@@ -84,7 +84,7 @@ class InstanceCausesTest {
     @Test
     void aFullDiskIsTheCauseWhetherItRunsOrWaits() {
         RabbitFacts full = new RabbitFacts(
-                true, "", false, List.of(), "RabbitMQ takes no kanban: its disk has 1 MB free", List.of());
+                true, "", false, List.of(), "RabbitMQ accepts no kanban: its disk has 1 MB free", List.of());
         assertCause(facts(StartMode.ON_DEMAND, READY, EMPTY), full, CauseCode.BROKER_FULL, "its disk has 1 MB free");
         assertCause(
                 facts(StartMode.ALWAYS, READY, EMPTY, run(Optional.empty(), false)),
@@ -103,10 +103,10 @@ class InstanceCausesTest {
                 "connection refused",
                 false,
                 List.of(),
-                "RabbitMQ takes no kanban: it does not answer",
+                "RabbitMQ accepts no kanban: it is unreachable",
                 List.of());
         InstanceFacts runs = facts(StartMode.ALWAYS, READY, EMPTY, run(Optional.empty(), false));
-        assertCause(runs, away, CauseCode.BROKER_UNREACHABLE, "it does not answer: connection refused");
+        assertCause(runs, away, CauseCode.BROKER_UNREACHABLE, "it is unreachable: connection refused");
         RabbitFacts onlyManagement = new RabbitFacts(false, "connection refused", false, List.of(), "", List.of());
         assertThat(InstanceCauses.diagnose(runs, onlyManagement, NOW)).isEmpty();
     }
@@ -127,9 +127,9 @@ class InstanceCausesTest {
                 StartMode.ALWAYS, READY, ended(OptionalInt.empty(), "could not be started: no memory"));
         assertCause(never, CauseCode.NOT_STARTED, "no memory");
         InstanceFacts unknown = factsWithoutQueue(StartMode.ALWAYS, READY, ended(OptionalInt.empty(), "No space left"));
-        assertCause(unknown, CauseCode.EXITED, "its exit code is not known");
+        assertCause(unknown, CauseCode.EXITED, "an unknown exit code");
         assertCause(
-                factsWithoutQueue(StartMode.STARTUP, READY, ended(0)), CauseCode.FINISHED, "exited 0; it starts again");
+                factsWithoutQueue(StartMode.STARTUP, READY, ended(0)), CauseCode.FINISHED, "exited 0; it runs again");
         assertCause(factsWithoutQueue(StartMode.STARTUP, READY, ended(4)), CauseCode.EXITED, "last lines: no camera");
     }
 
@@ -213,7 +213,7 @@ class InstanceCausesTest {
                 NOW);
         InstanceFacts facts =
                 new InstanceFacts(removed.statuses().getFirst(), Optional.empty(), "", new Backlog.None(), false);
-        assertCause(facts, CauseCode.DRAINING, "is no longer in services.yml; 3 kanban are still waiting for it");
+        assertCause(facts, CauseCode.DRAINING, "is no longer in services.yml; 3 kanban are still in its queue");
     }
 
     private static void assertCause(InstanceFacts facts, CauseCode code, String what) {

@@ -247,7 +247,7 @@ class InstancePlanTest extends PlannedInstance {
         outcome = plan(none);
         assertThat(outcome.actions()).isEmpty();
         assertThat(state()).isEqualTo("draining");
-        assertThat(reason()).isEqualTo("is no longer in services.yml; 3 kanban are still waiting for it");
+        assertThat(reason()).isEqualTo("is no longer in services.yml; 3 kanban are still in its queue");
         backlog = backlog(0, 1);
         assertThat(plan(none).actions()).isEmpty();
         now = now.plusSeconds(6);

@@ -132,7 +132,7 @@ class OnDemandPlanTest extends PlannedInstance {
                 now = now.plus(Duration.ofSeconds(1L << (failure - 1)));
             } else {
                 assertThat(question.reason())
-                        .isEqualTo("5 runs of alert-001 ended without acknowledging it; the last one exited 5;"
+                        .isEqualTo("5 runs of alert-001 ended without acknowledging this kanban; the last run exited 5;"
                                 + " last lines: cannot open /dev/x");
             }
         }

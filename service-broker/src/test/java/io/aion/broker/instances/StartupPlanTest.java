@@ -20,7 +20,7 @@ class StartupPlanTest extends PlannedInstance {
         end(0, 0, 2);
         assertThat(outcome.actions()).isEmpty();
         assertThat(state()).isEqualTo("failed");
-        assertThat(reason()).isEqualTo("exited 2; it starts again with AION; last lines: cannot open /dev/x");
+        assertThat(reason()).isEqualTo("exited 2; it runs again when AION restarts; last lines: cannot open /dev/x");
         memory = PlannerState.empty();
         assertThat(plan().actions()).as("the broker was killed; AION was not").isEmpty();
         wanted = startup("v2");

@@ -67,7 +67,7 @@ class FastQueueTest extends OwnedTopology {
                 QUEUE, true, false, false, Map.of("x-queue-type", "classic", "x-single-active-consumer", true));
         owner.setDesired(FAST);
         await().untilAsserted(() -> assertThat(owner.status().refused())
-                .anyMatch(reason -> reason.contains(QUEUE + " exists, but AION did not create it")));
+                .anyMatch(reason -> reason.contains(QUEUE + " exists, but was not created by AION")));
     }
 
     private void becomes(ServicesFile file, String type) {

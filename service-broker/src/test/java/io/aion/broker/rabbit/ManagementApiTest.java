@@ -35,7 +35,7 @@ class ManagementApiTest {
                     Duration.ofSeconds(10),
                     () -> assertThatThrownBy(() -> api.get("/vhosts"))
                             .isInstanceOf(IOException.class)
-                            .hasMessageContaining("does not answer"));
+                            .hasMessageContaining("did not respond"));
             // On a busy machine the caller may have given up before it had connected.
             server.close();
             answer.join();

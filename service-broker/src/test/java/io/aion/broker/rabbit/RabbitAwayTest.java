@@ -46,8 +46,8 @@ class RabbitAwayTest {
             broker.stopApp();
             await().until(() -> !owner.isReachable());
             await().untilAsserted(() -> {
-                assertThat(owner.status().trouble()).contains("does not answer").doesNotContain(host.name() + ":");
-                assertThat(owner.status().alarm()).isEqualTo("RabbitMQ takes no kanban: it does not answer");
+                assertThat(owner.status().trouble()).contains("did not respond").doesNotContain(host.name() + ":");
+                assertThat(owner.status().alarm()).isEqualTo("RabbitMQ accepts no kanban: it is unreachable");
             });
             assertThat(owner.queue("before.before.001")).isPresent(); // what was seen last
             owner.setDesired(Files.file(Files.startup("after", 1, Map.of())));

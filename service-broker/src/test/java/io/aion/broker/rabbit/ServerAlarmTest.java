@@ -18,9 +18,9 @@ class ServerAlarmTest {
                         well,
                         well.replace("84103589888", "812345678")
                                 .replace("disk_free_alarm\":false", "disk_free_alarm\":true")))
-                .isEqualTo("RabbitMQ takes no kanban: its disk has 812 MB free, and it needs 1000 MB");
+                .isEqualTo("RabbitMQ accepts no kanban: its disk has 812 MB free, and it needs 1000 MB");
         assertThat(alarm(well.replace("150000000", "420000000").replace("mem_alarm\":false", "mem_alarm\":true")))
-                .isEqualTo("RabbitMQ takes no kanban: it uses 420 MB of memory, and its limit is 400 MB");
+                .isEqualTo("RabbitMQ accepts no kanban: it uses 420 MB of memory, and its limit is 400 MB");
     }
 
     private static String alarm(String... nodes) {

@@ -36,7 +36,7 @@ class SilentQueueTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final Queue OLD = new Queue("before.old.001", QueueKind.ORDERED);
     private static final Queue NEW = new Queue("before.new.001", QueueKind.ORDERED);
-    private static final MoveResult SILENT = new MoveResult(0, OLD.name() + " does not answer; AION tries again");
+    private static final MoveResult SILENT = new MoveResult(0, OLD.name() + " did not respond; AION will retry");
 
     private final TestBroker broker = TestBroker.own();
     private final TestVirtualHost host = broker.newVirtualHost();
@@ -86,7 +86,7 @@ class SilentQueueTest {
             assertThat(move()).isEqualTo(SILENT);
             assertThatThrownBy(() -> new QueueTakeover(mover, OLD.name(), Clock.systemUTC()))
                     .as("nor emptied")
-                    .hasMessageContaining("the queue does not answer");
+                    .hasMessageContaining("the queue did not respond");
         }
         await().until(() -> host.countMessages(OLD.name()) == 1);
         assertThat(moveWhenItAnswers()).isEqualTo(new MoveResult(1, ""));

@@ -121,7 +121,7 @@ class OnDemandTest {
             // The process ends first, its connection a moment later, as a killed one's does.
             world.end(137);
             await().until(() -> world.view().pid() == null);
-            world.awaitState("waiting", "checking whether its last run acknowledged a kanban");
+            world.awaitState("waiting", "checking whether the instance's last run acknowledged a kanban");
             instance.abort();
             world.awaitState("backing-off", "killed by signal 9 without acknowledging a kanban");
         }
@@ -144,7 +144,7 @@ class OnDemandTest {
             assertThat(dead.getBody()).isEqualTo("{}".getBytes(StandardCharsets.UTF_8));
             DeadHeaders.FailureInfo why = DeadHeaders.read(dead.getProps().getHeaders());
             assertThat(why.reason())
-                    .isEqualTo("5 runs of alert-001 ended without acknowledging it; the last one exited 3;"
+                    .isEqualTo("5 runs of alert-001 ended without acknowledging this kanban; the last run exited 3;"
                             + " last lines: no camera");
             assertThat(why.queue()).isEqualTo(OnDemandWorld.QUEUE);
             assertThat(why.service()).isEqualTo("alert");
@@ -186,7 +186,7 @@ class OnDemandTest {
             world.fixture.apply(FILE);
             await().untilAsserted(() -> {
                 assertThat(world.fixture.all("alert").get(1).state()).isEqualTo("draining");
-                assertThat(world.fixture.all("alert").get(1).reason()).contains("1 kanban are still waiting for it");
+                assertThat(world.fixture.all("alert").get(1).reason()).contains("1 kanban are still in its queue");
             });
             try (Channel instance = host.connect().createChannel()) {
                 instance.basicConsume(OnDemandWorld.SECOND, true, (tag, delivery) -> {}, tag -> {});

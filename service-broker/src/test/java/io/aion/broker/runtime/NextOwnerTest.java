@@ -191,7 +191,7 @@ class NextOwnerTest extends RealProcesses {
     void oneHomeHasOneOwner() {
         assertThatThrownBy(() -> open(Duration.ofSeconds(5)))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("already has an owner");
+                .hasMessageContaining("is already locked by this process");
     }
 
     /** By the rules of POSIX, closing any channel to a file lets go of the locks that this process has on it. */

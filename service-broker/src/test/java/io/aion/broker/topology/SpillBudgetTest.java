@@ -26,7 +26,7 @@ class SpillBudgetTest {
 
     @Test
     void itWarnsWhileANotificationCanStillBeSent() {
-        assertThat(new SpillBudget(1_400 * MB, 1_000 * MB, 0).warning()).contains("1400 MB free", "all alarms");
+        assertThat(new SpillBudget(1_400 * MB, 1_000 * MB, 0).warning()).contains("1400 MB free", "including alarms");
         assertThat(new SpillBudget(1_600 * MB, 1_000 * MB, 0).warning()).isEmpty();
     }
 }

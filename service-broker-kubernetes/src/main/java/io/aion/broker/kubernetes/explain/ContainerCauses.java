@@ -80,7 +80,7 @@ final class ContainerCauses {
                 CauseCode.CONTAINER_NOT_MADE,
                 instanceName + ": node " + pod.getSpec().getNodeName() + " can't create its container: "
                         + KubernetesMessages.oneLine(message),
-                "Fix the error in the message. More details: kubectl describe pod "
+                "Fix the reported error. For details, run: kubectl describe pod "
                         + pod.getMetadata().getName());
     }
 
@@ -143,7 +143,7 @@ final class ContainerCauses {
                                     .map(event -> ": " + KubernetesMessages.oneLine(event.getMessage())
                                             + repeatCountClause(event))
                                     .orElse(""),
-                    "Check what it waits for: " + logCommand));
+                    "Check the microservice's output to see why it is not ready: " + logCommand));
         }
         return Optional.empty();
     }
@@ -177,7 +177,7 @@ final class ContainerCauses {
                     instanceName + ": Kubernetes stopped it because its liveness probe failed"
                             + repeatCountClause(livenessFailure.get())
                             + KubernetesMessages.lastLines(termination.getMessage()),
-                    "Check why it does not answer: " + logCommand));
+                    "Check the microservice's output to see why it does not respond: " + logCommand));
         }
         String memoryLimit = memoryLimit();
         // The kernel's OOM event sometimes reaches the kubelet too late, which then reports only SIGKILL.
@@ -188,7 +188,7 @@ final class ContainerCauses {
                             + (memoryLimit.isEmpty() ? "the node has" : "its limit of " + memoryLimit + " allows")
                             + ", and was killed"
                             + restartsClause() + KubernetesMessages.lastLines(termination.getMessage()),
-                    "Raise its memory limit in services.yml (resources, limits), or reduce its use."));
+                    "Raise the microservice's memory limit in services.yml (resources.limits), or make it use less memory."));
         }
         if (facts.deployment().isEmpty()) {
             return Optional.empty();
@@ -201,7 +201,7 @@ final class ContainerCauses {
                         + KubernetesMessages.lastLines(termination.getMessage()),
                 exitCode == 0
                         ? "A microservice with `always: yes` must not exit. Remove `always` if it is meant to exit."
-                        : "Fix the error in its last lines. To see its full output: " + logCommand));
+                        : "Fix the error in the program's last output lines. To see its full output: " + logCommand));
     }
 
     private String restartsClause() {

@@ -47,7 +47,7 @@ final class ImageCauses {
     private static final Pattern PULL_SECRET_NAMES = Pattern.compile("image pull secrets \\(([^)]+)\\)");
 
     private static final String READY_MADE_HINT =
-            "No public registry has the image of the ready-made microservices: `make images` builds it. ";
+            "No public registry has the image of the built-in connectors. Build it with `make images`. ";
 
     private static final String FROM_FOLDER_HINT = " With `fromFolder: yes`, a Python program needs no image.";
 
@@ -116,14 +116,14 @@ final class ImageCauses {
         return new Cause(
                 CauseCode.IMAGE_NOT_PULLED,
                 instanceName + ": image " + image + " can't be pulled: " + innermostReason(error),
-                "Fix the error in the message, or copy the image to the node as a tar (docs/kubernetes/images.md).");
+                "Fix the reported error, or copy the image to the node as a tar (docs/kubernetes/images.md).");
     }
 
     private static Cause imageMissingCause(String instanceName, String image, String reason) {
         return new Cause(
                 CauseCode.IMAGE_MISSING,
                 instanceName + ": there is no image " + image + ": " + reason,
-                "Build and push it, copy it to the node as a tar (docs/kubernetes/images.md), or correct its tag in"
+                "Build and push the image, copy it to the node as a tar (docs/kubernetes/images.md), or correct its tag in"
                         + " services.yml.");
     }
 
@@ -142,14 +142,14 @@ final class ImageCauses {
                 ? new Cause(
                         CauseCode.IMAGE_REFUSED,
                         instanceName + ": the registry denies access to " + image + ": " + innermostReason(error),
-                        "Put user and password into the Secret that REGISTRY_SECRET names. Some registries also say"
-                                + " this about images that do not exist.")
+                        "Put the registry's user and password into the Secret named in REGISTRY_SECRET. Some registries also deny"
+                                + " access when the image does not exist.")
                 : new Cause(
                         CauseCode.PULL_SECRET_MISSING,
                         instanceName + ": there is no Secret " + missingSecrets
                                 + ", and without it the registry denies access to " + image + ": "
                                 + innermostReason(error),
-                        "Create it: kubectl create secret docker-registry " + missingSecrets + " --docker-server=...");
+                        "Create the Secret: kubectl create secret docker-registry " + missingSecrets + " --docker-server=...");
     }
 
     /**

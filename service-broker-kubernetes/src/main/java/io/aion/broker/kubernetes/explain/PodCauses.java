@@ -67,7 +67,7 @@ public final class PodCauses {
                         .or(() -> predecessor.map(pod -> new Cause(
                                 CauseCode.ENDING,
                                 instanceName + ": its pod " + pod.getMetadata().getName() + " is stopping",
-                                "Wait: Kubernetes kills it after its grace period. Its output: aionctl logs "
+                                "Wait. Kubernetes kills the pod after its grace period. To see its output: aionctl logs "
                                         + facts.id().service())));
     }
 
@@ -77,7 +77,7 @@ public final class PodCauses {
             return Optional.of(new Cause(
                     CauseCode.SCALED_TO_ZERO,
                     instanceName + ": somebody scaled Deployment " + deployment + " to 0",
-                    "Scale it up: kubectl scale deployment " + deployment + " --replicas=1"));
+                    "Scale the Deployment up: kubectl scale deployment " + deployment + " --replicas=1"));
         }
         return facts.job()
                 .filter(job -> job.getSpec() != null
@@ -86,7 +86,7 @@ public final class PodCauses {
                         CauseCode.SUSPENDED,
                         instanceName + ": somebody suspended Job "
                                 + job.getMetadata().getName(),
-                        "Resume it: kubectl patch job " + job.getMetadata().getName()
+                        "Resume the Job: kubectl patch job " + job.getMetadata().getName()
                                 + " -p '{\"spec\":{\"suspend\":false}}'"));
     }
 
@@ -158,8 +158,8 @@ public final class PodCauses {
                         CauseCode.EVICTED,
                         instanceName + ": node " + pod.getSpec().getNodeName() + " evicted its pod: "
                                 + KubernetesMessages.oneLine(pod.getStatus().getMessage()),
-                        "Free disk space and memory on that node, or let it write less. Kubernetes restarts it"
-                                + " by itself."))
+                        "Free disk space and memory on that node, or make the microservice write less. Kubernetes restarts the pod"
+                                + " automatically."))
                 : Optional.empty();
     }
 

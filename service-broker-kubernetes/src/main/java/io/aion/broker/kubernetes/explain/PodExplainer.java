@@ -157,7 +157,7 @@ public final class PodExplainer implements CauseSource {
             return unreachableCause(id, lastError);
         }
         return e.getCode() == HttpURLConnection.HTTP_UNAUTHORIZED
-                ? RefusalCauses.noPermission(id.toString(), "Kubernetes does not accept its token: " + messageOf(e))
+                ? RefusalCauses.noPermission(id.toString(), "Kubernetes rejected AION's token: " + messageOf(e))
                 : RefusalCauses.diagnose(id.toString(), messageOf(e));
     }
 
@@ -188,9 +188,9 @@ public final class PodExplainer implements CauseSource {
     private Cause unreachableCause(InstanceId id, String reason) {
         return new Cause(
                 CauseCode.KUBERNETES_UNREACHABLE,
-                id + ": the API server " + client.getMasterUrl() + " does not answer: "
+                id + ": the API server " + client.getMasterUrl() + " did not respond: "
                         + KubernetesMessages.oneLine(reason),
-                "Check that it runs and can be reached. Running pods keep running, and AION continues by itself.");
+                "Check that the Kubernetes API server is running and reachable. Existing pods keep running, and AION resumes automatically.");
     }
 
     static String messageOf(KubernetesClientException e) {

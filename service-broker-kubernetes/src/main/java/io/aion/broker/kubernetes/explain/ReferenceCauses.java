@@ -51,11 +51,11 @@ final class ReferenceCauses {
                         CauseCode.SECRET_MISSING,
                         problem,
                         objectName.endsWith("aion-microservices")
-                                ? "AION creates that Secret again within seconds. If it does not, its log says why."
-                                : "Create Secret " + objectName + ", or remove it from the pod.")
+                                ? "AION recreates this Secret within seconds. If the Secret stays missing, check AION's log for the reason."
+                                : "Create Secret " + objectName + ", or remove the pod's reference to it.")
                 : new Cause(
                         CauseCode.CONFIG_MAP_MISSING,
                         problem,
-                        "Create ConfigMap " + objectName + ", or remove it from the pod.");
+                        "Create ConfigMap " + objectName + ", or remove the pod's reference to it.");
     }
 }

@@ -28,7 +28,7 @@ final class RefusalCauses {
             return new Cause(
                     CauseCode.SERVICE_ACCOUNT_MISSING,
                     instanceName + ": there is no service account " + account,
-                    "Create it (kubectl create serviceaccount " + account
+                    "Create the service account (kubectl create serviceaccount " + account
                             + "), or correct serviceAccount in services.yml.");
         }
         String runtimeClass = KubernetesMessages.firstGroup(MISSING_RUNTIME_CLASS, error);
@@ -44,7 +44,7 @@ final class RefusalCauses {
                     CauseCode.NODE_PORT_TAKEN,
                     instanceName + ": its nodePort " + port
                             + (error.contains("already allocated")
-                                    ? " belongs to another Service already"
+                                    ? " is already used by another Service"
                                     : " is out of the cluster's range: " + error),
                     "Choose another nodePort in services.yml, or remove it. To see which Service uses it:"
                             + " kubectl get services -A");
@@ -52,10 +52,10 @@ final class RefusalCauses {
         if (error.contains("exceeded quota") || error.contains("failed quota")) {
             return new Cause(
                     CauseCode.QUOTA,
-                    instanceName + ": the namespace's quota does not allow it: " + error,
+                    instanceName + ": the namespace's quota does not allow this microservice: " + error,
                     error.contains("must specify")
-                            ? "Give it these 'resources' in services.yml, or give the namespace a LimitRange: build AION"
-                                    + " with the component quota."
+                            ? "Set the required 'resources' for the microservice in services.yml. Or add a LimitRange to the namespace: build AION"
+                                    + " with the Kustomize component 'quota'."
                             : "Raise the ResourceQuota, or stop other pods in that namespace.");
         }
         if (!KubernetesMessages.firstGroup(UNAUTHORIZED_USER, error).isEmpty()) {
@@ -66,34 +66,34 @@ final class RefusalCauses {
             return new Cause(
                     CauseCode.NAMESPACE_MISSING,
                     instanceName + ": its namespace does not exist: " + error,
-                    "Create the namespace, or wait until it is deleted and apply AION again.");
+                    "Create the namespace, or, if it is being deleted, wait until it is gone and apply AION's manifests again.");
         }
         if (error.contains("is forbidden") || error.contains("denied the request")) {
             return new Cause(
                     CauseCode.FORBIDDEN,
-                    instanceName + ": a policy of the cluster forbids it: " + error,
+                    instanceName + ": a cluster policy forbids its pod: " + error,
                     "Change that policy (pod security of the namespace, an admission policy or webhook), or the"
                             + " settings of the microservice."
                             + (error.contains("PodSecurity \"restricted")
-                                    ? " Building AION with the component 'restricted' may help."
+                                    ? " Building AION's manifests with the Kustomize component 'restricted' may help."
                                     : ""));
         }
         return new Cause(
                 CauseCode.REFUSED,
-                instanceName + ": Kubernetes refuses it: " + error,
-                "Fix the setting in services.yml that the message names.");
+                instanceName + ": Kubernetes rejected this microservice: " + error,
+                "In services.yml, fix the setting that Kubernetes rejected.");
     }
 
     /** Returns the cause for a name that belongs to an object that AION did not create. */
     static Cause nameTaken(String instanceName, String error) {
         return new Cause(
-                CauseCode.NAME_TAKEN, instanceName + ": " + error, "Rename or delete it. AION does not touch it.");
+                CauseCode.NAME_TAKEN, instanceName + ": " + error, "Rename or delete the existing Kubernetes object. AION does not modify it.");
     }
 
     static Cause noPermission(String instanceName, String error) {
         return new Cause(
                 CauseCode.NO_RIGHT,
                 instanceName + ": AION lacks a permission in the cluster: " + error,
-                "Apply AION's manifests again, which contain its Role, or give its service account that permission.");
+                "Apply AION's manifests again to restore its Role, or grant the missing permission to AION's service account.");
     }
 }

@@ -55,7 +55,7 @@ final class SchedulingCauses {
             return new Cause(
                     CauseCode.VOLUME_MISSING,
                     instanceName + ": there is no PersistentVolumeClaim " + claim,
-                    "Create it, or remove it from the pod.");
+                    "Create the PersistentVolumeClaim, or remove the pod's reference to it.");
         }
         if (nodes.isPresent() && !targetName.isEmpty()) {
             Optional<Node> targetNode = nodes.get().stream()
@@ -120,13 +120,13 @@ final class SchedulingCauses {
             return new Cause(
                     CauseCode.NO_NODE_PRESSURE,
                     instanceName + ": " + nodeDescription + " accepts no new pods: " + taint,
-                    "Free the resource that the node lacks. Kubernetes then starts the pod by itself.");
+                    "Free up disk space, memory or process ids on the node. Kubernetes then starts the pod automatically.");
         }
         if (taint.startsWith("node.kubernetes.io/unschedulable")) {
             return new Cause(
                     CauseCode.NO_NODE_TAINT,
                     instanceName + ": " + nodeDescription + " is cordoned and accepts no new pods",
-                    "Reopen it: kubectl uncordon " + (targetName.isEmpty() ? "NODE" : targetName));
+                    "Make the node schedulable again: kubectl uncordon " + (targetName.isEmpty() ? "NODE" : targetName));
         }
         return new Cause(
                 CauseCode.NO_NODE_TAINT,
@@ -184,7 +184,7 @@ final class SchedulingCauses {
                 problem,
                 code == CauseCode.NO_NODE_GPU
                         ? "Choose a node with a GPU, install its device plugin, or remove `gpu` from services.yml."
-                        : "Request less in its `resources`, or stop or move other pods of that node.");
+                        : "Lower the microservice's requests in `resources`, or stop or move other pods on that node.");
     }
 
     private String requestedAmount(String resource) {

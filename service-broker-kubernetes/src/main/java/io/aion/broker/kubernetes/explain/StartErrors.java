@@ -37,7 +37,7 @@ final class StartErrors {
             return Optional.of(new Cause(
                     CauseCode.COMMAND_NOT_FOUND,
                     instanceName + ": its image has no program " + execFailure.group(1),
-                    "Correct its command in services.yml, or remove it to run the image's own."));
+                    "Correct `command` in services.yml, or remove it to run the image's default command."));
         }
         return reason.contains("permission denied") || reason.contains("exec format error")
                 ? Optional.of(
@@ -73,6 +73,6 @@ final class StartErrors {
         return new Cause(
                 CauseCode.COMMAND_NOT_EXECUTABLE,
                 instanceName + ": " + program + " can't be run: " + KubernetesMessages.oneLine(reason),
-                "Make it executable in the image, and build the image for this node's architecture.");
+                "Make the program executable in the image, and build the image for this node's architecture.");
     }
 }

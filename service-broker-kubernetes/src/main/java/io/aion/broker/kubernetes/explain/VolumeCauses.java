@@ -21,13 +21,13 @@ final class VolumeCauses {
                         CauseCode.VOLUME_MISSING,
                         instanceName + ": a volume can't be mounted on node " + node + ": "
                                 + KubernetesMessages.oneLine(message),
-                        "Fix the error in the message. The volumes are in volumeMountPathList in services.yml.")
+                        "Fix the reported mount error. Volumes are configured under volumeMountPathList in services.yml.")
                 : new Cause(
                         CauseCode.VOLUME_MISSING,
-                        instanceName + ": there is no " + path + " of that kind on node " + node + ": "
+                        instanceName + ": the path " + path + " is missing or has the wrong type on node " + node + ": "
                                 + KubernetesMessages.oneLine(message),
                         path.endsWith("/Data")
-                                ? "Create AION's folders on that node: make directories"
-                                : "Create it on that node, or correct volumeMountPathList in services.yml.");
+                                ? "Create AION's folders on that node by running `make directories`."
+                                : "Create the path on that node, or correct volumeMountPathList in services.yml.");
     }
 }

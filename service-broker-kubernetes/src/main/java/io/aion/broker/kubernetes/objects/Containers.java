@@ -63,7 +63,7 @@ public final class Containers {
     /** Describes why a Deployment has no pod. */
     static String noPodReason(Deployment deployment) {
         if (isScaledToZero(deployment)) {
-            return "somebody scaled it to 0";
+            return "somebody scaled its Deployment to 0";
         }
         return replicaFailure(deployment)
                 .map(message -> "Kubernetes creates no pod for it: " + truncate(message))

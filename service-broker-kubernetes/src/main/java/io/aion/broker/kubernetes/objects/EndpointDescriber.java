@@ -22,7 +22,7 @@ public record EndpointDescriber(String namespace, String nodeAddress) {
                 ? PageResources.serviceName(page) + "." + namespace + ":" + page.port() + " in its namespace"
                 : "localhost:" + page.port() + " after `kubectl -n " + namespace + " port-forward deployment/aion-avis "
                         + page.port() + "`";
-        return prefix + address + ". For other machines, give it a port such as `nodePort: 30810`";
+        return prefix + address + ". To reach the page from other machines, give it a port such as `nodePort: 30810`";
     }
 
     /**
@@ -42,7 +42,7 @@ public record EndpointDescriber(String namespace, String nodeAddress) {
         return InstanceServices.exposedPorts(service).stream()
                 .filter(port -> !service.ports().contains(port))
                 .map(port -> service.name() + ": " + serviceName + "." + namespace + ":" + port.port()
-                        + " in the cluster. For other machines, add `network: NodePort` and `ports: [{port: "
+                        + " in the cluster. To reach it from other machines, add `network: NodePort` and `ports: [{port: "
                         + port.port() + ", nodePort: 30820}]`");
     }
 

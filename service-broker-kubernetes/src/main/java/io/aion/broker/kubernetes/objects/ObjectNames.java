@@ -77,7 +77,7 @@ public final class ObjectNames {
                 return Optional.of(tooLongMessage(
                         name,
                         maxLength,
-                        "it has ports, and their Service is called " + name + "-001" + SERVICE_SUFFIX));
+                        "the microservice has ports and so gets a Service called " + name + "-001" + SERVICE_SUFFIX));
             }
             if (Character.isDigit(name.charAt(0))) {
                 return Optional.of(

@@ -81,8 +81,8 @@ public final class PodWarnings {
         possibleAddresses.forEach((key, value) -> {
             if (LOOPBACK_ADDRESS.matcher(value).matches()) {
                 add(
-                        "names localhost in '" + key + "', which in a pod is only that pod",
-                        "for a microservice NAME with 'ports', write $(AION_HOST_NAME); for the node, write its address");
+                        "uses localhost in '" + key + "', but in a pod localhost reaches only that pod",
+                        "to reach a microservice NAME that has 'ports', write $(AION_HOST_NAME); to reach the node, write the node's address");
             }
         });
         if (connectorSettings.containsKey("listen")
@@ -103,10 +103,10 @@ public final class PodWarnings {
             String path = connectorSettings.getOrDefault(key, "").replaceFirst("^sqlite:", "");
             if (path.startsWith("/") && !isVisibleInPod(podSettings, path)) {
                 add(
-                        "names a path in '" + key + "' that its pod does not share with the node",
+                        "sets '" + key + "' to a path that is not mounted from the node into its pod",
                         path.startsWith("/dev/")
                                 ? "request the device from a device plugin in 'resources'"
-                                : "write $(AION_SERVICES_DIR)/..., or add it to 'volumeMountPathList'");
+                                : "write $(AION_SERVICES_DIR)/..., or add the path to 'volumeMountPathList'");
             }
         }
         if (NamedFiles.isMountNeeded(service) && new PodStorage(podSettings, service, false).hasSeparateStorage()) {
@@ -116,7 +116,7 @@ public final class PodWarnings {
         }
         if (!service.fromFolder()
                 && service.command().stream().anyMatch(word -> word.matches("\\$\\(AION_SERVICES_DIR\\).*\\.py"))) {
-            add("needs an image of its own", "with 'fromFolder: yes' it runs in AION's image with Python");
+            add("needs an image of its own", "set 'fromFolder: yes' to run it in AION's Python image instead");
         }
     }
 
@@ -127,12 +127,12 @@ public final class PodWarnings {
      */
     private void checkPriority() {
         if (CyclePriority.requestedPriority(service).isPresent() && !service.privileged()) {
-            add("can't start, because a pod may not run 'chrt'", "remove it, or set 'privileged: yes' and run as root");
+            add("can't start, because a pod may not run 'chrt'", "remove 'chrt', or set 'privileged: yes' and run as root");
         }
         if (CyclePriority.isNeeded(service)) {
             add(
-                    "has a cycle that needs a real-time priority for RabbitMQ too, which its pod can't get",
-                    "run this chain on a worker with AION's package, or take a longer cycle");
+                    "has a cycle so short that RabbitMQ also needs real-time priority, which RabbitMQ's pod can't get",
+                    "run these microservices on a worker installed from AION's package, or use a longer cycle");
         }
     }
 

@@ -47,7 +47,7 @@ class PodCausesTest {
             account-missing ! service-account-missing ! no service account camera
             account-missing-job ! service-account-missing ! no service account camera
             runtime-class-missing ! runtime-class-missing ! no runtime class nvidia
-            volume-missing ! volume-missing ! no /var/lib/aion/prj/Data of that kind on node master
+            volume-missing ! volume-missing ! /var/lib/aion/prj/Data is missing or has the wrong type on node master
             claim-missing ! volume-missing ! no PersistentVolumeClaim films
             secret-missing ! secret-missing ! no Secret aion-microservices
             secret-key-missing ! secret-missing ! Secret prj/other has no key camera-key
@@ -59,10 +59,10 @@ class PodCausesTest {
             scaled-to-zero ! scaled-to-zero ! Deployment scaled-to-zero-001 to 0
             suspended ! suspended ! Job suspended-001-1
             failed-job !  !
-            node-offline ! node-offline ! its node worker does not answer since 2026-11-22T23:58:03Z: Kubelet stopped posting node status.
-            node-offline-without-nodes ! node-offline ! its node worker does not answer; can't read nodes for
-            node-offline-ending ! node-offline ! its node worker does not answer since
-            node-offline-new ! node-offline ! its node worker does not answer since
+            node-offline ! node-offline ! its node worker has not responded since 2026-11-22T23:58:03Z: Kubelet stopped posting node status.
+            node-offline-without-nodes ! node-offline ! its node worker has not responded; can't read nodes for
+            node-offline-ending ! node-offline ! its node worker has not responded since
+            node-offline-new ! node-offline ! its node worker has not responded since
             """;
 
     /** The bar is that what merely follows from a cause is not named: there is exactly one. */
@@ -84,7 +84,7 @@ class PodCausesTest {
         PodFacts facts = Recorded.facts("image-missing");
         assertThat(PodCauses.diagnose(facts).getFirst().advice()).doesNotContain("READY_MADE");
         facts.pods().getFirst().getSpec().getContainers().getFirst().setImage("latonaio/aion-ready-made:latest");
-        assertThat(PodCauses.diagnose(facts).getFirst().advice()).contains("`make images` builds it");
+        assertThat(PodCauses.diagnose(facts).getFirst().advice()).contains("Build it with `make images`");
     }
 
     @ParameterizedTest

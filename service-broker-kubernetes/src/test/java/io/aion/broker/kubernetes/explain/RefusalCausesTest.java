@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RefusalCausesTest {
 
     private static final String TABLE = """
-            node-port-taken ! nodePort 30080 belongs to another ! Service "camera-001-srv" is invalid: spec.ports[0].nodePort: Invalid value: 30080: provided port is already allocated
+            node-port-taken ! nodePort 30080 is already used by another ! Service "camera-001-srv" is invalid: spec.ports[0].nodePort: Invalid value: 30080: provided port is already allocated
             node-port-taken ! nodePort 80 is out of the ! Service "camera-001-srv" is invalid: spec.ports[0].nodePort: Invalid value: 80: provided port is not in the valid range. The range of valid ports is 30000-32767
             no-right ! AION lacks a permission ! deployments.apps is forbidden: User "system:serviceaccount:prj:default" cannot create resource "deployments" in API group "apps" in the namespace "prj"
             forbidden ! denied the request ! admission webhook "films.example.com" denied the request: no tag

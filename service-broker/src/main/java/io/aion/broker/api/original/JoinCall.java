@@ -35,7 +35,7 @@ final class JoinCall implements StreamObserver<ByteString>, OriginalWorkers.Conn
         try {
             nodeMeta = OriginalMessages.NODE_META.parse(message);
         } catch (InvalidProtocolBufferException e) {
-            leaveAndEnd("this is not a NodeMeta: " + e.getMessage());
+            leaveAndEnd("could not parse the worker's message as NodeMeta: " + e.getMessage());
             return;
         }
         if (!joined) {

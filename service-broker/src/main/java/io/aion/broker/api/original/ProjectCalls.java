@@ -97,7 +97,7 @@ final class ProjectCalls {
         }
         if (result.endsEverything()) {
             lines.add(
-                    "WARNING: THIS ENDS EVERY MICROSERVICE THAT RAN BEFORE (if that was not meant: aionctl rollback)");
+                    "WARNING: THIS ENDS EVERY MICROSERVICE THAT RAN BEFORE (to undo, run: aionctl rollback)");
         }
         lines.addFirst("Success");
         return response(String.join("\n", lines), OriginalMessages.CODE_OK);
