@@ -113,7 +113,7 @@ public record AvisBackendProperties(
         public Forward {
             requirePositive("aion.avis-backend.forward.max-connections", maxConnections);
             if (users.stream().anyMatch(user -> user.indexOf(':') < 1)) {
-                throw new IllegalArgumentException("aion.avis-backend.forward.users must be NAME:PASSWORD each");
+                throw new IllegalArgumentException("each entry of aion.avis-backend.forward.users must have the form NAME:PASSWORD");
             }
             if (!users.isEmpty() && sharedKey.isEmpty()) {
                 throw new IllegalArgumentException(
@@ -257,7 +257,7 @@ public record AvisBackendProperties(
             Assert.isTrue(
                     isHttp && address.getHost() != null && !address.toString().endsWith("/"),
                     "aion.avis-backend.gateway." + service
-                            + " must be an address such as http://host:11080, without a slash at its end, not '"
+                            + " must be an address such as http://host:11080, without a trailing slash, not '"
                             + address
                             + "'");
         }

@@ -215,7 +215,7 @@ class ElsewhereTest {
         add("otto", "operator");
         add("kim", "operator");
         add("kim", "screen");
-        assertProblem(send(credentials("kim", PASSWORD, "198.51.100.21")), 409, "only for the pages of services.yml");
+        assertProblem(send(credentials("kim", PASSWORD, "198.51.100.21")), 409, "pages defined in services.yml");
         assertThat(Files.readAllLines(home.resolve("web/users")))
                 .singleElement()
                 .asString()

@@ -134,7 +134,7 @@ class UserPageServingTest {
                 send(to(kiosk, "/aion/history/vault?field=code&span=60000")), 403, "no entry {curve: vault.code}");
         assertProblem(send(to(kiosk, "/aion/history/vault?field=bar&span=604800001")), 400, "7 days");
         for (String call : List.of("trend/vault?field=code", "trend/vault?field=bar&by=code&thing=1", "tags/desk")) {
-            assertProblem(send(to(kiosk, "/aion/" + call)), 403, "does not grant this");
+            assertProblem(send(to(kiosk, "/aion/" + call)), 403, "is not allowed to read");
             assertProblem(send(to(staff, "/aion/" + call)), 401, "sign-in");
         }
         assertProblem(send(to(staff, "/aion/history/vault?field=bar&span=60000")), 401, "sign-in");
@@ -160,7 +160,7 @@ class UserPageServingTest {
     @Test
     void originsStayApart() throws Exception {
         String origin = "http://127.0.0.1:" + kiosk;
-        assertProblem(send(to(staff, "/aion/static/news").header("Origin", origin)), 403, "only the page itself");
+        assertProblem(send(to(staff, "/aion/static/news").header("Origin", origin)), 403, "cross-origin requests");
         assertProblem(send(service.post("/api/static/keys", "{}").header("Origin", origin)), 403, "another origin");
         assertProblem(
                 send(service.request("/api/users")
@@ -191,7 +191,7 @@ class UserPageServingTest {
                 .startsWith("sandbox allow-forms;");
         assertProblem(send(to(staff, "/sub/app.mjs").header("Service-Worker", "script")), 403, "service worker");
         assertThat(send(signIn(staff, "wrong")).body()).contains("Name or password is wrong.");
-        assertThat(send(signIn(office, PASSWORD)).body()).contains("for the roles screen and operator only");
+        assertThat(send(signIn(office, PASSWORD)).body()).contains("requires the role");
         assertThat(send(signIn(staff, PASSWORD).header("X-Forwarded-For", "192.0.2.1"))
                         .body())
                 .contains("not encrypted");
@@ -235,7 +235,7 @@ class UserPageServingTest {
 
         String bearer = header(send(signIn(office, PASSWORD)), "Location").replace("/#aion-session=", "Bearer ");
         assertProblem(send(post(office, "/aion/shelve", "{}").header("Authorization", bearer)), 404, "no such alarm");
-        assertProblem(send(post(kiosk, "/aion/shelve", "{}")), 403, "needs a sign-in");
+        assertProblem(send(post(kiosk, "/aion/shelve", "{}")), 403, "to shelve an alarm, sign in");
         assertProblem(
                 send(post(office, "/aion/forget/0", "{}").header("Authorization", bearer)),
                 403,

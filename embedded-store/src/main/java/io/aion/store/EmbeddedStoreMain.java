@@ -53,7 +53,7 @@ public final class EmbeddedStoreMain {
             if (!removeHook(hook)) {
                 return;
             }
-            log.error("the data file failed; trying to open it again in {} s", backoff.toSeconds(), failure);
+            log.error("could not access the data file; reopening the file in {} s", backoff.toSeconds(), failure);
             store.close();
             while (true) {
                 Thread.sleep(backoff);
@@ -62,7 +62,7 @@ public final class EmbeddedStoreMain {
                     store = EmbeddedStore.reopen(options.withPort(port), failure);
                     break;
                 } catch (StoreUnavailableException e) {
-                    log.error("{}; next try in {} s", e.getMessage(), backoff.toSeconds());
+                    log.error("{}; retrying in {} s", e.getMessage(), backoff.toSeconds());
                 }
             }
         }

@@ -103,7 +103,7 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
                 292,
                 "QueryExceededMemoryLimitNoDiskUseAllowed",
                 "the result of this query is larger than " + (MAX_RESULT_BYTES >> 20)
-                        + " MiB; give it a limit, or an order that an index has");
+                        + " MiB; add a limit, or sort by an indexed field");
     }
 
     private Stream<StoredDocument> findMatches(Document query, @Nullable IndexScan scan, boolean isReversed) {

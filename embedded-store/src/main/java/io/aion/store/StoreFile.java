@@ -232,7 +232,7 @@ final class StoreFile implements AutoCloseable {
                 return;
             } catch (OutOfMemoryError e) {
                 // If the error has left the store unusable, the next commit fails and reports that.
-                log.error("no memory to write the data file; trying again", e);
+                log.error("ran out of memory while writing the data file; retrying", e);
             } catch (RuntimeException e) {
                 if (!closed) {
                     log.error("the data file can't be written: {}", e.getMessage());
@@ -259,7 +259,7 @@ final class StoreFile implements AutoCloseable {
                 store.close();
             }
         } catch (MVStoreException e) {
-            log.warn("closing the data file: {}", e.getMessage());
+            log.warn("could not close the data file: {}", e.getMessage());
         } finally {
             writeLock.unlock();
         }

@@ -29,8 +29,8 @@ public record StoreOptions(
               --port N           port to listen on, 0 = a free one (default 27017)
               --bind ADDRESS     address to listen on (default 127.0.0.1; there is no password)
               --data DIR         folder of the data (default data)
-              --ready-file FILE  written with the port when connections are accepted
-              --cache MB         how much of the file to keep in memory (default 16)""";
+              --ready-file FILE  file to write the port to when the store is ready
+              --cache MB         how much of the data file to keep in memory (default 16)""";
 
     public StoreOptions {
         if (port < 0 || port > 65_535) {
@@ -40,7 +40,7 @@ public record StoreOptions(
             throw new IllegalArgumentException("--cache must be 1 to 1024 (MB), not " + cacheMegabytes);
         }
         if (commitInterval.toMillis() < 10 || commitInterval.toMillis() > 1000) {
-            throw new IllegalArgumentException("commits must be 10 ms to 1 s apart, not " + commitInterval);
+            throw new IllegalArgumentException("the commit interval must be between 10 ms and 1 s, not " + commitInterval);
         }
     }
 

@@ -70,7 +70,7 @@ public final class CrashPoller {
                         exit.path("code").asInt(0),
                         exitTime);
             } catch (DateTimeParseException e) {
-                LOG.debug("the exit of {} has no valid time", service, e);
+                LOG.debug("the exit time reported for {} is invalid", service, e);
             }
         }
     }

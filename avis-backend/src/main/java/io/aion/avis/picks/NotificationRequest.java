@@ -55,7 +55,7 @@ final class NotificationRequest {
             response.body().close();
             return response.statusCode();
         } catch (TimeoutException e) {
-            throw new IOException("no answer in " + timeout.toSeconds() + " s");
+            throw new IOException("the webhook did not respond within " + timeout.toSeconds() + " s");
         } catch (ExecutionException e) {
             throw new IOException(
                     e.getCause() == null ? "no answer" : e.getCause().getClass().getSimpleName());

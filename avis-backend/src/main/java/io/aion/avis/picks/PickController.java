@@ -72,7 +72,7 @@ public final class PickController {
                 parseTime("to", to, now, now.plusMillis(1)),
                 now.toEpochMilli());
         if (period.from() >= period.to()) {
-            throw ProblemException.badRequest("from must be before to");
+            throw ProblemException.badRequest("'from' must be earlier than 'to'");
         }
         return picker.query(picks -> picks.page(period, muted));
     }
@@ -84,7 +84,7 @@ public final class PickController {
     private void requireLoaded() {
         if (!picker.isLoaded()) {
             throw ProblemException.unavailable(
-                    "MongoDB does not answer, so the important log lines can't be read; try again later");
+                    "could not read the important log lines, because MongoDB did not respond. Try again later.");
         }
     }
 
@@ -109,7 +109,7 @@ public final class PickController {
         String duration = body == null ? "" : Objects.requireNonNullElse(body.get("for"), "");
         if (!duration.isEmpty() && !TimeSpans.FORMAT.pattern().matcher(duration).matches()) {
             throw ProblemException.badRequest(
-                    "for must be a length of time such as 90s, 30m, 12h or 7d, not \"" + duration + "\"");
+                    "'for' must be a duration such as 90s, 30m, 12h or 7d, not \"" + duration + "\"");
         }
         long until = duration.isEmpty()
                 ? MessageGroup.MUTED_FOREVER
@@ -133,7 +133,7 @@ public final class PickController {
     private void updatePick(String id, PickUpdate change) {
         requireLoaded();
         if (!picker.change(picks -> change.apply(picks.changes()))) {
-            throw ProblemException.notFound("there is no pick " + id + "; it may be too old");
+            throw ProblemException.notFound("there is no pick (important log line) with the ID " + id + "; it may have expired");
         }
     }
 
@@ -149,7 +149,7 @@ public final class PickController {
     void merge(@RequestBody Merge body) {
         List<String> groups = Objects.requireNonNullElse(body.groups(), List.of());
         if (groups.size() > MAX_MERGED_GROUPS) {
-            throw ProblemException.badRequest("at most " + MAX_MERGED_GROUPS + " groups can be merged at once");
+            throw ProblemException.badRequest("at most " + MAX_MERGED_GROUPS + " groups of log lines can be merged at once");
         }
         regroup(changes -> changes.merge(groups));
     }

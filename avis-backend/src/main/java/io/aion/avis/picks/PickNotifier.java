@@ -249,7 +249,7 @@ public final class PickNotifier implements AutoCloseable {
             if (status / 100 == 2) {
                 return true;
             }
-            problem = "the answer was " + status;
+            problem = "the response had HTTP status " + status;
             // Client errors are permanent, except for a timeout and rate limiting.
             if (status / 100 == 4 && status != 408 && status != 429) {
                 LOG.warn("could not notify {} of a log line that matched the rule '{}': {}", target, rule, problem);

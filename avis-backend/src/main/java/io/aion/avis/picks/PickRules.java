@@ -78,7 +78,7 @@ public final class PickRules {
         if (picker.skippedLineCount() > 0) {
             faults.add(new Line(
                     1,
-                    "the rules are too slow: " + picker.skippedLineCount()
+                    "the log rules are too slow: " + picker.skippedLineCount()
                             + " lines were not checked (use 'from' to limit a rule to some microservices)"));
         }
         return new Content(new String(reloadableFile.readContent(), StandardCharsets.UTF_8), faults);

@@ -92,7 +92,7 @@ public final class PickScheduler implements AutoCloseable {
             }
             lastVersion = version;
         } catch (DataAccessException e) {
-            LOG.warn("the last lines of a microservice can't be read: {}", e.getMessage());
+            LOG.warn("could not read the latest log lines of a microservice: {}", e.getMessage());
         }
     }
 

@@ -73,7 +73,7 @@ public final class RuleTrial {
             return run(rules, now, faults);
         } catch (DataAccessException e) {
             throw ProblemException.unavailable(
-                    "MongoDB does not answer, so there are no log lines to test the rules on; try again later");
+                    "could not read log lines to test the rules on, because MongoDB did not respond. Try again later.");
         }
     }
 

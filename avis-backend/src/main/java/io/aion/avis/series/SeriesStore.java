@@ -87,12 +87,12 @@ public final class SeriesStore {
         TimeSeries timeSeries = seriesByField.get(field);
         if (timeSeries == null) {
             throw ProblemException.notFound(
-                    "AION keeps no history of " + field + "; name it as a 'curve' in 'show' of a page");
+                    "AION keeps no history of " + field + ". To record it, add it as a 'curve' to a page's 'show' list in services.yml.");
         }
         long spanMillis = span.matches("[0-9]{4,10}") ? Long.parseLong(span) : 0;
         if (spanMillis < 1_000 || spanMillis > TimeSeries.RETENTION.toMillis()) {
             throw ProblemException.badRequest(
-                    "'span' must be 1000 to " + TimeSeries.RETENTION.toMillis() + " milliseconds, which are 7 days");
+                    "'span' must be between 1000 and " + TimeSeries.RETENTION.toMillis() + " milliseconds (7 days)");
         }
         return timeSeries.curve(Duration.ofMillis(spanMillis), clock.millis());
     }

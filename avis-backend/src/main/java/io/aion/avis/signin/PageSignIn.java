@@ -63,7 +63,7 @@ public final class PageSignIn {
                     HttpStatus.FORBIDDEN,
                     page.access() == UserPage.Access.OPERATOR
                             ? "this page is for operators only"
-                            : "this page is for the roles screen and operator only");
+                            : "this page requires the role 'screen' or 'operator'");
         }
         return sessionsOf(page).open(person).id();
     }

@@ -102,7 +102,7 @@ class SecurityConfiguration {
         ProblemResponses.write(
                 response,
                 HttpStatus.UNAUTHORIZED,
-                "from another machine this needs a sign-in on the web page, or the token in"
+                "requests from another machine require a sign-in on the web page, or the token from"
                         + " AION_HOME/token as 'Authorization: Bearer TOKEN'");
     }
 
@@ -112,7 +112,7 @@ class SecurityConfiguration {
                 HttpStatus.FORBIDDEN,
                 reason instanceof CsrfException
                         ? "this page's session has expired; reload the page"
-                        : "a viewer may not change anything; 'aionctl web user add NAME --role operator' on the device"
-                                + " gives another role");
+                        : "a viewer may not change anything. To get the operator role, run 'aionctl web user add NAME --role operator'"
+                                + " on the device.");
     }
 }

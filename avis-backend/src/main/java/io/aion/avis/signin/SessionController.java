@@ -142,7 +142,7 @@ public final class SessionController {
         SignedInPerson person = passwords.authenticate(credentials.name(), credentials.password(), caller);
         if (person.role() == Role.SCREEN) {
             throw ProblemException.conflict(
-                    "the role screen is only for the pages of services.yml; open the address of your screen");
+                    "users with the role 'screen' can sign in only to the pages defined in services.yml. Open the URL of your page instead.");
         }
         return person;
     }

@@ -76,12 +76,12 @@ public final class SignInController {
         if (!token.matches(bearer)) {
             throw ProblemResponses.of(
                     HttpStatus.UNAUTHORIZED,
-                    "creating a sign-in code needs the token in AION_HOME/token as 'Authorization: Bearer TOKEN'");
+                    "to create a sign-in code, send the token from AION_HOME/token as 'Authorization: Bearer TOKEN'");
         }
         if (!pageFiles.isBundled()) {
             throw ProblemException.unavailable(
-                    "this AION was built without its web page, which needs Node.js 18 or later with"
-                            + " npm (sudo apt-get install nodejs npm) when AION is built");
+                    "this AION was built without its web page. Install Node.js 18 or later with"
+                            + " npm (sudo apt-get install nodejs npm), and build AION again.");
         }
         return uncached(new Code(codes.create(bearer)));
     }

@@ -56,7 +56,7 @@ public final class Users {
         } catch (IOException | IllegalArgumentException e) {
             LOG.warn("{} can't be read, so nobody can sign in with a password", file, e);
             throw ProblemException.unavailable(
-                    "the file of users can't be read; fix or delete " + file + " (" + e.getMessage() + ")");
+                    "could not read the user file; fix or delete " + file + " (" + e.getMessage() + ")");
         }
     }
 

@@ -229,7 +229,7 @@ public final class UserPages implements SmartLifecycle, LineCopyHolder {
         } catch (IOException | RuntimeException e) {
             String problem = String.valueOf(e.getMessage());
             if (!problem.equals(problems.put(page.name(), problem))) {
-                LOG.error("{}; AION tries again by itself", describe(page.name(), problem));
+                LOG.error("{}; AION will retry", describe(page.name(), problem));
             }
         }
     }
@@ -242,7 +242,7 @@ public final class UserPages implements SmartLifecycle, LineCopyHolder {
         if (page.folder().isEmpty()) {
             if (!dependencies.frontendFiles().contains(PageServlet.SCREEN_HTML)) {
                 throw new IOException(
-                        "this AION was built without its web page, which has the screens; install Node.js and npm, and build again");
+                        "this AION was built without its web page, which is needed to display screens. Install Node.js and npm, and build AION again");
             }
             return;
         }

@@ -110,7 +110,7 @@ public final class ErasureController {
     void erase(@RequestBody Request request, HttpServletRequest call, HttpServletResponse response) throws IOException {
         Eraser.Request validated = validate(request);
         if (!request.dryRun() && eraser.isFull()) {
-            throw ProblemException.conflict("too many erasures are unfinished; 'aionctl get erasures' says why");
+            throw ProblemException.conflict("too many erasures are unfinished; run 'aionctl get erasures' to see why");
         }
         Future<Erasure> result = request.dryRun() ? eraser.dryRun(validated) : eraser.erase(validated);
         KeepAliveResponse.write(result, View::of, response);
@@ -143,24 +143,24 @@ public final class ErasureController {
         String person = Objects.requireNonNullElse(request.person(), "");
         String service = Objects.requireNonNullElse(request.service(), "");
         if (person.isEmpty() == service.isEmpty()) {
-            throw ProblemException.badRequest("give either a person or a service");
+            throw ProblemException.badRequest("specify either a person or a service to erase, but not both");
         }
         if (person.length() > Person.MAX_LENGTH) {
-            throw ProblemException.badRequest("the ID of a person has at most " + Person.MAX_LENGTH + " characters");
+            throw ProblemException.badRequest("the ID of a person may have at most " + Person.MAX_LENGTH + " characters");
         }
         if (!person.isEmpty() && eraser.personFields().isEmpty()) {
             throw ProblemException.conflict(
-                    "services.yml does not say which fields of the metadata name a person; add them to a"
+                    "services.yml does not specify which metadata fields identify a person. Add the fields to a"
                             + " microservice, such as personalData: {metadata: [person.id]}");
         }
         if (!service.isEmpty() && !SERVICE_NAME.matcher(service).matches()) {
-            throw ProblemException.badRequest("no microservice can have that name");
+            throw ProblemException.badRequest("'service' is not a valid microservice name");
         }
         Instant now = clock.instant();
         Instant from = parseTime("from", request.from(), Instant.EPOCH, now);
         Instant to = parseTime("to", request.to(), now, now);
         if (!from.isBefore(to) || to.isAfter(now)) {
-            throw ProblemException.badRequest("from must be before to, and to must not be in the future");
+            throw ProblemException.badRequest("'from' must be earlier than 'to', and 'to' must not be in the future");
         }
         return new Eraser.Request(person, new ServiceTimeRange(service, from, to));
     }

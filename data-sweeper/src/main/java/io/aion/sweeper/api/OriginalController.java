@@ -71,10 +71,10 @@ public final class OriginalController {
         }
         // Validate strictly: a misread exclusion would delete files that the caller wants to keep.
         if ((!list.isMissingNode() && !list.isNull() && !list.isArray()) || values.contains("")) {
-            throw ProblemException.badRequest("'" + key + "' must be a list of texts, such as [\"a.jpg\"]");
+            throw ProblemException.badRequest("'" + key + "' must be a list of strings, such as [\"a.jpg\"]");
         }
         if (values.stream().anyMatch(text -> text.matches("(?s).*[*?].*"))) {
-            throw ProblemException.badRequest("'" + key + "' has a '*' or '?', but it takes whole "
+            throw ProblemException.badRequest("'" + key + "' does not support the wildcards '*' and '?'. Use complete "
                     + (key.equals(EXTENSIONS_KEY) ? "extensions, such as jpg" : "names, such as a.jpg"));
         }
         return values;

@@ -161,13 +161,13 @@ final class ErasureAttempt {
             if (needsOldFilesNote && logStart != null) {
                 unerasable.add(
                         OLD_FILES_NOTE_PREFIX + logStart.truncatedTo(ChronoUnit.SECONDS)
-                                + " refer to can't be found, because the log starts then; use 'aionctl erase service' for them");
+                                + " used were not found, because the kanban log starts at that time. Erase these files with 'aionctl erase service'");
             }
             for (List<Item> batch : ErasureCriteria.batches(page.kanban())) {
                 eraseBatch(batch);
             }
             if (page.more()) {
-                retryReasons.add("the log has more matches than AION erases in one pass");
+                retryReasons.add("the kanban log has more matches than AION erases in one pass");
             }
             cursor = page.next();
         } while (!cursor.isEmpty());

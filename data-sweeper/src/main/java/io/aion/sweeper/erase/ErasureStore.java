@@ -55,7 +55,7 @@ final class ErasureStore {
                         .toList();
             }
         } catch (IOException | JacksonException e) {
-            log.error("could not read the list of erasures, so unfinished ones do not continue: {}", e.toString());
+            log.error("could not read the list of erasures, so AION will not resume unfinished erasures: {}", e.toString());
         }
     }
 
@@ -113,7 +113,7 @@ final class ErasureStore {
             file.write(JsonMapper.shared().writeValueAsString(updated));
             lastModified = file.lastModified();
         } catch (IOException e) {
-            log.error("could not save the list of erasures, so a restart loses it. Is the disk full? {}", e.toString());
+            log.error("could not save the list of erasures, so the list will be lost at a restart. Is the disk full? {}", e.toString());
         }
     }
 }

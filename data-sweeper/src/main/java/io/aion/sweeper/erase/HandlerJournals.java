@@ -60,7 +60,7 @@ record HandlerJournals(Path dataFolder) {
             if (isAffected && Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
                 try {
                     if (erase(folder, criteria)) {
-                        onUnerasable.accept("the handler's state in " + instancePath
+                        onUnerasable.accept("AION can't erase the handler's state in " + instancePath
                                 + "/.state: delete that folder, and restart the microservice");
                     }
                 } catch (IOException e) {

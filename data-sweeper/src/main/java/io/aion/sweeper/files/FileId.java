@@ -20,7 +20,7 @@ public record FileId(long device, long inode) {
         String key = String.valueOf(attributes.fileKey());
         int inodeStart = key.indexOf(INODE_PREFIX);
         if (!key.startsWith(DEVICE_PREFIX) || inodeStart < 0) {
-            throw new IllegalStateException("files have no numbers on this system, but " + key);
+            throw new IllegalStateException("this system does not report inode numbers; the file key is " + key);
         }
         return new FileId(
                 Long.parseUnsignedLong(key, DEVICE_PREFIX.length(), inodeStart, 16),

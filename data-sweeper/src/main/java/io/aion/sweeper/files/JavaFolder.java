@@ -46,7 +46,7 @@ final class JavaFolder implements OpenFolder {
             return new JavaFolder(folder);
         }
         stream.close();
-        throw new IOException("the system can't delete relative to open folders");
+        throw new IOException("this system does not support secure file deletion (SecureDirectoryStream)");
     }
 
     @Override

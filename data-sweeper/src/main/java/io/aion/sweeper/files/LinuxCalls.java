@@ -178,7 +178,7 @@ final class LinuxCalls {
     }
 
     private static IllegalStateException unexpected(Throwable e) {
-        return new IllegalStateException("a call of Linux threw", e);
+        return new IllegalStateException("a Linux system call threw an exception", e);
     }
 
     /** Converts the captured {@code errno} to an exception. */
@@ -199,7 +199,7 @@ final class LinuxCalls {
             case EIO -> new FileSystemException(name, null, "the disk can't be read or written");
             case EROFS -> new FileSystemException(name, null, "the disk is read-only");
             case EUCLEAN -> new FileSystemException(name, null, "its file system is damaged; repair it with fsck");
-            default -> new FileSystemException(name, null, "error " + errno + " of Linux");
+            default -> new FileSystemException(name, null, "Linux error number " + errno);
         };
     }
 }

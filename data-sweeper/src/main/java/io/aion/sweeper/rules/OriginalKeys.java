@@ -149,7 +149,7 @@ final class OriginalKeys {
                         EXCLUSIONS_KEY,
                         new ListOf(EXCLUSION, MAX_ITEMS, "- {microservice: camera, fileExtention: [jpg]}"),
                         "none",
-                        "which files stay"),
+                        "the files that are never deleted"),
                 Key.of(SCHEDULE_KEY, scheduleShape, "each day at midnight", "when files are swept"));
     }
 
@@ -160,8 +160,8 @@ final class OriginalKeys {
                 && !file.invalidKeys().contains("database")) {
             faults.warning(
                     targets.getFirst().position(),
-                    "the original data-sweeper keeps the files that its database names, but this file has no 'database': AION deletes them too",
-                    "add 'database' with what the original had in MYSQL_*; if no table names files, write these targets as 'rules'");
+                    "this file has no 'database', so AION also deletes the files that the original data-sweeper keeps because its database lists them",
+                    "add 'database' with the values of the original's MYSQL_* variables. If no table lists files to keep, rewrite these targets as 'rules'");
         }
         for (Fields target : targets) {
             if (suffixes(target).isEmpty() && SUFFIX_KEYS.stream().noneMatch(target.invalidKeys()::contains)) {

@@ -43,12 +43,12 @@ public final class RulesFile {
     /** Accepts {@code Data} and paths below it, without {@code .} or {@code ..} segments. */
     private static final TextRule FOLDER = TextRule.of(
                     "Data(/(?!\\.\\.?(/|$))[^/\\u0000]+)*/?", 1_024, "a folder in Data", "Data/camera_1/video")
-            .withReason(text -> text.startsWith("/") ? "begins with '/', but it is a folder below AION_HOME" : "");
+            .withReason(text -> text.startsWith("/") ? "must not start with '/': the folder is relative to AION_HOME" : "");
 
     private static final TextRule SERVICE_NAME =
             TextRule.of("[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?", 59, "the name of a microservice", "camera");
     private static final TextRule FILE_PATTERN = TextRule.of(
-                    "[^/\\u0000]+", 255, "a pattern for names of files", "'*.jpg'")
+                    "[^/\\u0000]+", 255, "a file name pattern", "'*.jpg'")
             .withReason(text -> text.contains("/") ? "has a '/': put the folder in the key 'folder'" : "");
 
     /** The keys that define when files are deleted. */
@@ -76,15 +76,15 @@ public final class RulesFile {
     private static final Group RULE = new Group(
             "a rule",
             List.of(
-                    Key.of("folder", new Text(FOLDER), "Data", "folder with the files", "path", "dir", "directory"),
-                    Key.of("service", new Text(SERVICE_NAME), "none", "microservice that wrote them", "microservice"),
-                    Key.of("pattern", new Text(FILE_PATTERN), "all", "names of the files", "files", "name", "glob"),
+                    Key.of("folder", new Text(FOLDER), "Data", "folder whose files the rule applies to", "path", "dir", "directory"),
+                    Key.of("service", new Text(SERVICE_NAME), "none", "microservice whose files the rule applies to", "microservice"),
+                    Key.of("pattern", new Text(FILE_PATTERN), "all", "pattern that the file names must match", "files", "name", "glob"),
                     Key.of("olderThan", DURATION, "none", "age at which a file is deleted", "maxAge", "age", "ttl"),
                     Key.of(
                             "unusedFor",
                             DURATION,
                             "none",
-                            "time without use after which a file is deleted",
+                            "deletes a file that has not been used for this long",
                             "notUsedFor",
                             "lastUsed"),
                     Key.of("maxFiles", FILE_COUNT, "none", "maximum number of files", "maxCount", "count"),
@@ -109,7 +109,7 @@ public final class RulesFile {
                     120,
                     "the name of a secret",
                     "'${secret:factory}'")
-            .withReason(text -> "must not be written in this file: write it to AION_HOME/secrets/factory"));
+            .withReason(text -> "is a secret and must not be in this file. Store the value in AION_HOME/secrets/factory"));
 
     private static final Group DATABASE = new Group(
             "database",
@@ -142,7 +142,7 @@ public final class RulesFile {
                         "database",
                         DATABASE,
                         "none",
-                        "a MySQL or MariaDB with tables that name files to keep",
+                        "a MySQL or MariaDB database whose tables list files to keep",
                         "mysql")));
         keys.addAll(OriginalKeys.keys(scheduleShape));
         return new Group("the file", keys, true);
@@ -206,9 +206,9 @@ public final class RulesFile {
                             position,
                             "'" + key + "' has no value"
                                     + (NARROWING_KEYS.contains(key) ? ", so this rule deletes nothing" : ""),
-                            "write one, or remove it"));
+                            "set a value, or remove the key"));
             if (has(rule, "folder") && has(rule, "service")) {
-                faults.error(rule.position(), "the rule has both 'folder' and 'service'", "write a rule for each");
+                faults.error(rule.position(), "the rule has both 'folder' and 'service'", "split the rule into two rules");
             }
             List<String> conflicts =
                     WRITE_TIME_KEYS.stream().filter(key -> has(rule, key)).toList();
@@ -216,7 +216,7 @@ public final class RulesFile {
                 faults.error(
                         rule.position(),
                         "the rule has both 'unusedFor' and '" + String.join("', '", conflicts) + "'",
-                        "keep unusedFor alone, which counts from the last use; the others count from the last write");
+                        "use 'unusedFor' in a rule of its own: it is based on a file's last use, while the other limits are based on the last write");
             }
             if (!has(rule, "folder") && !has(rule, "service") && !has(rule, "pattern")) {
                 faults.error(

@@ -30,7 +30,7 @@ final class SweepClock {
 
     /** The note that the sweep plan shows after a clock jump. */
     static final String JUMP_NOTE =
-            "the clock has jumped forward; the age of existing files counts from the old date until AION has"
+            "the clock has jumped forward. AION calculates the age of existing files from the old date until it has"
                     + " run with the new date for " + TrustedClock.JUMP_GRACE_PERIOD.toHours() + " h";
 
     private static final Logger log = LoggerFactory.getLogger(SweepClock.class);

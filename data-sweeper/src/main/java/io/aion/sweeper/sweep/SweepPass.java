@@ -273,14 +273,14 @@ final class SweepPass implements TreeWalker.Visitor<SweepPass.FolderContext> {
     @Override
     public void onMountSkipped(String folder) {
         if (purpose == Purpose.PLAN && !handleLinkedFolder(folder)) {
-            tally.addFailure(folder + " is left out: it is a mount point");
+            tally.addFailure(folder + " was skipped, because it is a mount point");
         }
     }
 
     @Override
     public void onUnreadable(String folder, String reason) {
         if (purpose != Purpose.LOOK) {
-            tally.addFailure(folder + " is left out: " + reason);
+            tally.addFailure(folder + " was skipped: " + reason);
         }
     }
 }

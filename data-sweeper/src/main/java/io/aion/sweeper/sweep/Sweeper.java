@@ -235,7 +235,7 @@ public final class Sweeper implements AutoCloseable {
         Duration pause = Duration.ofMillis(Math.max(settings.fullDiskPause().toMillis(), 10 * result.millis()));
         fullDiskPause.start(usedPercent, steadyClock.now().plus(pause));
         if (result.files() == 0 && !wasUnableToFreeSpace) {
-            log.warn("the disk of {} is full, and no rule allows deleting a file; 'aionctl sweep plan' says why", home);
+            log.warn("the disk of {} is full, and no rule allows deleting a file; run 'aionctl sweep plan' to see why", home);
         }
         wasUnableToFreeSpace = result.files() == 0;
     }
@@ -289,7 +289,7 @@ public final class Sweeper implements AutoCloseable {
             history.add(result);
         }
         if (result.files() > 0) {
-            log.info("deleted {} files with {} bytes in {} ms", result.files(), result.bytes(), result.millis());
+            log.info("deleted {} files ({} bytes) in {} ms", result.files(), result.bytes(), result.millis());
         }
         String firstFailure =
                 result.troubles().isEmpty() ? "" : result.troubles().getFirst();

@@ -60,7 +60,7 @@ public final class DatabasePaths {
     public String note() {
         return error.isEmpty()
                 ? ""
-                : "AION can't see which files " + error + ". Until it can, your rules delete no files";
+                : "AION could not read the list of protected files from " + error + ". Your rules delete no files until AION can read the list";
     }
 
     /**

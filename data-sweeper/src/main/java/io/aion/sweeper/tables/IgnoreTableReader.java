@@ -37,7 +37,7 @@ public final class IgnoreTableReader {
     private static final String PUBLIC_KEY_ERROR = "RSA public key";
 
     private static final String PUBLIC_KEY_HINT =
-            "it asks for the password itself, which AION sends only encrypted with a key that you name."
+            "the server requires the full password, which AION sends only when encrypted with the server's public key."
                     + " Copy public_key.pem from MySQL's data directory to AION_HOME/secrets/mysql-key, and add publicKey: '${secret:mysql-key}'"
                     + " to 'database'";
 
@@ -78,9 +78,9 @@ public final class IgnoreTableReader {
             return queryPaths(database);
         } catch (SQLException | IOException e) {
             String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-            // This text completes the sentence "AION can't see which files ...".
+            // This text completes the sentence "AION could not read the list of protected files from ...".
             return DatabasePaths.unreadable(
-                    "the database " + database.address() + " names: " + explainError(reason, database));
+                    "the database " + database.address() + ": " + explainError(reason, database));
         }
     }
 
@@ -113,7 +113,7 @@ public final class IgnoreTableReader {
                 ResultSet rows = statement.executeQuery(COLUMNS_QUERY)) {
             while (rows.next()) {
                 if (columns.size() == MAX_COLUMNS) {
-                    throw new SQLException("data_sweeper_ignore_tables names more than " + MAX_COLUMNS + " columns");
+                    throw new SQLException("data_sweeper_ignore_tables lists more than " + MAX_COLUMNS + " columns");
                 }
                 columns.add(new Column(rows.getString(1), rows.getString(2)));
             }
@@ -130,10 +130,10 @@ public final class IgnoreTableReader {
                 while (rows.next()) {
                     String value = rows.getString(1);
                     if (value != null && !builder.add(value)) {
-                        throw new IOException("its tables name more than " + maxPaths + " files");
+                        throw new IOException("the tables list more than " + maxPaths + " files");
                     }
                     if (System.nanoTime() - deadline > 0) {
-                        throw new IOException("reading its tables takes more than "
+                        throw new IOException("reading the tables took more than "
                                 + TimeUnit.NANOSECONDS.toSeconds(TIMEOUT_NANOS) + " s");
                     }
                 }

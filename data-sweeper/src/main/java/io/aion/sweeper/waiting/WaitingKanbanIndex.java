@@ -312,7 +312,7 @@ public final class WaitingKanbanIndex {
         }
         int count = in.readInt();
         if (count < 0 || size + count > capacity + 1) {
-            throw new IOException(count + " paths are more than there can be");
+            throw new IOException("the saved index has an invalid number of paths: " + count);
         }
         for (int remaining = count; remaining > 0; remaining--) {
             long idHash = in.readLong();

@@ -55,7 +55,7 @@ final class KanbanCheckpoint {
             DataInputStream data = new DataInputStream(in);
             int version = data.readInt();
             if (version != VERSION && version != VERSION_WITHOUT_LAST_USES) {
-                throw new IOException("it is of another version");
+                throw new IOException("the file has an unsupported format version");
             }
             ReadProgress progress = new ReadProgress(new LogPosition(data.readLong(), data.readUTF()), data.readLong());
             index.read(data, monotonicNow);

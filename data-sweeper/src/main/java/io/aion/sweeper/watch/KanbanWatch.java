@@ -92,7 +92,7 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
     @Override
     public String uncertaintyReason(long writtenAt) {
         if (!logWatch.isCaughtUp()) {
-            return "AION can't see at the moment which kanban are queued";
+            return "AION can't currently determine which kanban are queued";
         }
         // A file dated in the future was written before the clock was set back, so it may be older than the unseen
         // kanban.
@@ -118,17 +118,17 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
     public String note() {
         if (!logWatch.isCaughtUp()) {
             String reason = logWatch.error().isEmpty() ? " yet" : ": " + logWatch.error();
-            return "AION can't see which kanban are queued" + reason + ". Until it can, your rules delete no files";
+            return "AION can't see which kanban are queued" + reason + ". Your rules delete no files until AION can check the queues";
         }
         if (!drainWatch.error().isEmpty()) {
-            return "RabbitMQ's management API does not respond, so files stay longer than needed: "
+            return "RabbitMQ's management API did not respond, so files are kept longer than needed: "
                     + drainWatch.error();
         }
         return state.unseenBefore()
                 .map(
                         date -> "AION has not seen all kanban from before "
                                 + Instant.ofEpochMilli(date).truncatedTo(ChronoUnit.SECONDS)
-                                + ". Older files stay until these kanban are handled and the dead-letter queues are empty ('aionctl dead')")
+                                + ". Older files are kept until these kanban are handled and the dead-letter queues are empty ('aionctl dead')")
                 .orElse("");
     }
 

@@ -116,7 +116,7 @@ final class QueueDrainWatch {
             }
         } catch (IOException | ShutdownSignalException e) {
             // A queue that was deleted meanwhile closes the channel.
-            log.debug("asking for the depth of a queue failed: {}", e.toString());
+            log.debug("could not read the depth of a queue: {}", e.toString());
             channel = null;
         } finally {
             reader.enableDelay();

@@ -107,8 +107,8 @@ class LinkedFolderTest {
         link("Data/camera_2", scene.home().resolve("config"));
         assertThat(scene.sweep().files()).isZero();
         assertThat(scene.plan().troubles())
-                .anyMatch(text -> text.startsWith("Data/camera_1 is left out") && text.contains("Data/detector_1"))
-                .anyMatch(text -> text.startsWith("Data/camera_2 is left out") && text.contains("AION_HOME"));
+                .anyMatch(text -> text.startsWith("Data/camera_1 was skipped") && text.contains("Data/detector_1"))
+                .anyMatch(text -> text.startsWith("Data/camera_2 was skipped") && text.contains("AION_HOME"));
     }
 
     @Test

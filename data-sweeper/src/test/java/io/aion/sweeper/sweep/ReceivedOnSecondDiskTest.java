@@ -114,7 +114,7 @@ class ReceivedOnSecondDiskTest {
         assertThat(scene.plan().troubles())
                 .singleElement()
                 .asString()
-                .startsWith(RECEIVED + " is left out")
+                .startsWith(RECEIVED + " was skipped")
                 .contains("Data/recorder_2");
     }
 

@@ -95,7 +95,7 @@ class IgnoreTableReaderTest {
         assertThat(listed.protectsFile(camera, "odd.jpg")).isTrue();
         assertThat(listed.protectsFile(camera, "plain.jpg")).isTrue();
         assertThat(listed.protectsFile(camera, "other.jpg")).isFalse();
-        assertThat(read(1).error()).endsWith("its tables name more than 1 files");
+        assertThat(read(1).error()).endsWith("the tables list more than 1 files");
 
         run("INSERT INTO data_sweeper_ignore_tables (table_name, table_column) VALUES ('images` -- ', 'path')");
         assertThat(read(10).error()).contains("images` -- ");
@@ -142,7 +142,7 @@ class IgnoreTableReaderTest {
             assertThat(sweeper.sweep().get(50, TimeUnit.SECONDS).files()).isZero();
             SweepPlan plan = sweeper.plan().get(50, TimeUnit.SECONDS);
             assertThat(plan.note())
-                    .contains("can't see which files the database")
+                    .contains("list of protected files from the database")
                     .doesNotContain("password");
             assertThat(plan.files().getFirst().reason())
                     .contains("AION can't currently read the protected paths from the database");

@@ -84,6 +84,6 @@ class KanbanWatchTest extends WatchScene {
         watch = start(new BrokerAddress("amqp://guest:guest@127.0.0.1:" + FreePorts.next() + "/none"));
         await().atMost(SOON).until(() -> watch.note().contains("does not answer"));
         assertThat(watch.uncertaintyReason(CLOCK.millis()))
-                .isEqualTo("AION can't see at the moment which kanban are queued");
+                .isEqualTo("AION can't currently determine which kanban are queued");
     }
 }

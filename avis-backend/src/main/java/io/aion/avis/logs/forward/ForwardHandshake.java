@@ -52,7 +52,7 @@ final class ForwardHandshake {
             packer.packString("keepalive").packBoolean(true);
         });
         if (in.getNextFormat().getValueType() != ValueType.ARRAY || in.unpackArrayHeader() != PING_PART_COUNT) {
-            return "it does not answer with a PING; it needs the shared key";
+            return "the sender did not send the handshake's PING message. Configure the shared key on the sender.";
         }
         // The parts: 0 "PING", 1 the sender's host name, 2 its salt, 3 the key's digest, 4 the user name, 5 the
         // password's digest.
@@ -110,7 +110,7 @@ final class ForwardHandshake {
         }
         int length = type == ValueType.STRING ? in.unpackRawStringHeader() : in.unpackBinaryHeader();
         if (length > MAX_PART_BYTES) {
-            throw new IOException("a part of its PING has " + length + " bytes");
+            throw new IOException("a field of the sender's PING message is too long (" + length + " bytes)");
         }
         return in.readPayload(length);
     }

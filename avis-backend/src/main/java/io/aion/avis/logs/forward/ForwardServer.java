@@ -66,8 +66,8 @@ public final class ForwardServer implements AutoCloseable {
             acceptConnections(socket);
         } catch (IOException e) {
             throw new IOException(
-                    "can't listen on " + settings.address() + ":" + settings.port() + " (" + e.getMessage()
-                            + "); free it, or set aion.avis-backend.forward.port",
+                    "can't listen for logs on " + settings.address() + ":" + settings.port() + " (" + e.getMessage()
+                            + "); free the port, or set aion.avis-backend.forward.port",
                     e);
         } finally {
             serverSocket = null;

@@ -82,7 +82,7 @@ final class ForwardSession {
             LOG.debug("{} disconnected in the middle of a message", sender, e);
         } catch (MessagePackException e) {
             LOG.warn(
-                    "{} sent data that is not a message of the forward protocol, and has to reconnect: {}",
+                    "closed the connection of the log sender {}, because its data is not a valid Fluent Forward message: {}",
                     sender,
                     e.getMessage());
         } catch (InterruptedException | IOException e) {

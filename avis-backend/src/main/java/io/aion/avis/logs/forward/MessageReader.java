@@ -67,7 +67,7 @@ final class MessageReader {
         int size = in.unpackArrayHeader();
         if (size < 2) {
             in.skipValue(size);
-            return new MessageResult("", "a message has " + size + " parts; it needs a tag and entries");
+            return new MessageResult("", "a Fluent Forward message needs a tag and entries, but this message has " + size + " elements");
         }
         String tag = new PackedTextReader(in).readText();
         int partsRead = 2;
@@ -106,7 +106,7 @@ final class MessageReader {
         if (size >= 2) {
             out.accept(recordReader.read(tag, readTime(unpacker)));
         } else {
-            error = "an entry has " + size + " parts; it needs a time and a record";
+            error = "a log entry needs a time and a record, but this entry has " + size + " elements";
         }
         unpacker.skipValue(size >= 2 ? size - 2 : size);
     }
@@ -124,7 +124,7 @@ final class MessageReader {
                 readEntry(tag, entries, recordReader);
             }
         } catch (MessagePackException | java.util.zip.ZipException | java.io.EOFException e) {
-            error = "after " + count + " entries of a chunk the rest can't be read: " + e.getMessage();
+            error = "could not read a log chunk beyond its first " + count + " entries: " + e.getMessage();
         }
         payload.skipRemaining();
     }

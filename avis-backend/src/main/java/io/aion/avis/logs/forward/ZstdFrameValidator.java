@@ -76,7 +76,7 @@ final class ZstdFrameValidator extends InputStream {
 
     private void readFrameHeader() throws IOException {
         if (readLittleEndian(4) != MAGIC) {
-            throw new ZipException("it is not a zstd frame");
+            throw new ZipException("the data is not a zstd frame");
         }
         // Bits 7-6: width of the content size. Bit 5: single segment, which means that the window is the whole content.
         // Bit 2: checksum. Bits 1-0: width of the dictionary id.
@@ -127,6 +127,6 @@ final class ZstdFrameValidator extends InputStream {
     }
 
     private static EOFException truncated() {
-        return new EOFException("the zstd data ends within a frame");
+        return new EOFException("the zstd data ends in the middle of a frame");
     }
 }

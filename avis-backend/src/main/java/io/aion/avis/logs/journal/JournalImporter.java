@@ -50,7 +50,7 @@ public final class JournalImporter implements AutoCloseable {
      * {@code true} makes the runner log a warning on failure.
      */
     private final LogSourceRunner runner = new LogSourceRunner(
-            "the journal of the machine can't be read",
+            "could not read the systemd journal",
             true,
             Thread.ofPlatform().daemon().name("journal"),
             this::read);

@@ -89,7 +89,7 @@ public final class LogController {
             @RequestParam(defaultValue = "false") boolean all)
             throws InterruptedException {
         if (lines < 0 || lines > MAX_CONTEXT_LINES) {
-            throw ProblemException.badRequest("lines must be a number from 0 to " + MAX_CONTEXT_LINES);
+            throw ProblemException.badRequest("'lines' must be a number from 0 to " + MAX_CONTEXT_LINES);
         }
         LineId hit = LineId.parse(id).orElseThrow(() -> notFound(id));
         return readStore(() -> page.isEmpty()
@@ -127,7 +127,7 @@ public final class LogController {
 
     private static ProblemException unavailable(String problem) {
         return ProblemException.unavailable(
-                (problem.isEmpty() ? "MongoDB does not answer" : problem) + "; no line is lost, try again later");
+                (problem.isEmpty() ? "MongoDB did not respond" : problem) + ". No log lines are lost. Try again later.");
     }
 
     /** Streams new log lines as server-sent events. */

@@ -59,7 +59,7 @@ record LogQuery(
         long from = parameters.getTime("from", now, Long.MIN_VALUE);
         long to = parameters.getTime("to", now, Long.MAX_VALUE);
         if (from >= to) {
-            throw ProblemException.badRequest("from must be before to");
+            throw ProblemException.badRequest("'from' must be earlier than 'to'");
         }
         return new LogQuery(
                 parameters.get("text", ""),
@@ -79,7 +79,7 @@ record LogQuery(
             valuesByName.forEach((name, values) -> {
                 if (!allowedNames.contains(name)) {
                     throw ProblemException.badRequest(
-                            "there is no condition \"" + name + "\"; there are " + String.join(", ", allowedNames));
+                            "unknown search parameter \"" + name + "\". The valid parameters are: " + String.join(", ", allowedNames));
                 }
                 if (values.size() != 1) {
                     throw ProblemException.badRequest(name + " is given " + values.size() + " times; give it once");

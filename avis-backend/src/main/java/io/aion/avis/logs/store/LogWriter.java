@@ -263,7 +263,7 @@ public final class LogWriter implements AutoCloseable {
             try {
                 operation.run();
                 if (!problem.isEmpty()) {
-                    LOG.info("logs are stored again");
+                    LOG.info("storing logs works again");
                 }
                 problem = "";
                 return;

@@ -66,7 +66,7 @@ public final class PickRulesFile {
     private static final Text PATTERN_FORMAT = new Text(
             TextRule.of("[^\\u0000]+", MAX_PATTERN_LENGTH, "a regular expression", "'no label (for|in) [0-9]+ s'"));
     private static final Text TIMES_FORMAT = new Text(TextRule.of(
-            "([2-9]|[1-9][0-9]{1,2}) in [0-9]{1,6}[smhd]", 16, "a number of lines in a length of time", "10 in 5m"));
+            "([2-9]|[1-9][0-9]{1,2}) in [0-9]{1,6}[smhd]", 16, "a line count and a time window", "10 in 5m"));
     private static final Text SERVICE_FORMAT = new Text(
             TextRule.of("[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?", 59, "the name of a microservice", "alarm"));
 
@@ -80,7 +80,7 @@ public final class PickRulesFile {
             .withReason(PickRulesFile::credentialsError));
     private static final Text TOKEN_FORMAT =
             new Text(TextRule.of(SECRET_REF_REGEX, 120, "the name of a secret", "'${secret:hook}'")
-                    .withReason(text -> "must not be written in this file: write it to AION_HOME/secrets/hook"));
+                    .withReason(text -> "is a secret and must not be in this file. Store the value in AION_HOME/secrets/hook"));
 
     /**
      * The keys of a rule. {@code Key.of} takes the name, the format, the default and a description. Any further
@@ -90,13 +90,13 @@ public final class PickRulesFile {
     private static final Group RULE_SCHEMA = new Group(
             "a rule",
             List.of(
-                    Key.of("name", NAME_FORMAT, "required", "shown with the pick", "id", "title"),
+                    Key.of("name", NAME_FORMAT, "required", "rule name, shown with each matching log line", "id", "title"),
                     Key.of("from", NAME_FORMAT, "all", "microservice whose lines the rule checks"),
                     Key.of(
                             "level",
                             new Choice(List.of("debug", "info", "warning", "error")),
                             "any",
-                            "this level and worse"),
+                            "minimum log level that a line must have"),
                     Key.of(
                             "pattern",
                             PATTERN_FORMAT,
@@ -115,23 +115,23 @@ public final class PickRulesFile {
                             "any",
                             "values that fields of the line must have",
                             "fields"),
-                    Key.of("times", TIMES_FORMAT, "each line", "number of lines that trigger a pick", "count"),
+                    Key.of("times", TIMES_FORMAT, "each line", "number of matching lines within a time window that triggers the rule", "count"),
                     Key.of(
                             "silence",
                             new Text(TimeSpans.FORMAT),
                             "none",
-                            "time without such a line",
+                            "triggers the rule if no log line matches for this long",
                             "quiet",
                             "missing"),
                     Key.of(
                             "severity",
                             new Choice(List.of("error", "warning", "notice", SUPPRESSING_SEVERITY)),
                             "warning",
-                            "severity of the pick"),
-                    Key.of("reason", REASON_FORMAT, "the name", "why it matters", "message", "description"),
-                    Key.of("webhook", WEBHOOK_FORMAT, "none", "address that gets the pick", "url"),
+                            "severity reported when the rule triggers"),
+                    Key.of("reason", REASON_FORMAT, "the name", "explains why a matching line is important", "message", "description"),
+                    Key.of("webhook", WEBHOOK_FORMAT, "none", "URL to notify when the rule triggers", "url"),
                     Key.of("token", TOKEN_FORMAT, "none", "secret for the webhook"),
-                    Key.of("service", SERVICE_FORMAT, "none", "microservice that gets a kanban", "microservice")),
+                    Key.of("service", SERVICE_FORMAT, "none", "microservice that receives a kanban when the rule triggers", "microservice")),
             true);
 
     private static final Group FILE_SCHEMA = new Group(
@@ -168,7 +168,7 @@ public final class PickRulesFile {
     /** Returns an error for a URL with credentials before its host, and otherwise an empty string. */
     private static String credentialsError(String text) {
         return text.contains("@") && text.indexOf('@') < (text + "/").indexOf('/', "https://".length())
-                ? "has a password: write it to AION_HOME/secrets and name it with the key 'token'"
+                ? "contains a password. Store the password in AION_HOME/secrets, and refer to it with the key 'token'"
                 : "";
     }
 
@@ -177,14 +177,14 @@ public final class PickRulesFile {
         for (Fields rule : groups(file, "rules")) {
             if (!has(rule, "name")) {
                 faults.error(
-                        rule.position(), "the rule has no 'name'", "add one, which is shown with each matching line");
+                        rule.position(), "the rule has no 'name'", "add a name; AION shows it with each matching line");
             }
             text(rule, "name")
                     .filter(name -> !names.add(name))
                     .ifPresent(name -> faults.error(
                             positionOf(rule, "name"),
                             "another rule is called '" + name + "' too",
-                            "give each its own name"));
+                            "give each rule a unique name"));
             text(rule, "pattern").ifPresent(pattern -> checkPattern(pattern, positionOf(rule, "pattern"), faults));
             fieldPatterns(rule).forEach((name, pattern) -> checkPattern(pattern, positionOf(rule, "field"), faults));
             checkKeyCombinations(rule, faults);
@@ -212,28 +212,28 @@ public final class PickRulesFile {
             faults.error(
                     positionOf(rule, "silence"),
                     "'silence' needs 'from'",
-                    "name the microservice whose lines are expected");
+                    "set 'from' to the microservice that is expected to log the lines");
         }
         if (has(rule, "silence") && has(rule, "times")) {
             faults.error(
-                    positionOf(rule, "silence"), "the rule has both 'times' and 'silence'", "write a rule for each");
+                    positionOf(rule, "silence"), "the rule has both 'times' and 'silence'", "split the rule into two rules");
         }
         text(rule, "webhook")
                 .filter(PickRulesFile::hasSecret)
                 .ifPresent(address -> faults.error(
                         positionOf(rule, "webhook"),
-                        "the address seems to hold a secret",
-                        "write that part to AION_HOME/secrets/hook, and ${secret:hook} instead"));
+                        "the webhook URL seems to contain a secret",
+                        "store the secret in AION_HOME/secrets/hook, and replace it with ${secret:hook} in the URL"));
         if (text(rule, "token").isPresent() && !has(rule, "webhook")) {
-            faults.error(positionOf(rule, "token"), "'token' is for a webhook, and there is none", "add webhook");
+            faults.error(positionOf(rule, "token"), "the rule has a 'token' but no 'webhook'", "add webhook");
         }
         if (text(rule, "severity").filter(SUPPRESSING_SEVERITY::equals).isPresent()) {
             for (String key : List.of("times", "silence", "webhook", "service")) {
                 if (has(rule, key)) {
                     faults.error(
                             positionOf(rule, key),
-                            "with 'severity: none' nothing is picked, so '" + key + "' has no effect",
-                            "remove one of them");
+                            "a rule with 'severity: none' reports no lines, so '" + key + "' has no effect",
+                            "remove one of the two keys");
                 }
             }
         }
@@ -242,7 +242,7 @@ public final class PickRulesFile {
     private static void checkPattern(String pattern, FilePosition position, Faults faults) {
         try {
             if (Pattern.compile(pattern).programSize() > MAX_COMPILED_SIZE) {
-                faults.error(position, "the regular expression repeats too much", "use smaller numbers in {}");
+                faults.error(position, "the regular expression has too many repetitions", "use smaller repeat counts in {n,m}");
             }
         } catch (PatternSyntaxException e) {
             faults.error(

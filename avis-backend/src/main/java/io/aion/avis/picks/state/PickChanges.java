@@ -102,7 +102,7 @@ public final class PickChanges {
     public void merge(List<String> ids) throws InvalidPickChangeException {
         List<GroupRef> refs = ids.stream().flatMap(id -> find(id).stream()).toList();
         if (refs.size() < 2 || refs.size() < ids.size()) {
-            throw new InvalidPickChangeException("merging needs two or more groups that exist");
+            throw new InvalidPickChangeException("a merge needs two or more existing groups of log lines");
         }
         ServicePicks service = refs.getFirst().service();
         if (refs.stream().anyMatch(candidate -> candidate.service() != service)) {
@@ -129,7 +129,7 @@ public final class PickChanges {
             String[] words = ref.group().pattern().split(" ", -1);
             if (position < 0 || position >= words.length || !words[position].contains(LineTokenizer.WILDCARD)) {
                 throw new InvalidPickChangeException(
-                        "position must be the index, counted from 0, of a word with " + LineTokenizer.WILDCARD
+                        "'position' must be the zero-based index of a word that contains " + LineTokenizer.WILDCARD
                                 + " in the pattern; the other words are the same in all lines of the group");
             }
             checkPinnedLimit(service);
@@ -146,7 +146,7 @@ public final class PickChanges {
     public void unsplit(String id) throws InvalidPickChangeException {
         GroupRef ref = find(id).filter(candidate -> candidate.group().splitPosition() >= 0)
                 .orElseThrow(() -> new InvalidPickChangeException("there is no split group " + id
-                        + "; the field split.group of a pick has the name of such a group"));
+                        + ". Use the ID from the field 'split.group' of a pick (important log line)."));
         ref.service().groups().unsplit(ref.group());
         ref.service().setChanged(true);
     }
@@ -217,7 +217,7 @@ public final class PickChanges {
      */
     private void checkPinnedLimit(ServicePicks service) throws InvalidPickChangeException {
         if (service.groups().pinnedCount() > maxGroupsPerService / 2) {
-            throw new InvalidPickChangeException("too many groups of this service were merged and split already");
+            throw new InvalidPickChangeException("this service has reached the limit of merged or split groups of log lines");
         }
     }
 }

@@ -35,8 +35,8 @@ public record RoleRules(String claim, List<String> operators, List<String> viewe
         return values.isEmpty()
                 ? "the provider sent no value of the claim " + claim + ", only the claims "
                         + formatForLog(new TreeSet<>(claims.keySet()))
-                        + ". Have it add the claim to the ID token, or set aion.avis-backend.sign-in.role-claim"
-                : "the claim " + claim + " has " + formatForLog(values)
+                        + ". Configure the provider to add the claim to the ID token, or set aion.avis-backend.sign-in.role-claim"
+                : "the user matches no role: the claim " + claim + " has " + formatForLog(values)
                         + ", but aion.avis-backend.sign-in.operators has " + operators + " and .viewers has " + viewers;
     }
 

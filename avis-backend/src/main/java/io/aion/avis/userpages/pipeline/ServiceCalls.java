@@ -182,7 +182,7 @@ public final class ServiceCalls {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
-            throw ProblemException.unavailable("a service of AION does not answer at " + address);
+            throw ProblemException.unavailable("an AION service did not respond at " + address);
         }
     }
 

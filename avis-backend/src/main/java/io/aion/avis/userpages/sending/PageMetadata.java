@@ -45,7 +45,7 @@ public final class PageMetadata {
     public static JsonNode parse(byte[] json) {
         if (json.length > MAX_BYTES) {
             throw ProblemResponses.of(
-                    HttpStatus.CONTENT_TOO_LARGE, "metadata from a page may have 64 KiB; send more as a file");
+                    HttpStatus.CONTENT_TOO_LARGE, "metadata from a page is limited to 64 KiB. Send larger data as a file.");
         }
         return readJson(json);
     }
@@ -54,7 +54,7 @@ public final class PageMetadata {
         try {
             return JsonMapper.shared().readTree(json);
         } catch (JacksonException e) {
-            throw ProblemException.badRequest("this is not JSON: " + JsonErrors.describe(e));
+            throw ProblemException.badRequest("the submitted data is not JSON: " + JsonErrors.describe(e));
         }
     }
 

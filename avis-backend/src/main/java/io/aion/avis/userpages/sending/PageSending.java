@@ -80,7 +80,7 @@ public final class PageSending {
         if (contentLength > page.maxSize()) {
             throw ProblemResponses.of(
                     HttpStatus.CONTENT_TOO_LARGE,
-                    "the kanban has " + contentLength + " bytes; 'maxSize' of the page " + page.name() + " allows "
+                    "the kanban is too large (" + contentLength + " bytes); 'maxSize' of the page " + page.name() + " allows "
                             + page.maxSize());
         }
         // The parameter `ask` names the microservice that must reply, or is empty to accept a reply from any. In the
@@ -92,7 +92,7 @@ public final class PageSending {
                 throw ProblemException.badRequest("'from' must name a microservice of services.yml");
             }
             if (!pipeline.feed().awaitUpToDate()) {
-                throw ProblemException.unavailable("RabbitMQ does not answer; nothing was sent");
+                throw ProblemException.unavailable("RabbitMQ did not respond; nothing was sent");
             }
         }
         if (!sendPermits.tryAcquire(PERMIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
@@ -154,7 +154,7 @@ public final class PageSending {
         }
         if (files.size() > MAX_FILES) {
             throw ProblemResponses.of(
-                    HttpStatus.CONTENT_TOO_LARGE, "a kanban from a page may have " + MAX_FILES + " files");
+                    HttpStatus.CONTENT_TOO_LARGE, "a kanban from a page may have at most " + MAX_FILES + " files");
         }
         // Use the folder "received", because the data-sweeper service deletes old files there when the disk is full.
         Path folder = dataDir.resolve(service + "_" + instanceNumber, "received", "page-" + UUID.randomUUID());
@@ -205,7 +205,7 @@ public final class PageSending {
             return paths;
         } catch (IOException e) {
             LOG.warn("files of the page {} were not stored: {}", page.name(), e.toString());
-            throw ProblemException.unavailable("the files were not stored; AION's log says why");
+            throw ProblemException.unavailable("could not store the uploaded files. See AION's log for the cause.");
         }
     }
 

@@ -80,7 +80,7 @@ public final class PageStatics {
             if (!replace && topicBytes + ENTRY_OVERHEAD_BYTES > ServiceCalls.MAX_TOPIC_BYTES) {
                 throw ProblemResponses.of(
                         HttpStatus.CONTENT_TOO_LARGE,
-                        "a page may fill a topic up to 1 MiB; delete unused entries from '" + topic + "'");
+                        "a page may store at most 1 MiB in a topic; delete unused entries from '" + topic + "'");
             }
             String id = pipeline.calls().storeStatic(topic, kanban);
             if (replace) {

@@ -60,7 +60,7 @@ final class PageFolder extends ResourceHttpRequestHandler {
     void serve(String path, HttpServletRequest request, HttpServletResponse response)
             throws IOException, ServletException {
         if (!ApiGuard.isReadOnly(request)) {
-            throw ProblemResponses.of(HttpStatus.METHOD_NOT_ALLOWED, "the files of a page can only be read");
+            throw ProblemResponses.of(HttpStatus.METHOD_NOT_ALLOWED, "the files of a page are read-only");
         }
         Path file = find(path.endsWith("/") ? path + "index.html" : path)
                 .or(() -> isClientSideRoute(path, request) ? find("/index.html") : Optional.empty())

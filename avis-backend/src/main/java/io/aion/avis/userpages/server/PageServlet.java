@@ -115,7 +115,7 @@ public final class PageServlet extends HttpServlet {
             } else if (request.getHeader("Service-Worker") != null && page.access() != UserPage.Access.OPEN) {
                 throw ProblemResponses.of(
                         HttpStatus.FORBIDDEN,
-                        "a page with a sign-in may have no service worker, which would see the password");
+                        "a page that requires sign-in may not register a service worker, because the worker could read the password");
             } else if (page.folder().isEmpty()) {
                 serveScreen(path, request, response);
             } else {
@@ -153,7 +153,7 @@ public final class PageServlet extends HttpServlet {
                 && dependencies.allowedHosts().stream().noneMatch(host::equalsIgnoreCase)) {
             throw ProblemResponses.of(
                     HttpStatus.MISDIRECTED_REQUEST,
-                    "the request does not use a name of this host; if it is one, add it to aion.api.allowed-hosts");
+                    "the request does not use a name of this host in its Host header. If the name is correct, add it to aion.api.allowed-hosts");
         }
     }
 
@@ -166,7 +166,7 @@ public final class PageServlet extends HttpServlet {
                 && !(path.equals("sign-in") && origin.equals("null"))) {
             throw ProblemResponses.of(
                     HttpStatus.FORBIDDEN,
-                    "only the page itself may call this; a reverse proxy must pass on Host with its port");
+                    "cross-origin requests are not allowed. If you use a reverse proxy, make it forward the Host header, including the port.");
         }
         // Split "send/camera" into the call "send/" and the name "camera".
         int nameStart = path.indexOf('/') + 1;
@@ -232,7 +232,7 @@ public final class PageServlet extends HttpServlet {
             case "POST forget/" -> writeJson(response, authorizeChanges(request).forget(show, name));
             default ->
                 throw ProblemException.notFound(
-                        "paths below " + API_PREFIX + " are reserved for AION, which has no such call");
+                        "no such API endpoint. Paths below " + API_PREFIX + " are reserved for AION.");
         }
     }
 
@@ -259,8 +259,8 @@ public final class PageServlet extends HttpServlet {
         if (!rateLimiter.tryAcquire()) {
             throw ProblemResponses.of(
                     HttpStatus.TOO_MANY_REQUESTS,
-                    "'maxRate' of the page " + page.name() + " allows " + page.maxRate()
-                            + " sends and writes a second");
+                    "too many requests: 'maxRate' of the page " + page.name() + " allows " + page.maxRate()
+                            + " sends and writes per second");
         }
         return user;
     }

@@ -55,12 +55,12 @@ record InputRange(boolean isText, String min, String max) {
             return typedValue;
         }
         if (!typedValue.matches(NUMBER_REGEX)) {
-            throw ProblemException.badRequest("the value must be a number, with a point before its decimals");
+            throw ProblemException.badRequest("the value must be a number, with a dot as the decimal separator");
         }
         BigDecimal number = new BigDecimal(typedValue);
         if (!min.isEmpty()
                 && (number.compareTo(new BigDecimal(min)) < 0 || number.compareTo(new BigDecimal(max)) > 0)) {
-            throw ProblemException.badRequest("the value must be " + min + " to " + max);
+            throw ProblemException.badRequest("the value must be between " + min + " and " + max);
         }
         return number;
     }

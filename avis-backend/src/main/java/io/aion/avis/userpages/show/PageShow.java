@@ -102,7 +102,7 @@ public final class PageShow {
      */
     public String lookUp(String index, JsonNode body, String user) throws InterruptedException {
         if (!(requireEntry(index, body) instanceof ShowItem.Lookup lookup)) {
-            throw ProblemException.badRequest("entry " + index + " of 'show' is not a lookup");
+            throw ProblemException.badRequest("entry " + index + " of the page's 'show' list is not a 'lookup' entry");
         }
         return controls.lookUp(lookup, body.path("fields"), body.path("csv").asBoolean(false), user);
     }
@@ -110,7 +110,7 @@ public final class PageShow {
     /** Removes a tile or row. The body is {@code {revision, thing}}. */
     public void forget(String index, JsonNode body, String user) throws InterruptedException {
         if (!(requireEntry(index, body) instanceof ShowItem.Repeat repeat)) {
-            throw ProblemException.badRequest("entry " + index + " of 'show' has no tiles and no rows");
+            throw ProblemException.badRequest("entry " + index + " of the page's 'show' list is not a 'tiles' or 'rows' entry");
         }
         ShownThings things = things(repeat);
         things.forget(requireThing(things, body), user);
@@ -132,7 +132,7 @@ public final class PageShow {
         if (!by.isEmpty() || !page.curveFields().contains(path)) {
             throw ProblemResponses.of(
                     HttpStatus.FORBIDDEN,
-                    "'show' of the page " + page.name() + " in services.yml has no entry {curve: " + path + "}");
+                    "the 'show' list of the page " + page.name() + " in services.yml has no entry {curve: " + path + "}");
         }
         return pipeline.series().curve(path, span);
     }
@@ -141,7 +141,7 @@ public final class PageShow {
     private ShowItem requireEntry(String index, JsonNode body) {
         if (!body.path("revision").asString("").equals(revision)) {
             throw ProblemException.badRequest(
-                    "'show' of the page has changed since this browser loaded it; nothing was sent");
+                    "the page's 'show' list has changed since this browser loaded the page; nothing was sent");
         }
         return itemAt(ShowJson.inIndexOrder(page), index);
     }
@@ -159,7 +159,7 @@ public final class PageShow {
 
     private static ShowItem itemAt(List<ShowItem> show, String index) {
         if (!index.matches("[0-9]{1,3}") || Integer.parseInt(index) >= show.size()) {
-            throw ProblemException.badRequest("'show' of the page has " + show.size() + " entries, counted from 0");
+            throw ProblemException.badRequest("invalid index: the page's 'show' list has " + show.size() + " entries, numbered from 0");
         }
         return show.get(Integer.parseInt(index));
     }

@@ -83,7 +83,7 @@ public final class ShowAlarms {
         ObjectNode request = requireAlarms()
                 .filter(alarm -> alarm.id().equals(body.path("id").asString("")))
                 .findFirst()
-                .orElseThrow(() -> ProblemException.notFound("this page has no such alarm now"))
+                .orElseThrow(() -> ProblemException.notFound("no such alarm is currently shown on this page"))
                 .actionBody(user);
         String minutes = body.path("minutes").asString("");
         if (minutes.equals("0")) {

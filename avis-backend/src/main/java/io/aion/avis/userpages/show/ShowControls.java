@@ -99,7 +99,7 @@ final class ShowControls {
                     ShowItem.Repeat _,
                     ShowItem.Lookup _,
                     ShowItem.Picture _ ->
-                throw ProblemException.badRequest("this entry of 'show' is not an input or a button");
+                throw ProblemException.badRequest("this entry of the page's 'show' list is not an input or a button");
         };
         control.thingByField()
                 .forEach((by, thing) -> putField(
@@ -156,7 +156,7 @@ final class ShowControls {
             throw ProblemException.unavailable(service + " is unreachable, so nothing was sent: " + reason);
         });
         if (!pipeline.feed().awaitUpToDate()) {
-            throw ProblemException.unavailable("RabbitMQ does not answer; nothing was sent");
+            throw ProblemException.unavailable("RabbitMQ did not respond; nothing was sent");
         }
         return pipeline.calls().send(service, 1, kanban);
     }

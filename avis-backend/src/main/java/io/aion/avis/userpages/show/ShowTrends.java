@@ -147,8 +147,8 @@ public final class ShowTrends {
         if (!mayReadTag(service, requestParam.apply("field")) || !isByAllowed) {
             throw ProblemResponses.of(
                     HttpStatus.FORBIDDEN,
-                    "'show' of the page " + page.name() + " does not grant this; add {tags: " + service
-                            + "} to it, or to its tiles or rows");
+                    "the page " + page.name() + " is not allowed to read this tag. Add {tags: " + service
+                            + "} to the page's 'show' list, or to its 'tiles' or 'rows' entry.");
         }
         return new HashMap<>(Map.of("service", service, "by", by, "thing", requestParam.apply("thing")));
     }
