@@ -120,8 +120,8 @@ public class SendAnythingConfiguration {
             MeterRegistry registry) {
         if (properties.plainText()) {
             LOG.warn(
-                    "{} is on: kanban go unencrypted to devices that have not joined, and anyone who reaches port {} or {} can"
-                            + " send some",
+                    "{} is on: kanban are sent unencrypted to devices that have not joined, and anyone who reaches port {} or {} can"
+                            + " send kanban to this device",
                     PlainTextPolicy.PROPERTY_NAME,
                     properties.device().port(),
                     properties.original().port());

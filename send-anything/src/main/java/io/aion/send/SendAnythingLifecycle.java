@@ -94,7 +94,7 @@ final class SendAnythingLifecycle implements SmartLifecycle, TrustController.Dev
         while (receiver.port() == 0) {
             if (System.nanoTime() - deadline > 0) {
                 throw new IOException(
-                        "other devices can't reach this one yet (" + receiver.portError() + "); try again in a moment");
+                        "other devices can't reach this device yet (" + receiver.portError() + "); try again in a moment");
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
         }

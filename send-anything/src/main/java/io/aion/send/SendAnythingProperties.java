@@ -116,7 +116,7 @@ public record SendAnythingProperties(
             Assert.isTrue(
                     buffer.compareTo(MIN_BUFFER) >= 0,
                     "aion.send-anything.device.buffer must be 10MB or more, because the"
-                            + " largest kanban has to fit in");
+                            + " largest kanban must fit in the buffer");
         }
     }
 

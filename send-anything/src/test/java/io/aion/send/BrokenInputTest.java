@@ -60,7 +60,7 @@ class BrokenInputTest {
                     .contains("a frame of");
             assertThat(answer(port, hello(99))).contains("version 99");
             assertThat(answer(port, new byte[] {0, 0, 0, 1, 'A'})).contains("must begin with a greeting");
-            assertThat(answer(port, hello(1), new byte[] {0, 0, 0, 2, 'K', 1})).contains("ends before its fields");
+            assertThat(answer(port, hello(1), new byte[] {0, 0, 0, 2, 'K', 1})).contains("too short for its fields");
             assertThat(answer(port, hello(1), new byte[] {0, 0, 0, 1, '?'})).contains("unknown kind");
             // Slow ones are sent away after some seconds, and those beyond the limit at once.
             List<Socket> silent = new ArrayList<>();
@@ -76,7 +76,7 @@ class BrokenInputTest {
             }
             assertThat(answers)
                     .allSatisfy(answer -> assertThat(answer).hasSizeLessThan(200))
-                    .anySatisfy(answer -> assertThat(answer).contains("connections already"));
+                    .anySatisfy(answer -> assertThat(answer).contains("connections is reached"));
             devices.fill(DevicePair.RECORDER, 1, 2);
             soon().until(() -> arrived.size() == 2);
             assertThat(devices.fault()).isEmpty();

@@ -159,7 +159,7 @@ class BrokenTransfersTest extends FileTransferFixture {
                     }
                     proxy.released.countDown();
                     assertThat(devices.dead().reason())
-                            .contains(what.equals("grows") ? "was modified while it was being sent" : "is gone");
+                            .contains(what.equals("grows") ? "was modified while it was being sent" : "does not exist");
                     soon().until(() -> !arrived.isEmpty());
                     assertThat(arrived.removeFirst().trail().id()).isEqualTo("next " + what);
                     soon().until(() -> files.below("recorder_1").isEmpty());
@@ -179,7 +179,7 @@ class BrokenTransfersTest extends FileTransferFixture {
                 devices.put(DevicePair.RECORDER, "k0", files.kanban(file));
                 devices.put(DevicePair.RECORDER, "k1", files.kanban(large));
                 devices.send();
-                soon().until(() -> devices.fault().contains("its disk is full"));
+                soon().until(() -> devices.fault().contains("the receiving disk is full"));
                 devices.fill(DevicePair.BY_NAME, 5, 6);
                 soon().until(() -> arrived.size() == 1);
                 assertThat(full.portError()).isEmpty();

@@ -166,16 +166,16 @@ class FileTransferTest extends FileTransferFixture {
         Files.createSymbolicLink(files.own.resolve("out"), devices.here.resolve("token"));
         Files.writeString(devices.here.resolve("token"), "secret");
         List<Map.Entry<Kanban, String>> bad = List.of(
-                Map.entry(files.kanban(files.own.resolve("gone")), "gone is gone; write it again"),
+                Map.entry(files.kanban(files.own.resolve("gone")), "gone does not exist; write it again"),
                 Map.entry(
                         files.kanban(files.own.resolve("folder"), files.own.resolve("folder/missing")),
-                        "missing is gone"),
+                        "missing does not exist"),
                 Map.entry(files.kanban(good, deep), "more than 100 folders deep"),
                 Map.entry(files.kanban(files.own.resolve("linked")), "is a link"),
                 Map.entry(files.kanban(files.own.resolve("out")), "only files in that folder can be sent"),
                 Map.entry(files.kanban(devices.here.resolve("token")), "only files in that folder can be sent"),
                 Map.entry(files.kanban(files.own.resolve("../../token")), "only files in that folder can be sent"),
-                Map.entry(files.kanban(Path.of("/")), "names no file"));
+                Map.entry(files.kanban(Path.of("/")), "is not a file path"));
         try (DeviceReceiver receiver = devices.receive();
                 KanbanReader recorder = devices.record(arrived)) {
             for (int i = 0; i < bad.size(); i++) {

@@ -39,15 +39,15 @@ class OriginalDevicesTest {
             port.start();
             soon().until(() -> port.port() > 0);
             devices.send(port.port());
-            soon().until(() -> devices.fault().contains("but not at the one for other devices"));
+            soon().until(() -> devices.fault().contains("but not at its device-to-device port"));
             try (PythonDevice original = new PythonDevice("send", port.port(), home)) {
                 assertThat(original.awaitEnd())
                         .satisfiesExactly(
                                 answer -> assertThat(answer).contains("\"alone\", \"status\": \"OK\""),
                                 answer -> assertThat(answer).contains("\"files\", \"status\": \"OK\""),
                                 answer -> assertThat(answer).contains("Failed", "picture.jpg is damaged: its MD5"),
-                                answer -> assertThat(answer).contains("Failed", "it is not a path below a folder"),
-                                answer -> assertThat(answer).contains("Failed", "it is not a path below a folder"),
+                                answer -> assertThat(answer).contains("Failed", "'..' component"),
+                                answer -> assertThat(answer).contains("Failed", "'..' component"),
                                 answer -> assertThat(answer).contains("Failed", "received more bytes of file"),
                                 answer -> assertThat(answer).contains("Failed", "has no microservice 'recoder'"),
                                 answer -> assertThat(answer).contains("Failed", "ended before its last message"),
@@ -118,9 +118,9 @@ class OriginalDevicesTest {
                 devices.fill(DevicePair.RECORDER, 3, 20);
                 devices.send();
                 assertThat(devices.dead().reason())
-                        .contains("it reports a failure", "blocked", "may have this one already");
+                        .contains("it reports a failure", "blocked", "may already have this kanban");
                 assertThat(devices.dead().reason())
-                        .endsWith("gone is gone; write it again, or take it out of fileList");
+                        .endsWith("gone does not exist; write it again, or remove it from fileList");
                 soon().until(() -> original.lines.size() >= 19);
                 assertThat(original.lines.get(1))
                         .as("handed on once, and the kanban with a missing file never")
@@ -185,7 +185,7 @@ class OriginalDevicesTest {
             devices.senders().setPaused("edge-2", false);
             awaitUpload(devices, "cancelled");
             assertThat(devices.senders().cancel("edge-2", "cancelled")).isEqualTo(CancelResult.DONE);
-            assertThat(devices.dead().reason()).contains("cancelled by an operator", "may have this one already");
+            assertThat(devices.dead().reason()).contains("cancelled by an operator", "may already have this kanban");
             soon().until(() -> original.lines.stream().anyMatch(line -> line.contains("\"i\": 3.0")));
             assertThat(original.lines)
                     .filteredOn(line -> line.contains("\"OK\""))
@@ -210,7 +210,7 @@ class OriginalDevicesTest {
             devices.fill(DevicePair.RECORDER, 3, 4);
             proxy.cutAt = 15_000_000;
             devices.send(proxy.port);
-            assertThat(devices.dead().reason()).contains("may have this one already");
+            assertThat(devices.dead().reason()).contains("may already have this kanban");
             soon().until(() -> original.lines.size() == 2);
             assertThat(original.lines)
                     .satisfiesExactlyInAnyOrder(

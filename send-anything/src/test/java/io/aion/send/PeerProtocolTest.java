@@ -110,7 +110,7 @@ class PeerProtocolTest {
                                     .sendDamaged()
                                     .end(1))
                             .isEqualTo(new Frame.RetryLater(
-                                    other.transfer, "chunk 0 of its files was corrupted in transit"));
+                                    other.transfer, "chunk 0 of the kanban's files was corrupted in transit"));
                 }
                 assertThat(other.offer("hash", 1)
                                 .segment('f', "files/a", 1, 0, "a")

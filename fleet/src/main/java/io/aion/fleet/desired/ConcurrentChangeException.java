@@ -7,6 +7,6 @@ package io.aion.fleet.desired;
 public final class ConcurrentChangeException extends ApplyException {
 
     ConcurrentChangeException(String fileName) {
-        super(fileName + " has changed since you read it; read it again, and put your change into the new text");
+        super(fileName + " has changed since you read it; reload the file and make your change again");
     }
 }

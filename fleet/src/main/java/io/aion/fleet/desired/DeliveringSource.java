@@ -107,7 +107,7 @@ public final class DeliveringSource implements ServicesSource {
             steps.stream()
                     .filter(FileStep::needsWarning)
                     .forEach(step -> log.warn(
-                            "{} was written or changed on the device, so AION keeps that one; to replace or remove it, delete it"
+                            "{} was written or changed on the device, so AION keeps the device's copy. To replace or remove the file, delete it"
                                     + " and restart the service broker",
                             step.file().path()));
         }

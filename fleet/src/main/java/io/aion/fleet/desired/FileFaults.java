@@ -47,7 +47,7 @@ final class FileFaults {
                 1,
                 1,
                 REMOVES_ALL_PREFIX + nameList,
-                "if that was not meant: aionctl rollback");
+                "if that was unintended, run: aionctl rollback");
         return Stream.concat(Stream.of(warning), faults.stream()).toList();
     }
 
@@ -115,7 +115,7 @@ final class FileFaults {
     /** Logs and returns the errors and warnings of a file that is about to replace the previous one. */
     static List<Fault> report(ServicesSource source, SplitFile previous, SplitFile next) {
         if (next.masterFile().isEmpty()) {
-            log.error("{} has errors and changes nothing:\n  {}", source.location(), format(next.faults()));
+            log.error("{} has errors, so it was not applied:\n  {}", source.location(), format(next.faults()));
             return next.faults();
         }
         List<Fault> faults = ApplyResult.removesAllMicroservices(previous.overview(), next.overview())

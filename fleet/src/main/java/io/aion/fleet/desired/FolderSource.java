@@ -124,11 +124,11 @@ final class FolderSource implements ServicesSource {
                 }
             }
         } catch (NoSuchFileException e) {
-            log.debug("{} is replaced while it is read", folder, e);
+            log.debug("{} was replaced while it was being read", folder, e);
             return;
         } catch (IOException e) {
             // Call onChange anyway: it reads the file again, and reports the error to the user.
-            log.debug("looked at again, with the reason for a person", e);
+            log.debug("could not check the folder for changes; AION will read the file again and report any error", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return;

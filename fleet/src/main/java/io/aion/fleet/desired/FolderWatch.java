@@ -104,7 +104,7 @@ final class FolderWatch implements AutoCloseable {
                     StandardWatchEventKinds.ENTRY_MODIFY,
                     StandardWatchEventKinds.ENTRY_DELETE);
         } catch (IOException e) {
-            log.debug("{} reports no changes, so AION polls it every {}", folder, pollInterval);
+            log.debug("{} does not support change notifications, so AION polls it every {}", folder, pollInterval);
             return null;
         }
     }

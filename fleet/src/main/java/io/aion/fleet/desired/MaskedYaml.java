@@ -64,7 +64,7 @@ public final class MaskedYaml {
             }
         } catch (YAMLException e) {
             // Omit the cause, because it quotes the text.
-            throw new IllegalArgumentException("the secrets in this text can't be found");
+            throw new IllegalArgumentException("cannot mask the secrets, because the text is not valid YAML");
         }
         List<ScalarNode> secrets = new ArrayList<>(secretNodes);
         // Replace from the end, so that earlier offsets stay valid.

@@ -128,8 +128,8 @@ final class Revisions {
             if (failureMessage.isEmpty()) {
                 failureMessage =
                         location + " is in effect in the service broker, but can't be written to " + folder + " (" + e
-                                + "). Until it is, AION's other services keep using the previous file. Free space on that disk; the"
-                                + " service broker tries again by itself";
+                                + "). Until it is written, AION's other services keep using the previous file. Free space on that disk; the"
+                                + " service broker retries automatically";
                 log.warn("{}", failureMessage);
             }
         }

@@ -39,7 +39,7 @@ final class SourceReader {
         try {
             switch (source.readContent(maxBytes)) {
                 case ServicesSource.SourceContent.NotLoaded _ ->
-                    log.debug("{} has not been told yet", source.location());
+                    log.debug("{} has not been loaded yet", source.location());
                 case ServicesSource.SourceContent.Missing missing ->
                     reportMissing(hasValidFile, missing.advice(), onFaults);
                 case ServicesSource.SourceContent.Text(byte[] bytes) -> {

@@ -60,7 +60,7 @@ final class DiskSpaceTroubles {
         String code = (isOngoing ? PipelineTrouble.FULL : PipelineTrouble.DROPPED).code();
         String text = overflow.receiver()
                 + (isOngoing ? " has a full queue, so messages may be lost" : " may have lost messages");
-        String fix = isOngoing ? "Get the queue's reader working again. 'aionctl get queues' shows what waits." : "";
+        String fix = isOngoing ? "Get the queue's reader working again. 'aionctl get queues' shows the backlog." : "";
         return new DeviceTrouble(code, "", overflow.receiver(), text, overflow.describe(), "", "", fix, "", Map.of())
                 .withStart(Objects.requireNonNullElse(overflow.ended(), overflow.since())
                         .toString());
@@ -81,7 +81,7 @@ final class DiskSpaceTroubles {
         alerts.add(PipelineTrouble.SPILL
                 .createAlert(
                         receiver,
-                        kanbanCount + " kanban wait on disk"
+                        kanbanCount + " kanban are waiting on disk"
                                 + hoursLeft
                                         .map(hours -> "; " + describeTimeLeft(hours))
                                         .orElse(""))

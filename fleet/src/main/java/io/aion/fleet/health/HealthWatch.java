@@ -165,7 +165,7 @@ public final class HealthWatch {
             } catch (JacksonException e) {
                 unreachable.put(
                         service,
-                        "its health report can't be read; does it run another version of AION? "
+                        "could not parse its health report; the service may run a different AION version: "
                                 + e.getOriginalMessage());
             }
             return lastFacts;

@@ -184,7 +184,7 @@ final class Troubles {
             String name = worker.name();
             if (worker.state().equals("away") || worker.ageMs() > UNREACHABLE_AFTER_MS) {
                 alerts.add(PipelineTrouble.AWAY
-                        .createAlert("", "its master receives no reports from it")
+                        .createAlert("", "the master receives no reports from this worker")
                         .withWorker(name));
             } else {
                 addIf(

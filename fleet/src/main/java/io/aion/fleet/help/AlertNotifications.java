@@ -66,7 +66,7 @@ public final class AlertNotifications {
         for (TroubleNotification notification :
                 openAlerts.update(alerts, nowMs, clock.instant().truncatedTo(ChronoUnit.MILLIS))) {
             if (isRabbitMqBlocked) {
-                return "a health alert waits until RabbitMQ accepts kanban";
+                return "a health alert is delayed until RabbitMQ accepts kanban again";
             }
             try {
                 sender.send(

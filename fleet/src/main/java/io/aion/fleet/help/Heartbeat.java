@@ -64,7 +64,7 @@ final class Heartbeat {
             if (status / 100 == 2) {
                 return "";
             }
-            proxyError = "the answer is " + status;
+            proxyError = "the response had HTTP status " + status;
         } catch (IllegalArgumentException e) {
             return callDirectly(url);
         } catch (IOException e) {
@@ -78,20 +78,20 @@ final class Heartbeat {
     private static String callDirectly(String url) {
         try {
             if (!(URI.create(url).toURL().openConnection() instanceof HttpURLConnection connection)) {
-                return "its URL must begin with http:// or https://";
+                return "the monitor's URL must begin with http:// or https://";
             }
             try {
                 connection.setConnectTimeout(TIMEOUT_MS);
                 connection.setReadTimeout(TIMEOUT_MS);
                 int status = connection.getResponseCode();
-                return status / 100 == 2 ? "" : "the monitor answers " + status;
+                return status / 100 == 2 ? "" : "the monitor returned HTTP status " + status;
             } finally {
                 connection.disconnect();
             }
         } catch (IllegalArgumentException e) {
-            return "its URL is not valid";
+            return "the monitor's URL is not valid";
         } catch (IOException e) {
-            return "the monitor does not answer (" + e.getClass().getSimpleName() + ")";
+            return "the monitor did not respond (" + e.getClass().getSimpleName() + ")";
         }
     }
 }

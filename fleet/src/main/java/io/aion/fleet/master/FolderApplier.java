@@ -170,7 +170,7 @@ public final class FolderApplier {
                 "services.yml",
                 1,
                 1,
-                step.file().path() + " was written or changed on the device, so AION keeps that one",
+                step.file().path() + " was written or changed on the device, so AION keeps the device's copy",
                 step.action() == Action.KEEP
                         ? "to replace it, delete it in the device's AION_SERVICES_DIR and apply again"
                         : "if it is no longer needed, delete it in the device's AION_SERVICES_DIR");

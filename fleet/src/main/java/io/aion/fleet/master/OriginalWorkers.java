@@ -68,15 +68,15 @@ public final class OriginalWorkers {
     public synchronized void join(String name, String address, Connection connection) {
         Optional<String> refusal = register(name, address);
         if (refusal.isPresent()) {
-            warnOnce("a worker of the original is refused: " + refusal.get());
+            warnOnce("refused a worker that runs the original AION: " + refusal.get());
             connection.end(refusal.get());
             return;
         }
         WorkerSession previous = sessions.put(name, new WorkerSession(address, connection, "", Map.of()));
         if (previous != null) {
-            previous.connection().end("'" + name + "' has connected again");
+            previous.connection().end("'" + name + "' has opened a new connection, which replaces this connection");
         }
-        log.info("worker {} of the original has connected", name);
+        log.info("worker {}, which runs the original AION, has connected", name);
     }
 
     /**
@@ -87,14 +87,14 @@ public final class OriginalWorkers {
         Optional<Worker> worker = Worker.ofOriginal(name, masterName());
         List<Worker> registeredWorkers = new ArrayList<>(workers.whereRunsOriginal(true));
         if (worker.isEmpty()) {
-            return Optional.of("NODE_NAME is not the name of a node");
+            return Optional.of("NODE_NAME is not a valid node name");
         }
         if (name.equals(masterName())) {
             return Optional.of("'" + name + "' is the master, which runs its microservices itself; delete this worker");
         }
         if (workers.whereRunsOriginal(false).stream()
                 .anyMatch(other -> other.name().equals(name) && !other.removed())) {
-            return Optional.of("a worker '" + name + "' has joined with its key, and keeps that name");
+            return Optional.of("the name '" + name + "' belongs to a worker that has joined this master");
         }
         if (sessions.get(name) instanceof WorkerSession other
                 && !other.address().equals(address)) {
@@ -102,7 +102,7 @@ public final class OriginalWorkers {
         }
         registeredWorkers.removeIf(other -> other.name().equals(name));
         if (registeredWorkers.size() >= MAX_WORKERS) {
-            return Optional.of("this master has " + MAX_WORKERS + " workers of the original, which is the maximum");
+            return Optional.of("this master has " + MAX_WORKERS + " workers that run the original AION, which is the maximum");
         }
         registeredWorkers.add(worker.get());
         return storeWorkers(registeredWorkers);
@@ -146,7 +146,7 @@ public final class OriginalWorkers {
                     && sessions.remove(name) instanceof WorkerSession replacedSession) {
                 replacedSession
                         .connection()
-                        .end("a worker '" + name + "' has joined with its key, and takes that name");
+                        .end("the name '" + name + "' now belongs to a worker that has joined this master");
             } else if (sessions.get(name) instanceof WorkerSession session
                     && desiredFile.workerParts().get(name) instanceof DevicePart part
                     && part.errors().isEmpty()
@@ -196,20 +196,20 @@ public final class OriginalWorkers {
         WorkerSession session = sessions.get(worker.name());
         if (part == null || !part.errors().isEmpty()) {
             String reason = part == null
-                    ? "services.yml here has errors, or does not exist"
+                    ? "the master's services.yml is missing or has errors"
                     : part.errors().getFirst().toString();
             // HELD means that the master sends no part. AWAY means that the worker is not connected.
             return new Decision(State.HELD, reason, false);
         }
         if (session == null) {
             return new Decision(
-                    State.AWAY, "it can connect only while aion.service-broker.original.address is set", false);
+                    State.AWAY, "this worker can connect only while aion.service-broker.original.address is set", false);
         }
         if (!part.text().equals(session.lastSentText())) {
             return new Decision(State.PENDING, "", true);
         }
         return hasNothingToRun(part)
-                ? new Decision(State.UNUSED, "no targetNode matches it", false)
+                ? new Decision(State.UNUSED, "no targetNode matches this worker", false)
                 : new Decision(State.CURRENT, "", false);
     }
 

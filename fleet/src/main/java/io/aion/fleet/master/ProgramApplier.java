@@ -114,7 +114,7 @@ public final class ProgramApplier {
                         1,
                         RolloutMessages.formatNames(names) + (names.size() == 1 ? " runs " : " run ")
                                 + WorkerHolds.UNKNOWN_PART_TEXT
-                                + ". A worker keeps it until a file changes that worker",
-                        "to send it this file's configuration anyway: aionctl device release NAME"));
+                                + ". A worker keeps that configuration until you apply a change for that worker",
+                        "to send a worker this file's configuration anyway, run: aionctl device release NAME"));
     }
 }

@@ -64,7 +64,7 @@ public final class TrialRunner {
         return Files.isExecutable(aionctl)
                 ? Optional.empty()
                 : Optional.of("this AION can't start a dry run, because it has no aionctl at " + aionctl
-                        + ". The images leave it out, because a dry run could exceed the container's memory limit");
+                        + ". The container images omit aionctl, because a dry run could exceed the container's memory limit");
     }
 
     /**
@@ -97,7 +97,7 @@ public final class TrialRunner {
             // Codes above 128 mean a signal. 137 is SIGKILL, which the kernel sends when memory runs out.
             String reason = exitCode > 128 || recentOutput.isEmpty()
                     ? "the dry run exited with code " + exitCode
-                            + (exitCode == 137 ? "; is the device short of memory?" : "")
+                            + (exitCode == 137 ? "; the device may have run out of memory" : "")
                     : String.join("\n", recentOutput);
             listener.onEvent(JsonMapper.shared().writeValueAsString(Map.of("failure", reason)));
         } finally {
@@ -128,7 +128,7 @@ public final class TrialRunner {
         try (OutputStream stdin = process.getOutputStream()) {
             stdin.write(servicesYaml);
         } catch (IOException e) {
-            log.debug("aionctl has not read the file, and will say why: {}", e.toString());
+            log.debug("could not pass services.yml to aionctl, which will report the cause: {}", e.toString());
         }
         try (BufferedReader stdout = process.inputReader(StandardCharsets.UTF_8)) {
             for (String line = stdout.readLine(); line != null; line = stdout.readLine()) {

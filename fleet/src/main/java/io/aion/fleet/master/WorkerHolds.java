@@ -27,7 +27,7 @@ final class WorkerHolds {
     private static final Logger log = LoggerFactory.getLogger(WorkerHolds.class);
 
     static final String UNKNOWN_PART_TEXT =
-            "a configuration that this master does not know, as after a restore from a backup";
+            "a configuration that this master does not know (the master may have been restored from a backup)";
 
     /**
      * The part that a worker should run after any roll-out.
@@ -93,14 +93,14 @@ final class WorkerHolds {
     Optional<String> holdReason(String worker, TargetPart target) {
         String releaseCommand = "aionctl device release " + worker;
         if (ledger().held().contains(worker)) {
-            return Optional.of("an operator has pinned it to its revision; to release it, run: " + releaseCommand);
+            return Optional.of("an operator has pinned this worker to its revision; to release it, run: " + releaseCommand);
         }
         return Optional.ofNullable(unknownParts.get(worker))
                 .map(UnknownPart::targetWhenFound)
                 .filter(targetWhenFound -> targetWhenFound.releaseVersion().equals(target.releaseVersion())
                         || targetWhenFound.partText().equals(target.partText()))
                 .map(_ -> "it runs " + UNKNOWN_PART_TEXT
-                        + ". Apply the newer file here. Or, to send it the current configuration: " + releaseCommand);
+                        + ". Apply the newer services.yml on the master, or overwrite the worker's configuration with: " + releaseCommand);
     }
 
     /** Ends both kinds of hold. An unknown part is added to the ledger, so that it no longer counts as unknown. */
@@ -128,7 +128,7 @@ final class WorkerHolds {
             }
         } catch (IOException e) {
             log.warn(
-                    "the revisions can't be read, so AION holds each worker that runs an earlier configuration: {}",
+                    "the revisions can't be read, so AION does not update workers that run an earlier configuration: {}",
                     e.toString());
         }
         return ledger;

@@ -111,10 +111,10 @@ public record WorkerStatus(
             String holdReason,
             boolean isConnected) {
         if (worker.removed()) {
-            return withoutSending(State.REMOVED, "services.yml still needs it: join it again, or change targetNode");
+            return withoutSending(State.REMOVED, "services.yml still needs this removed worker: join it again, or change targetNode");
         }
         if (part == null) {
-            return withoutSending(State.HELD, "services.yml here has errors, or does not exist");
+            return withoutSending(State.HELD, "the master's services.yml is missing or has errors");
         }
         if (!part.errors().isEmpty()) {
             Fault firstError = part.errors().getFirst();
@@ -132,20 +132,20 @@ public record WorkerStatus(
             return withoutSending(
                     State.AWAY,
                     isUpToDate && !isWaiting
-                            ? "it has its current configuration"
-                            : hasNoMicroservices ? "" : "it gets its configuration when it reconnects");
+                            ? "its configuration is up to date"
+                            : hasNoMicroservices ? "" : "it will get its configuration when it reconnects");
         }
         if (isUpToDate) {
             return withoutSending(isWaiting ? State.WAITING : State.CURRENT, "");
         }
         if (hasNoMicroservices && !report.file().fromMaster()) {
-            return withoutSending(State.UNUSED, "no targetNode matches it, so it keeps its own services.yml");
+            return withoutSending(State.UNUSED, "no targetNode matches this worker, so it keeps its own services.yml");
         }
         // obeys() is whether the worker lets this master manage it.
         if (!report.obeys()) {
             return withoutSending(
                     State.REFUSED,
-                    "it does not accept files from this master. To allow it, run there: aionctl device allow "
+                    "it does not accept files from this master. To allow that, run on the worker: aionctl device allow "
                             + worker.master().name() + " --manage");
         }
         if (report.file().upgradeError(part.file()).orElse(null) instanceof String upgradeError) {

@@ -227,7 +227,7 @@ public final class Workers {
                 .filter(worker -> worker.name().equals(name) && !worker.removed())
                 .findFirst()
                 .orElseThrow(() -> ProblemException.notFound(
-                        "'" + name + "' is not a worker that joined this device; 'aionctl get devices' lists them"));
+                        "'" + name + "' is not a worker that joined this device; 'aionctl get devices' lists the workers"));
     }
 
     private WorkerStatus status(Worker worker) {
@@ -320,7 +320,7 @@ public final class Workers {
         // A waiting worker normally gets the part from before the roll-out. If it runs an unknown and probably newer
         // part, hold it instead, to avoid a downgrade.
         String waitReason = isWaiting && holds.runsUnknownPart(name)
-                ? "until its step of the roll-out, it runs " + WorkerHolds.UNKNOWN_PART_TEXT
+                ? "until the roll-out reaches this worker, it runs " + WorkerHolds.UNKNOWN_PART_TEXT
                 : "";
         return WorkerStatus.decide(
                 worker,
@@ -352,13 +352,13 @@ public final class Workers {
         String duplicateHost = isRosterFresh() ? roster.duplicates().get(worker) : null;
         if (duplicateHost != null) {
             return "a second device with this name and key connects from " + duplicateHost
-                    + ", and gets nothing. On it, delete AION_HOME/devices, set another deviceName, and join."
+                    + " and is refused. On that device, delete AION_HOME/devices, set another deviceName, and join again."
                     + " If there is only one device, it has lost its old connection, and this message will disappear";
         }
         if (state.manuallyEditedAt != null) {
-            return "was changed by hand at " + state.manuallyEditedAt + "; 'aionctl get revisions' there has that file";
+            return "its services.yml was changed by hand at " + state.manuallyEditedAt + "; 'aionctl get revisions' on the worker lists that version";
         }
-        return worker.equals(holds.ledger().first()) ? "it gets each change first" : "";
+        return worker.equals(holds.ledger().first()) ? "roll-outs start with this worker" : "";
     }
 
     /** Logs a worker's state and reason if they have changed. */

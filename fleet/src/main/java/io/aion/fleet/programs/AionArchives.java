@@ -43,7 +43,7 @@ final class AionArchives {
                         InputStream in = new GZIPInputStream(file, 1 << 16)) {
                     in.transferTo(OutputStream.nullOutputStream());
                 } catch (EOFException | ZipException e) {
-                    throw new IOException(archive.getName() + " is cut off or damaged", e);
+                    throw new IOException(archive.getName() + " is truncated or damaged", e);
                 }
             }
         }

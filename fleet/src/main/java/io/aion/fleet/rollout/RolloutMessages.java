@@ -15,7 +15,7 @@ public final class RolloutMessages {
     public static String summary(Rollout rollout, List<AffectedWorker> workers) {
         String step =
                 "step " + (rollout.current() + 1) + " of " + rollout.steps().size();
-        String suffix = rollout.underEvaluation() ? " AION keeps evaluating it until enough kanban have arrived." : "";
+        String suffix = rollout.underEvaluation() ? " AION keeps evaluating the change until enough kanban have arrived." : "";
         return switch (rollout.state()) {
             case RUNNING -> "The roll-out is at " + step + ": " + describePhase(rollout, workers) + ".";
             case PAUSED -> "The roll-out is paused at " + step + ".";
@@ -31,18 +31,18 @@ public final class RolloutMessages {
         return switch (RolloutPlan.phase(rollout, workers)) {
             case ALL_AWAY ->
                 workers.stream().anyMatch(AffectedWorker::isHeld)
-                        ? "it waits for a worker that is connected and not held"
-                        : "it waits for a worker to connect";
+                        ? "waiting for a worker that is connected and not held"
+                        : "waiting for a worker to connect";
             case DELIVERING -> "the change is on its way to " + devices;
-            case UNDELIVERED -> "it waits for a worker that accepts the change";
+            case UNDELIVERED -> "waiting for a worker that accepts the change";
             case UNTRIED -> {
                 List<String> untested = RolloutPlan.untestedServices(rollout, workers).stream()
                         .map(name -> name.equals(ActivityHistory.WHOLE_DEVICE) ? "the change" : name)
                         .toList();
-                yield "it waits for kanban that test " + formatNames(untested) + " on " + devices;
+                yield "waiting for kanban to test " + formatNames(untested) + " on " + devices;
             }
             case WATCHING -> "AION watches " + devices;
-            case SILENT -> "it waits for the next report from " + devices;
+            case SILENT -> "waiting for the next report from " + devices;
         };
     }
 

@@ -24,7 +24,7 @@ public final class ConnectionFaults {
         return switch (failure) {
             case UnknownHostException _ -> "no such host";
             case ConnectException _ -> "no server answers at that address (" + failure.getMessage() + ")";
-            case SocketTimeoutException _ -> "no answer in time";
+            case SocketTimeoutException _ -> "the connection timed out";
             default -> failure.getMessage() == null ? failure.toString() : failure.getMessage();
         };
     }

@@ -70,7 +70,7 @@ public final class DeviceApi implements HealthSource {
             if (body.length > call.limit()) {
                 return LinkAnswer.failed(
                         502,
-                        "the answer has more than " + call.limit()
+                        "the response is larger than " + call.limit()
                                 + " bytes; request less data, or call that device directly");
             }
             Map<String, String> headers = new HashMap<>();
@@ -81,10 +81,10 @@ public final class DeviceApi implements HealthSource {
         } catch (SocketTimeoutException e) {
             return LinkAnswer.failed(
                     503,
-                    "AION has not answered " + path + " within " + timeout.toSeconds() + " s"
-                            + (call.method().equals("GET") ? "" : ", and may still carry it out"));
+                    "AION did not respond to " + path + " within " + timeout.toSeconds() + " s"
+                            + (call.method().equals("GET") ? "" : ", but may still carry out the request"));
         } catch (IOException e) {
-            return LinkAnswer.failed(503, "no answer from " + url + " (aion.send-anything.api-url): " + e.getMessage());
+            return LinkAnswer.failed(503, "no response from " + url + " (aion.send-anything.api-url): " + e.getMessage());
         }
     }
 

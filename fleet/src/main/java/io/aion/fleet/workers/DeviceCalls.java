@@ -79,11 +79,11 @@ public final class DeviceCalls {
         if (!device.equals(localDeviceName.get()) && !links.isConnected(device)) {
             JsonNode worker = fetchWorkers().get(device);
             if (worker == null) {
-                throw ProblemException.notFound("there is no worker '" + device + "'; 'aionctl get devices' lists all");
+                throw ProblemException.notFound("there is no worker '" + device + "'; 'aionctl get devices' lists all workers");
             }
             if (runsOriginal(worker)) {
                 throw ProblemException.conflict(
-                        "'" + device + "' runs the original AION, which answers no calls; use kubectl");
+                        "'" + device + "' runs the original AION, which does not support remote calls; use kubectl");
             }
         }
         return call(device, call, DeviceApi.TIMEOUT);
@@ -150,7 +150,7 @@ public final class DeviceCalls {
         try {
             broker.workers().forEach(worker -> workers.put(worker.path("name").asString(""), worker));
         } catch (IOException e) {
-            throw ProblemException.unavailable("the list of workers is not known: " + e.getMessage());
+            throw ProblemException.unavailable("could not get the list of workers: " + e.getMessage());
         }
         return workers;
     }

@@ -66,7 +66,7 @@ final class LinkCalls implements AutoCloseable {
                     .start(() -> send(new LinkMessage(null, null, null, id, call, null, null)));
             return response.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            return LinkAnswer.failed(503, peerName + " has not answered within " + timeout.toSeconds() + " s");
+            return LinkAnswer.failed(503, peerName + " did not respond within " + timeout.toSeconds() + " s");
         } finally {
             pendingResponses.remove(id);
             outgoingPermits.release();

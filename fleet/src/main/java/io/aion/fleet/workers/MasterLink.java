@@ -53,7 +53,7 @@ public final class MasterLink implements AutoCloseable {
     private static final Duration STABLE_AFTER = Duration.ofSeconds(30);
 
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(200);
-    private static final String NO_ANSWER_MESSAGE = "it has not answered yet";
+    private static final String NO_ANSWER_MESSAGE = "the master has not responded yet";
 
     /** Opens a worker's encrypted connection to its master. */
     @FunctionalInterface
@@ -165,8 +165,8 @@ public final class MasterLink implements AutoCloseable {
         }
         List<MasterAddress> addresses = candidateAddresses(device);
         if (addresses.isEmpty()) {
-            throw new IOException("a worker connects to its master, but this device has no address of '" + device
-                    + "'. Give it an addr in devices of services.yml here. Or run 'aionctl device invite' there, and"
+            throw new IOException("this device has no address for its master '" + device
+                    + "'. Set the master's addr under 'devices' in this device's services.yml. Or run 'aionctl device invite' on the master, and"
                     + " 'aionctl device join CODE --manage' here");
         }
         if (masterChoice.address(device).isEmpty()) {
@@ -215,7 +215,7 @@ public final class MasterLink implements AutoCloseable {
     }
 
     private void connectAndRunSession(String master) throws InterruptedException {
-        String reason = "this device has no address for it; join it again";
+        String reason = "this device has no address for the master; join the master again";
         for (MasterAddress address : candidateAddresses(master)) {
             try (JsonSocket socket =
                     new JsonSocket(dialer.connect(address, settings.connectTimeout()), settings.idleTimeout())) {
@@ -304,7 +304,7 @@ public final class MasterLink implements AutoCloseable {
                 ? api.call(call, DeviceApi.TIMEOUT)
                 : LinkAnswer.failed(
                         403,
-                        "it does not accept calls from this master. To allow them, run there: aionctl device allow "
+                        "the worker does not accept calls from this master. To allow them, run on the worker: aionctl device allow "
                                 + master + " --manage");
     }
 

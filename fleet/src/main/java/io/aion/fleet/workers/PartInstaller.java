@@ -120,8 +120,8 @@ final class PartInstaller implements AutoCloseable {
                         "applied the services.yml from the master {}; the previous file is kept as a revision",
                         masterName);
             } else if (isFetched) {
-                throw new IOException("its service broker does not see the programs that its send-anything has fetched;"
-                        + " give both the same AION_HOME/programs");
+                throw new IOException("the worker's service broker cannot find the programs that send-anything downloaded;"
+                        + " give both services the same AION_HOME/programs");
             } else {
                 Thread previousFetch = fetchThread;
                 fetchingVersion.set(part.version());
@@ -204,7 +204,7 @@ final class PartInstaller implements AutoCloseable {
                     boolean hasUserMessage = e instanceof IOException && !(e instanceof FileSystemException);
                     refuse(
                             part,
-                            "it can't fetch the folder " + folder + ": "
+                            "the worker could not fetch the folder " + folder + ": "
                                     + (hasUserMessage ? e.getMessage() : e.toString()));
                 }
                 return false;

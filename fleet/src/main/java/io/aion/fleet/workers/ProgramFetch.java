@@ -117,7 +117,7 @@ final class ProgramFetch {
             hasMore = piece.length == requestedBytes;
         }
         if (!ContentHash.of(text.toByteArray()).equals(versionId)) {
-            throw hashMismatchError("its list of files");
+            throw hashMismatchError("the folder's file list");
         }
         return ProgramManifest.parse(text.toByteArray());
     }

@@ -98,7 +98,7 @@ public final class ServiceBrokerClient {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
-            throw new IOException("no service broker answers at " + url + " (aion.send-anything.broker-url)", e);
+            throw new IOException("the service broker did not respond at " + url + " (aion.send-anything.broker-url)", e);
         }
         if (status != 200) {
             String errors = body.path("faults")
@@ -108,8 +108,8 @@ public final class ServiceBrokerClient {
                     .collect(Collectors.joining("; "));
             throw new IOException(
                     errors.isEmpty()
-                            ? body.path("detail").asString("the service broker answers " + status)
-                            : "its AION finds errors in the configuration, and may need an update: " + errors);
+                            ? body.path("detail").asString("the service broker returned HTTP status " + status)
+                            : "the worker found errors in the configuration, and may need a newer AION version: " + errors);
         }
         return body;
     }

@@ -217,7 +217,7 @@ public final class WorkerLinks implements AutoCloseable {
 
     private LinkAnswer handleRequest(String worker, LinkCall call) {
         if (!call.method().equals("GET") || WORKER_READABLE_PATHS.stream().noneMatch(call.path()::startsWith)) {
-            return LinkAnswer.failed(403, "the master does not answer this call of a worker");
+            return LinkAnswer.failed(403, "workers are not allowed to make this call to the master");
         }
         Map<String, String> callerHeaders = Map.of(CallerHeaders.USER, CallerHeaders.encode(worker));
         // The argument false gives the forwarded request only viewer rights.
@@ -232,7 +232,7 @@ public final class WorkerLinks implements AutoCloseable {
     private static WorkerReport requireValidReport(LinkMessage message) throws IOException {
         WorkerReport report = message.report();
         if (report == null || !report.master().isValid()) {
-            throw new IOException("its report has no valid name and address of this device");
+            throw new IOException("the worker's report lacks a valid name and address for the master");
         }
         return report;
     }
@@ -246,8 +246,8 @@ public final class WorkerLinks implements AutoCloseable {
         if (existing != null && existing.report.processId() != link.report.processId()) {
             duplicates.put(name, new DuplicateConnection(link.socket.remoteHost(), System.nanoTime()));
             return "another device called '" + name + "' is connected, from " + existing.socket.remoteHost()
-                    + ". If this one is a copy of its disk, delete AION_HOME/devices, set another deviceName, and join."
-                    + " If there is only one, it is accepted once the master notices that its old connection is lost";
+                    + ". If this device is a clone of it, delete AION_HOME/devices, set another deviceName, and join again."
+                    + " If both are the same device, it is accepted once the master notices that its old connection is lost";
         }
         if (existing != null) {
             existing.socket.close();

@@ -23,7 +23,7 @@ class DiskSpaceTroublesTest {
 
         assertThat(said(new RemainingSpace(spills, Map.of(), "", List.of())))
                 .containsExactly(
-                        "spill " + EIGHT + ": 1200 kanban wait on disk; the disk buffer lasts for about 31 hours");
+                        "spill " + EIGHT + ": 1200 kanban are waiting on disk; the disk buffer lasts for about 31 hours");
     }
 
     @Test
@@ -40,7 +40,7 @@ class DiskSpaceTroublesTest {
         assertThat(said(new RemainingSpace(
                         List.of(new SpillStatus("history", EIGHT, 9, 0.0, dropped, null)), Map.of(), "", List.of())))
                 .containsExactly(
-                        "spill " + EIGHT + ": 9 kanban wait on disk; the disk buffer is full", "drops : " + text);
+                        "spill " + EIGHT + ": 9 kanban are waiting on disk; the disk buffer is full", "drops : " + text);
         assertThat(said(new RemainingSpace(
                         List.of(new SpillStatus("history", EIGHT, 0, null, dropped, NINE)), Map.of(), "", List.of())))
                 .containsExactly("dropped " + NINE + ": " + text);

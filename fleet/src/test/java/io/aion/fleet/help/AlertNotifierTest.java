@@ -69,7 +69,7 @@ class AlertNotifierTest {
         assertThat(sent.getLast().findValue("since")).isEqualTo(sent.getFirst().findValue("since"));
         assertThat(beats).hasValue(30);
         caller.check(Duration.ofHours(2).toMillis());
-        assertThat(caller.failure()).contains("the monitor does not answer").doesNotContain("key-4711");
+        assertThat(caller.failure()).contains("the monitor did not respond").doesNotContain("key-4711");
     }
 
     private AlertNotifier startAndRun(int minutes) {

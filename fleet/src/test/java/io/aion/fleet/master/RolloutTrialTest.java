@@ -48,7 +48,7 @@ class RolloutTrialTest {
         fleet.runToEnd();
 
         assertThat(fleet.rollout().summary())
-                .isEqualTo("The roll-out is done. AION keeps evaluating it until enough kanban have arrived.");
+                .isEqualTo("The roll-out is done. AION keeps evaluating the change until enough kanban have arrived.");
         assertThat(fleet.rollout().steps())
                 .extracting(StepView::note)
                 .allMatch(note -> note.contains("no output differs"));
@@ -141,7 +141,7 @@ class RolloutTrialTest {
 
     private void stillWaits(String finding) {
         fleet.run(400);
-        assertThat(fleet.rollout().summary()).contains("step 1 of 2: it waits for kanban", finding);
+        assertThat(fleet.rollout().summary()).contains("step 1 of 2: waiting for kanban", finding);
         assertThat(fleet.rollout().untried()).isTrue();
     }
 

@@ -38,7 +38,7 @@ class LinkCallsTest {
                     .isEqualTo(largest);
             assertThat(worker.call(LinkCall.get("/echo"), LONG).status()).isEqualTo(200);
             assertThat(master.call(LinkCall.get("/slow"), Duration.ofMillis(10)).errorMessage())
-                    .startsWith("press-1 has not answered");
+                    .startsWith("press-1 did not respond");
 
             other.shutdownOutput();
 

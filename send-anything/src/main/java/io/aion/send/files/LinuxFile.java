@@ -61,7 +61,7 @@ final class LinuxFile implements AutoCloseable {
             long result = call.invoke(arena, callState);
             return result < 0 ? -callState.get(ValueLayout.JAVA_INT, ERRNO_OFFSET) : result;
         } catch (Throwable e) {
-            throw new IllegalStateException("a call of Linux threw", e);
+            throw new IllegalStateException("a Linux system call threw an exception", e);
         }
     }
 
@@ -79,7 +79,7 @@ final class LinuxFile implements AutoCloseable {
     void syncFileSystem() throws IOException {
         long result = call((_, callState) -> (int) NativeHandles.SYNCFS.invokeExact(callState, descriptor));
         if (result < 0) {
-            throw new IOException("the disk failed to write the files: error " + -result + " of Linux");
+            throw new IOException("the disk failed to write the files: Linux errno " + -result);
         }
     }
 

@@ -251,7 +251,7 @@ public final class OriginalFileReceiver implements AutoCloseable {
 
     private void checkNoFileOpen() throws ProtocolViolationException {
         if (currentFile != null) {
-            throw new ProtocolViolationException("file " + currentFile.name + " has no end");
+            throw new ProtocolViolationException("file " + currentFile.name + " was not sent completely");
         }
     }
 
@@ -263,7 +263,7 @@ public final class OriginalFileReceiver implements AutoCloseable {
     public void finish(Consumer<@Nullable IOException> callback) throws IOException {
         checkNoFileOpen();
         if (!currentFolder.isEmpty()) {
-            throw new ProtocolViolationException("folder " + currentFolder + " has no end");
+            throw new ProtocolViolationException("folder " + currentFolder + " was not sent completely");
         }
         if (incoming == null) {
             callback.accept(null);

@@ -79,11 +79,11 @@ public final class OriginalFileSender implements AutoCloseable {
                 throw e;
             }
         } catch (IOException e) {
-            throw new UnsendableException("its files can't be read: " + e.getMessage());
+            throw new UnsendableException("the kanban's files can't be read: " + e.getMessage());
         } catch (IllegalArgumentException e) {
             throw new UnsendableException(
-                    "it runs the original AION, which puts all entries of fileList into one folder, and "
-                            + e.getMessage() + "; rename it, or name only its folder in fileList");
+                    "the device runs the original AION, which puts all entries of fileList into one folder, and "
+                            + e.getMessage() + "; rename the file, or list only its folder in fileList");
         }
     }
 

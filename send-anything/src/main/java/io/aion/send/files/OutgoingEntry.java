@@ -90,15 +90,15 @@ record OutgoingEntry(
     }
 
     static UnsendableException modifiedError(Path source) {
-        return new UnsendableException("its file " + source
-                + " was modified while it was being sent; finish a file before you send its kanban");
+        return new UnsendableException("the file " + source
+                + " was modified while it was being sent; finish writing a file before you send its kanban");
     }
 
     static UnsendableException missingError(String source) {
-        return new UnsendableException("its file " + source + " is gone; write it again, or take it out of fileList");
+        return new UnsendableException("the file " + source + " does not exist; write it again, or remove it from fileList");
     }
 
     static UnsendableException unreadableError(String source) {
-        return new UnsendableException("its file " + source + " can't be read by AION's user");
+        return new UnsendableException("the file " + source + " can't be read by AION's user");
     }
 }

@@ -136,7 +136,7 @@ public final class OutgoingFiles implements AutoCloseable {
             throw OutgoingEntry.unreadableError(e.getFile());
         } catch (FileSystemException e) {
             if (PERMANENT_ERROR.matcher(String.valueOf(e.getReason())).find()) {
-                throw new UnsendableException("its file " + e.getFile() + " can't be read: " + e.getReason());
+                throw new UnsendableException("the file " + e.getFile() + " can't be read: " + e.getReason());
             }
             throw e;
         }
@@ -150,12 +150,12 @@ public final class OutgoingFiles implements AutoCloseable {
         BasicFileAttributes attributes =
                 Files.readAttributes(source, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
         if (name.indexOf('\uFFFD') >= 0) {
-            throw new UnsendableException("the name of its file " + source
+            throw new UnsendableException("the name of the file " + source
                     + " is not UTF-8, or AION runs with another character set; rename it, or set LC_ALL=C.UTF-8");
         }
         if (attributes.isDirectory()) {
             if (depth >= TransferPaths.MAX_DEPTH) {
-                throw new UnsendableException("its folder " + abbreviate(source) + " is more than "
+                throw new UnsendableException("the folder " + abbreviate(source) + " is more than "
                         + TransferPaths.MAX_DEPTH + " folders deep; pack it into one file");
             }
             add(new OutgoingEntry(name, root, true, 0, 0));
@@ -172,7 +172,7 @@ public final class OutgoingFiles implements AutoCloseable {
                     FileHole.find(source, attributes.size(), FileHole.MAX_HOLES - holeCount)));
         } else {
             throw new UnsendableException(
-                    "its file " + source + " is " + (attributes.isSymbolicLink() ? "a link" : "not a plain file")
+                    "the file " + source + " is " + (attributes.isSymbolicLink() ? "a link" : "not a plain file")
                             + ", which cannot be sent to another device; use a regular file");
         }
     }
@@ -201,7 +201,7 @@ public final class OutgoingFiles implements AutoCloseable {
     private void add(OutgoingEntry entry) throws IOException, UnsendableException {
         if (entries.size() == MAX_ENTRIES) {
             throw new UnsendableException(
-                    "it has more than " + MAX_ENTRIES + " files and folders; pack them into one file");
+                    "the kanban has more than " + MAX_ENTRIES + " files and folders; pack them into one file");
         }
         if (entries.size() == LARGE_LIST_ENTRIES) {
             if (waitsForPermit) {
@@ -241,7 +241,7 @@ public final class OutgoingFiles implements AutoCloseable {
                     .resolve(reference.key());
             if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) || Files.size(file) != reference.bytes()) {
                 throw new UnsendableException(
-                        "its payload '" + entry.getKey() + "' is gone: not in the file " + file + "; send it again");
+                        "the file " + file + " of payload '" + entry.getKey() + "' is missing or has the wrong size; send the payload again");
             }
             add(new OutgoingEntry(
                     name,

@@ -30,7 +30,7 @@ record ReceivingDisk(FileStore store, long minFreeBytes) {
     void requireSpace(long bytes, long reservedBytes) throws IOException {
         long availableBytes = store.getUsableSpace() - minFreeBytes - reservedBytes;
         if (bytes > 0 && availableBytes < bytes) {
-            throw new IOException("its disk is full: the files need " + formatMegabytes(bytes) + ", and "
+            throw new IOException("the receiving disk is full: the files need " + formatMegabytes(bytes) + ", and "
                     + formatMegabytes(Math.max(0, availableBytes))
                     + " are available; free disk space on the receiving device");
         }

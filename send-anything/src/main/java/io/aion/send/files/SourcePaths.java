@@ -40,7 +40,7 @@ final class SourcePaths {
                         && isOnLinkedDisk(realPath, dataFolder, dataFolder.relativize(source)))) {
             return realPath;
         }
-        throw new UnsendableException("its file " + source + " is not in " + dataFolder
+        throw new UnsendableException("the file " + source + " is not in " + dataFolder
                 + "; only files in that folder can be sent to other devices, so write it there");
     }
 

@@ -205,11 +205,11 @@ public final class DeviceReceiver implements AutoCloseable {
                 int senderConnections = acceptedSocketCount.getAndIncrement() - reverseConnections.connectionCount();
                 String refusal = senderConnections < settings.maxConnections()
                         ? accepted.refusalReason()
-                        : "there are " + settings.maxConnections()
-                                + " connections already; aion.send-anything.device.max-connections there allows more";
+                        : "the limit of " + settings.maxConnections()
+                                + " connections is reached; raise aion.send-anything.device.max-connections on the receiving device";
                 if (!refusal.isEmpty()) {
                     if (context.refusedHosts().shouldLog(frames.remoteAddress(), refusal)) {
-                        LOG.warn("the connection of {} is refused: {}", frames.remoteAddress(), refusal);
+                        LOG.warn("refused the connection from {}: {}", frames.remoteAddress(), refusal);
                     }
                     frames.close(refusal);
                 } else {

@@ -133,11 +133,11 @@ final class IncomingConnection implements AutoCloseable {
         } catch (ProtocolViolationException e) {
             String reason = String.valueOf(e.getMessage());
             if (context.refusedHosts().shouldLog(socket.remoteAddress(), reason)) {
-                LOG.warn("the connection of {} is closed: {}", socket.remoteAddress(), reason);
+                LOG.warn("closed the connection from {}: {}", socket.remoteAddress(), reason);
             }
             socket.close(reason);
         } catch (IOException e) {
-            LOG.info("the connection of {} has ended: {}", socket.remoteAddress(), e.getMessage());
+            LOG.info("the connection from {} has ended: {}", socket.remoteAddress(), e.getMessage());
         } finally {
             socket.close();
             context.publishers().dropDisconnected();
@@ -151,8 +151,8 @@ final class IncomingConnection implements AutoCloseable {
      */
     private Frame.Hello acceptGreeting(Frame.Hello hello) throws IOException {
         if (hello.minVersion() > Frame.MAX_VERSION) {
-            throw new ProtocolViolationException("device '" + hello.from() + "' speaks version " + hello.minVersion()
-                    + " of the protocol and this one version " + Frame.MAX_VERSION + "; update the older AION");
+            throw new ProtocolViolationException("device '" + hello.from() + "' needs protocol version " + hello.minVersion()
+                    + ", but the receiving device supports only up to version " + Frame.MAX_VERSION + "; update the older AION");
         }
         String refusal = context.localDevice()
                 .get()
@@ -175,7 +175,7 @@ final class IncomingConnection implements AutoCloseable {
     }
 
     private void receive(Frame.Hello hello) throws IOException, InterruptedException {
-        LOG.info("device {} sends kanban from {}", hello.from(), socket.remoteAddress());
+        LOG.info("device {} connected from {} to send kanban", hello.from(), socket.remoteAddress());
         Thread writer = Thread.ofVirtual().name("answers").start(this::writeAnswers);
         try (IncomingTransfers transfers = new IncomingTransfers(hello.from(), context, answers::add)) {
             readFrames(hello, transfers);

@@ -80,7 +80,7 @@ final class IncomingTransfers implements AutoCloseable {
                 offer.service(), offer.instanceNumber(), offer.routedByKey(), offer.connectionKey());
         Optional<LocalDevice> localDevice = context.localDevice().get();
         if (localDevice.isEmpty()) {
-            answerSink.accept(new Frame.RetryLater(offer.transferId(), "it has no valid services.yml"));
+            answerSink.accept(new Frame.RetryLater(offer.transferId(), "the receiving device has no valid services.yml"));
             return;
         }
         // A refusal may be postponed, because a services.yml that adds the target may be about to arrive.
@@ -162,7 +162,7 @@ final class IncomingTransfers implements AutoCloseable {
     }
 
     private void onChecksumError(ActiveTransfer transfer, long chunkNumber) {
-        String reason = "chunk " + chunkNumber + " of its files was corrupted in transit";
+        String reason = "chunk " + chunkNumber + " of the kanban's files was corrupted in transit";
         if (checksumErrors.merge(transfer.key(), 1, Integer::sum) < MAX_CHECKSUM_ERRORS) {
             fail(transfer, new IOException(reason));
         } else {
@@ -229,7 +229,7 @@ final class IncomingTransfers implements AutoCloseable {
         if (isPermanent(failure)) {
             String reason = describe(failure);
             newWarning(transfer.offer())
-                    .log("the files of a kanban from device {} are refused: {}", senderName, reason);
+                    .log("refused the files of a kanban from device {}: {}", senderName, reason);
             discard(transfer);
             answerSink.accept(new Frame.Refused(transfer.offer().transferId(), reason));
         } else {
@@ -259,7 +259,7 @@ final class IncomingTransfers implements AutoCloseable {
         String logKey = offer.queue() + offer.kanbanId() + failure.getClass();
         if (!logKey.equals(lastLogKey)) {
             lastLogKey = logKey;
-            newWarning(offer).log("the files of a kanban from device {} have to wait: {}", senderName, reason);
+            newWarning(offer).log("cannot receive the files of a kanban from device {} yet: {}", senderName, reason);
         }
         answerSink.accept(new Frame.RetryLater(offer.transferId(), reason));
     }
@@ -282,7 +282,7 @@ final class IncomingTransfers implements AutoCloseable {
     /** Describes a failure for the operator of the sending device. */
     static String describe(Exception failure) {
         return switch (failure) {
-            case AccessDeniedException denied -> "AION's user may not write to " + denied.getFile() + " there";
+            case AccessDeniedException denied -> "AION's user may not write to " + denied.getFile() + " on the receiving device";
             case FileAlreadyExistsException fileError ->
                 fileError.getFile()
                         + " on the receiving device is not a folder, or is a link to a folder that is missing; mount its disk, or remove it";

@@ -119,8 +119,8 @@ record KanbanLocalizer(IncomingFileStore fileStore) {
         try {
             fileStore.forget(owner, String.valueOf(folder.getFileName()));
         } catch (IOException e) {
-            throw new IllegalStateException("its files were deleted, and can't be received again yet", e);
+            throw new IllegalStateException("the kanban's files were deleted, and can't be received again yet", e);
         }
-        throw new IllegalStateException("its files are gone");
+        throw new IllegalStateException("the kanban's files no longer exist");
     }
 }

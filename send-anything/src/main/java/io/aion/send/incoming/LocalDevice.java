@@ -45,8 +45,8 @@ public record LocalDevice(
     String checkOwnName(String addressedName) {
         return addressedName.equals(name) || formerNames.contains(addressedName)
                 ? ""
-                : "the device that answers for '" + addressedName + "' is called '" + name
-                        + "'; correct addr or aionPort of '" + addressedName + "' in devices here, or deviceName there";
+                : "the device at the address of '" + addressedName + "' is called '" + name
+                        + "'; correct addr or aionPort of '" + addressedName + "' under 'devices' on the sender, or deviceName on the receiver";
     }
 
     /**
@@ -56,8 +56,8 @@ public record LocalDevice(
     String checkImpersonation(String claimedName) {
         return permits.allowedByDevice().containsKey(claimedName)
                 ? "device '" + claimedName + "' has joined '" + name
-                        + "', so its connections have to be encrypted. If it was set up"
-                        + " anew, run 'aionctl device remove " + claimedName + "' there, and join it again"
+                        + "', so its connections have to be encrypted. If it was"
+                        + " reinstalled, run 'aionctl device remove " + claimedName + "' on '" + name + "', and join it again"
                 : "";
     }
 

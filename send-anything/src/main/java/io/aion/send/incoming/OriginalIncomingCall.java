@@ -162,11 +162,11 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
             throw new ProtocolViolationException("received a second kanban; each kanban needs its own call");
         }
         if (message.getNextService().isEmpty()) {
-            throw new ProtocolViolationException("the kanban names no next microservice");
+            throw new ProtocolViolationException("the kanban does not specify a next microservice");
         }
         LocalDevice local = context.localDevice()
                 .get()
-                .orElseThrow(() -> new ProtocolViolationException("there is no valid services.yml yet"));
+                .orElseThrow(() -> new ProtocolViolationException("the receiving device has no valid services.yml yet"));
         Kanban kanban = KanbanCodec.fromProto(message.getAfterKanban());
         String owner = switch (IncomingRoute.of(local.servicesFile(), local.name(), targetAddress(message, kanban))) {
             case IncomingRoute.Refused refused -> throw new ProtocolViolationException(refused.reason());
@@ -255,7 +255,7 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
     private void refuse(String reason) {
         refusalReason = reason;
         KanbanLogLine.withIds(LOG.atWarn(), kanbanId, kanbanId)
-                .log("a kanban of {}, a device with the original AION, is refused: {}", remoteHost, reason);
+                .log("refused a kanban from {}, which runs the original AION: {}", remoteHost, reason);
         if (state != null) {
             discard(state.files());
         }

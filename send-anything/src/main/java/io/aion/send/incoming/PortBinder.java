@@ -86,7 +86,7 @@ final class PortBinder {
             reportError(
                     Level.WARN,
                     "can't listen on " + endpoint.address() + ":" + endpoint.port() + " (" + e.getMessage()
-                            + "); free it, or set " + endpoint.portProperty());
+                            + "); free the port, or set " + endpoint.portProperty());
         }
         return false;
     }
@@ -102,7 +102,7 @@ final class PortBinder {
     void markOpened(int port) {
         error = "";
         backoff.reset();
-        LOG.info("{} send kanban to {}:{}", endpoint.clientDescription(), endpoint.address(), port);
+        LOG.info("listening for kanban from {} on {}:{}", endpoint.clientDescription(), endpoint.address(), port);
     }
 
     /** Stops retrying. */

@@ -157,7 +157,7 @@ final class QueuePublisher implements AutoCloseable {
 
     private void drop(PendingKanban kanban) {
         answerWhenDone(
-                kanban, CompletableFuture.failedFuture(new IllegalStateException("its connection has ended")), true);
+                kanban, CompletableFuture.failedFuture(new IllegalStateException("the sender's connection has ended")), true);
     }
 
     /** Returns whether every queued kanban has its outcome. */
@@ -268,7 +268,7 @@ final class QueuePublisher implements AutoCloseable {
         return localDevice
                 .get()
                 .filter(config -> config.checkOwnName(kanban.addressedName()).isEmpty())
-                .orElseThrow(() -> new IllegalStateException("this device has another name now"));
+                .orElseThrow(() -> new IllegalStateException("the receiving device has been renamed"));
     }
 
     /**
@@ -287,7 +287,7 @@ final class QueuePublisher implements AutoCloseable {
                 && config.refusalDelay().shouldWait(senderName, message.service())) {
             Thread.sleep(POLL_INTERVAL);
             if (kanban.isDisconnected().getAsBoolean()) {
-                throw new IllegalStateException("its connection has ended");
+                throw new IllegalStateException("the sender's connection has ended");
             }
             config = requireLocalDevice(kanban);
             route = config.route(senderName, address);

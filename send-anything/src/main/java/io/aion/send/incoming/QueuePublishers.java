@@ -144,8 +144,8 @@ final class QueuePublishers implements AutoCloseable {
         Iterator<QueuePublisher> candidates = publishers.values().iterator();
         while (publishers.size() >= maxPublishers) {
             if (!candidates.hasNext()) {
-                throw new ProtocolViolationException("kanban come from more than " + maxPublishers
-                        + " queues at once; aion.send-anything.device.max-queues there allows more");
+                throw new ProtocolViolationException("kanban are arriving from more than " + maxPublishers
+                        + " queues at once; raise aion.send-anything.device.max-queues on the receiving device");
             }
             QueuePublisher publisher = candidates.next();
             if (publisher.isIdle()) {

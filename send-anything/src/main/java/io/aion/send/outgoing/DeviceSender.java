@@ -186,7 +186,7 @@ final class DeviceSender implements AutoCloseable {
             }
             if (connection.isReverse()) {
                 LOG.info(
-                        "connected to device {}, over a connection that it has opened from {}",
+                        "connected to device {}, over a connection that the device opened from {}",
                         peer.name(),
                         socket.remoteAddress());
             } else {
@@ -290,13 +290,13 @@ final class DeviceSender implements AutoCloseable {
         if (!pauseSwitch.isClosed() && !reason.equals(connectionError)) {
             if (peer.hasAddress()) {
                 LOG.warn(
-                        "kanban for device {} at {}:{} wait: {}; retrying until they are delivered",
+                        "kanban for device {} at {}:{} are waiting: {}; retrying until they are delivered",
                         peer.name(),
                         peer.host(),
                         peer.port(),
                         reason);
             } else {
-                LOG.warn("kanban for device {} wait: {}", peer.name(), reason);
+                LOG.warn("kanban for device {} are waiting: {}", peer.name(), reason);
             }
         }
         connectionError = reason;

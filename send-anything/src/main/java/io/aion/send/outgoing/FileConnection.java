@@ -28,7 +28,7 @@ final class FileConnection implements AutoCloseable {
     /** Thrown when this connection has closed. The other connections to the device must then be closed too. */
     static final class ConnectionEndedException extends IOException {
         private ConnectionEndedException(@Nullable IOException cause) {
-            super("the connection for files has ended", cause);
+            super("the file transfer connection has ended", cause);
         }
     }
 
@@ -114,7 +114,7 @@ final class FileConnection implements AutoCloseable {
                 try {
                     withdraw(upload, reason);
                 } catch (ConnectionEndedException e) {
-                    LOG.debug("the other device does not know yet that a transfer is cancelled: {}", e.toString());
+                    LOG.debug("could not notify the other device of a cancelled transfer: {}", e.toString());
                 }
             });
             return true;
@@ -144,7 +144,7 @@ final class FileConnection implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            LOG.debug("the connection for files has ended: {}", e.toString());
+            LOG.debug("the file transfer connection has ended: {}", e.toString());
             kanbanSocket.close();
         } finally {
             failAll();

@@ -181,13 +181,13 @@ final class OriginalOutgoingConnection implements AutoCloseable {
                 Peer.nextServices(context.servicesFile().get(), queue, delivery.trail(), kanban.routingConnectionKey());
         if (targets.isEmpty()) {
             throw new UnsendableException(
-                    "it runs the original AION, which needs the name of the next microservice; list that microservice"
-                            + " with its device in nextService here");
+                    "the device runs the original AION, which needs the name of the next microservice; list that microservice"
+                            + " with its device in nextService on the sending device");
         }
         // Reject a kanban that refers to payloads (data stored outside its body).
         if (Payloads.handedOn(kanban) != null) {
             throw new UnsendableException(
-                    "it runs the original AION, which does not support payloads; write them to files instead");
+                    "the device runs the original AION, which does not support payloads; write them to files instead");
         }
         KanbanCodec.checkGrpcNesting(kanban);
         if (!kanban.fileList().isEmpty()) {

@@ -36,7 +36,7 @@ final class OriginalUpload {
 
     private static final String DUPLICATE_WARNING =
             ". The original AION delivers a kanban even after a failure, so its next microservice may"
-                    + " have this one already, perhaps without its files; check that before 'aionctl dead resend'";
+                    + " already have this kanban, perhaps without its files; check that before you run 'aionctl dead resend'";
 
     private final OriginalChannel channel;
     private final Duration idleTimeout;
@@ -76,7 +76,7 @@ final class OriginalUpload {
             if (pack(UploadRequestCode.SendingKanban, message).getSerializedSize()
                     > OriginalProtocol.MAX_MESSAGE_BYTES) {
                 throw new UnsendableException(
-                        "it runs the original AION, which accepts at most 4 MiB per kanban; put the data in a file and name it in fileList");
+                        "the device runs the original AION, which accepts at most 4 MiB per kanban; put the data in a file and list it in fileList");
             }
         }
         try {
@@ -172,7 +172,7 @@ final class OriginalUpload {
         } catch (StatusException e) {
             throw toIoException(e);
         } catch (TimeoutException e) {
-            throw new IOException("no answer for " + timeout.toSeconds() + " s", e);
+            throw new IOException("the device did not respond within " + timeout.toSeconds() + " s", e);
         }
     }
 

@@ -116,7 +116,7 @@ final class OutgoingConnection implements AutoCloseable {
                     }
                 }
                 case Frame.Heartbeat() -> {}
-                case Frame.Bye bye -> throw new IOException("it closed the connection: " + bye.reason());
+                case Frame.Bye bye -> throw new IOException("the device closed the connection: " + bye.reason());
                 default ->
                     throw new ProtocolViolationException("the device sent an unexpected frame instead of a response");
             }

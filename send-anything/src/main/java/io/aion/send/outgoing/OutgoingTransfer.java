@@ -64,7 +64,7 @@ final class OutgoingTransfer {
                     }
                     if (transfers.kanbanConnection().version() < Frame.FILES_SINCE_VERSION) {
                         throw new UnsendableException(
-                                "its AION version cannot receive files; update it, then send the kanban again with"
+                                "the device's AION version cannot receive files; update it, then send the kanban again with"
                                         + " aionctl dead resend");
                     }
                     progress.setSize(files.fileCount(), files.totalBytes());
@@ -139,7 +139,7 @@ final class OutgoingTransfer {
             }
             case Frame.Refused refused -> throw new UnsendableException(refused.reason());
             case Frame.RetryLater retryLater -> retryLater.reason();
-            default -> throw new IllegalStateException("no answer to files: " + answer);
+            default -> throw new IllegalStateException("unexpected response to a file transfer: " + answer);
         };
     }
 

@@ -79,7 +79,7 @@ public sealed interface IncomingRoute {
         return deniedServices.isEmpty()
                 ? route
                 : new Refused("device '" + ownDevice + "' does not let '" + sendingDevice + "' send to '"
-                        + String.join("', '", deniedServices) + "'; to allow it, run there: aionctl device allow "
+                        + String.join("', '", deniedServices) + "'; to allow that, run on the receiving device: aionctl device allow "
                         + sendingDevice + " "
                         + String.join(" ", deniedServices));
     }
@@ -111,11 +111,11 @@ public sealed interface IncomingRoute {
         Microservice service = file.microservices().get(address.service());
         if (service == null) {
             return new Refused("device '" + ownDevice + "' has no microservice '" + address.service()
-                    + "'; add it to services.yml there, or correct its name in nextService here");
+                    + "'; add it to that device's services.yml, or correct its name in nextService on the sending device");
         }
         if (!service.hasQueue()) {
             return new Refused("microservice '" + address.service() + "' of device '" + ownDevice
-                    + "' accepts no kanban; remove withoutKanban in services.yml there");
+                    + "' accepts no kanban; remove withoutKanban in that device's services.yml");
         }
         int number = localInstanceNumber(address, service);
         return new Direct(PublishTarget.forInstance(service.name(), number), folderName(service, number));
@@ -125,7 +125,7 @@ public sealed interface IncomingRoute {
         Microservice producer = file.microservices().get(address.service());
         if (producer == null || !InstanceRoutes.publishes(producer)) {
             return new Refused("device '" + ownDevice + "' has no route for kanban of '" + address.service()
-                    + "'; add '" + address.service() + "' with its nextService to services.yml there");
+                    + "'; add '" + address.service() + "' with its nextService to that device's services.yml");
         }
         int number = localInstanceNumber(address, producer);
         return new AsOutput(

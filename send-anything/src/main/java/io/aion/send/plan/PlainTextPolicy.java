@@ -14,7 +14,7 @@ public final class PlainTextPolicy {
     public static String refusalToSend(InetAddress address, boolean plainTextAllowed) {
         return plainTextAllowed || address.isLoopbackAddress()
                 ? ""
-                : "AION would send kanban unencrypted to " + address.getHostAddress() + ", another host; " + hint();
+                : "AION would send kanban unencrypted to " + address.getHostAddress() + ", which is another host; " + hint();
     }
 
     /** Returns why listening on the address is forbidden, or an empty string if it is allowed. */
@@ -26,6 +26,6 @@ public final class PlainTextPolicy {
     }
 
     private static String hint() {
-        return PROPERTY_NAME + "=true allows it, for networks in which you trust every machine";
+        return PROPERTY_NAME + "=true allows that; use it only if you trust every machine in the network";
     }
 }

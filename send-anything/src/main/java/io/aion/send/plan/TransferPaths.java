@@ -50,7 +50,7 @@ public final class TransferPaths {
         for (String entry : fileList) {
             Path path = base.resolve(entry).normalize();
             if (entry.isEmpty() || path.getParent() == null) {
-                throw new IllegalArgumentException("'" + entry + "' names no file");
+                throw new IllegalArgumentException("'" + entry + "' is not a file path");
             }
             entries.add(path);
         }
@@ -151,25 +151,25 @@ public final class TransferPaths {
     public static String validationError(String path) {
         String[] parts = path.split("/", -1);
         if (parts.length < 2) {
-            return "it names no file";
+            return "the path has no file name";
         }
         if (parts[0].equals(PAYLOAD_FOLDER)) {
-            return parts.length == 2 && PAYLOAD_ID.matcher(parts[1]).matches() ? "" : "it is not a payload path";
+            return parts.length == 2 && PAYLOAD_ID.matcher(parts[1]).matches() ? "" : "the path is not a valid payload path";
         }
         if (!parts[0].equals(FILES_FOLDER)) {
-            return "it is outside of the folder for files";
+            return "the path is outside the folder for transferred files";
         }
         // The two extra parts are the leading "files" and the file's own name.
         if (parts.length > MAX_DEPTH + 2) {
-            return "it is more than " + MAX_DEPTH + " folders deep";
+            return "the path is more than " + MAX_DEPTH + " folders deep";
         }
         for (int i = 1; i < parts.length; i++) {
             String part = parts[i];
             if (part.isEmpty() || part.equals(".") || part.equals("..") || part.indexOf('\0') >= 0) {
-                return "it is not a path below a folder";
+                return "the path has an empty, '.' or '..' component, or a NUL character";
             }
             if (part.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_LENGTH) {
-                return "a part of it has more than " + MAX_NAME_LENGTH + " bytes";
+                return "a name in the path has more than " + MAX_NAME_LENGTH + " bytes";
             }
         }
         return "";

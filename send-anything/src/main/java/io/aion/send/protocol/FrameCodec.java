@@ -164,7 +164,7 @@ final class FrameCodec {
             // Trailing bytes are ignored, so that later versions can add fields.
             return decode(in);
         } catch (BufferUnderflowException e) {
-            throw new ProtocolViolationException("a frame ends before its fields do");
+            throw new ProtocolViolationException("a frame is too short for its fields");
         }
     }
 
@@ -173,7 +173,7 @@ final class FrameCodec {
         return switch (kind) {
             case HELLO -> {
                 if (in.getInt() != MAGIC) {
-                    throw new ProtocolViolationException("this is not the protocol of AION's devices");
+                    throw new ProtocolViolationException("the received data is not AION's device-to-device protocol");
                 }
                 int minVersion = in.getInt();
                 // Version 1 sends only the first three fields, so its oldest and newest versions are the same.

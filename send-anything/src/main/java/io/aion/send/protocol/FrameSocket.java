@@ -204,7 +204,7 @@ public final class FrameSocket implements AutoCloseable {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LINGER_MILLIS);
         byte[] buffer = new byte[MAX_CONTROL_FRAME_BYTES];
         while (System.nanoTime() < deadline && in.read(buffer) >= 0) {
-            LOG.trace("discarding what comes after the last frame");
+            LOG.trace("discarding the data after the last frame");
         }
     }
 

@@ -147,8 +147,8 @@ public final class ReverseConnections {
                     .sum();
             if (idleCount >= maxIdleConnections) {
                 throw new ProtocolViolationException(
-                        maxIdleConnections + " devices keep connections open for kanban already;"
-                                + " aion.send-anything.device.max-connections there allows more");
+                        maxIdleConnections + " devices already keep a reverse connection open, which is the limit;"
+                                + " raise aion.send-anything.device.max-connections on the device that accepts them");
             }
             if (peer == null) {
                 peer = new ConnectedDevice(processId, connection.socket().remoteAddress());
@@ -170,11 +170,11 @@ public final class ReverseConnections {
 
     private static DeviceRefusedException refuseDuplicateName(String device, ConnectedDevice peer, FrameSocket socket) {
         String reason = "another device called '" + device + "' is connected, from " + peer.remoteAddress
-                + "; give one of them another deviceName. If there is only one, it has lost its old connection and is accepted"
-                + " when that is noticed";
+                + "; give one of them another deviceName. If both are the same device, it is accepted"
+                + " once the loss of its old connection is detected";
         if (!peer.isDuplicateNameLogged) {
             peer.isDuplicateNameLogged = true;
-            LOG.warn("the device at {} gets no kanban: {}", socket.remoteAddress(), reason);
+            LOG.warn("not sending kanban to the device at {}: {}", socket.remoteAddress(), reason);
         }
         return new DeviceRefusedException(reason);
     }
@@ -281,7 +281,7 @@ public final class ReverseConnections {
             } catch (IOException e) {
                 failure = e;
             } catch (ExecutionException | TimeoutException e) {
-                failure = new IOException("no answer on the connection that it has opened", e);
+                failure = new IOException("the device did not respond on its reverse connection", e);
             }
             connection.socket().close();
         }
@@ -303,6 +303,6 @@ public final class ReverseConnections {
         return (lastConnected == null
                         ? device + " has not connected yet"
                         : device + " has not been connected since " + lastConnected.truncatedTo(ChronoUnit.SECONDS))
-                + "; it has no addr in services.yml here, so it has to connect by itself";
+                + "; it has no addr in this device's services.yml, so it must open the connection";
     }
 }

@@ -27,7 +27,7 @@ public final class PausedDevices {
         try {
             List<String> lines = this.file.read().lines().toList();
             if (!lines.isEmpty() && !lines.getFirst().equals(FORMAT_LINE)) {
-                throw new IOException("it does not begin with '" + FORMAT_LINE + "'");
+                throw new IOException("the file does not begin with '" + FORMAT_LINE + "'");
             }
             // Skip the format line. A missing or empty file has no lines at all.
             devices = Set.copyOf(lines.subList(Math.min(1, lines.size()), lines.size()));

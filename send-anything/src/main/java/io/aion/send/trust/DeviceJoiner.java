@@ -108,7 +108,7 @@ public final class DeviceJoiner {
             throw e;
         } catch (IOException e) {
             throw new IOException(
-                    "no device accepts the code at " + code.host() + ":" + code.port() + ": "
+                    "could not join the device at " + code.host() + ":" + code.port() + ": "
                             + ConnectionFaults.describe(e),
                     e);
         }
@@ -139,7 +139,7 @@ public final class DeviceJoiner {
                     });
             socket.shutdownOutput();
         } catch (IOException e) {
-            LOG.warn("a device at {} has not joined: {}", socket.getRemoteSocketAddress(), e.getMessage());
+            LOG.warn("a device at {} failed to join: {}", socket.getRemoteSocketAddress(), e.getMessage());
         }
         return Optional.empty();
     }

@@ -54,7 +54,7 @@ public final class DeviceKey {
                     e);
         } catch (IOException e) {
             throw new IOException(
-                    "the key of this device can't be made or read; the user that runs AION must own " + folder + " ("
+                    "the key of this device can't be created or read; the user that runs AION must own " + folder + " ("
                             + e + ")",
                     e);
         }

@@ -134,7 +134,7 @@ final class DeviceTls {
                             buildClientContext(deviceKey, certificate, ALPN_WORKER)),
                     System.nanoTime());
         } catch (GeneralSecurityException e) {
-            throw new IOException("the certificate of this device can't be made: " + e.getMessage(), e);
+            throw new IOException("the certificate of this device can't be created: " + e.getMessage(), e);
         }
     }
 

@@ -65,7 +65,7 @@ public final class HttpProxy implements HeartbeatProxy {
                 socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
                 String statusLine = readStatusLine(socket.getInputStream());
                 if (!statusLine.matches("HTTP/\\S+ 2\\d\\d.*")) {
-                    throw new IOException("it answers '" + statusLine + "'; it must allow CONNECT to " + target);
+                    throw new IOException("responded with '" + statusLine + "'; the proxy must allow CONNECT to " + target);
                 }
                 return socket;
             } catch (IOException e) {
@@ -115,7 +115,7 @@ public final class HttpProxy implements HeartbeatProxy {
         socket.getOutputStream().write((head + "\r\n").getBytes(StandardCharsets.UTF_8));
         Matcher status = STATUS_LINE.matcher(readStatusLine(socket.getInputStream()));
         if (!status.lookingAt()) {
-            throw new IOException("its answer is not HTTP");
+            throw new IOException("the response is not HTTP");
         }
         return Integer.parseInt(status.group(1));
     }
@@ -130,7 +130,7 @@ public final class HttpProxy implements HeartbeatProxy {
         while (head.indexOf("\r\n\r\n", head.length() - 4) < 0) {
             int next = in.read();
             if (next < 0 || head.length() > MAX_HEADER_BYTES) {
-                throw new IOException("its answer is not HTTP");
+                throw new IOException("the response is not HTTP");
             }
             head.append((char) next);
         }

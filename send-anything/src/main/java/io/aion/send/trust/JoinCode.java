@@ -42,7 +42,7 @@ record JoinCode(String host, int port, String secret) {
         Matcher matcher = SYNTAX.matcher(text.replaceAll("\\s", ""));
         if (!matcher.matches()) {
             throw new IllegalArgumentException(
-                    "a code looks like 192.168.1.20:11012/7K3M-9QXT-2BVN-RH5C; 'aionctl device invite' prints one");
+                    "a join code must look like 192.168.1.20:11012/7K3M-9QXT-2BVN-RH5C; 'aionctl device invite' prints one");
         }
         // Crockford's Base32 reads O as 0, and I and L as 1.
         String secret = matcher.group(3)
@@ -57,7 +57,7 @@ record JoinCode(String host, int port, String secret) {
         }
         int port = matcher.group(2) == null ? DEFAULT_PORT : Integer.parseInt(matcher.group(2));
         if (port < 1 || port > 65_535) {
-            throw new IllegalArgumentException("the port in a code is 1 to 65535, not " + port);
+            throw new IllegalArgumentException("the port in a join code must be 1 to 65535, not " + port);
         }
         return new JoinCode(matcher.group(1).replaceAll("[\\[\\]]", ""), port, secret);
     }

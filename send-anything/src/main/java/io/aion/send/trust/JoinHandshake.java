@@ -130,7 +130,7 @@ record JoinHandshake(String ownKey, String ownName, TrustedDevices devices) {
      */
     TrustedDevice runAsApplicant(TlsSocket peer, String secret, String masterFingerprint) throws IOException {
         if (!Admissions.fingerprint(peer.peerKey()).equals(masterFingerprint)) {
-            throw new DeviceRefusedException("the device that answers is not the one that issued the invitation");
+            throw new DeviceRefusedException("the device that responded did not issue the invitation");
         }
         DataInputStream in = new DataInputStream(peer.getInputStream());
         DataOutputStream out = new DataOutputStream(peer.getOutputStream());
@@ -143,7 +143,7 @@ record JoinHandshake(String ownKey, String ownName, TrustedDevices devices) {
         }
         String assignedName = in.readUTF();
         if (assignedName.isEmpty()) {
-            throw new DeviceRefusedException("it is waiting for admission; run on '" + transcript.invitingName()
+            throw new DeviceRefusedException("this device is waiting for admission; run on '" + transcript.invitingName()
                     + "': aionctl device admit " + Admissions.fingerprint(ownKey) + " NAME");
         }
         return devices.trust(transcript.invitingName(), transcript.invitingKey(), assignedName, Set.of());
@@ -152,12 +152,12 @@ record JoinHandshake(String ownKey, String ownName, TrustedDevices devices) {
     private void checkPeer(String peerName, String peerKey) throws DeviceRefusedException {
         if (peerKey.equals(ownKey)) {
             throw new DeviceRefusedException(
-                    "this is the device itself, or a copy of its AION_HOME; a copy becomes a device of its own if you"
-                            + " delete the folder devices in its AION_HOME and start AION again");
+                    "a device cannot join itself or a copy of its AION_HOME; to make a copy a separate device,"
+                            + " delete its folder AION_HOME/devices and start AION again");
         }
         if (peerName.equals(ownName)) {
             throw new DeviceRefusedException(
-                    "both devices are called '" + ownName + "'; set another deviceName in services.yml of one");
+                    "both devices are called '" + ownName + "'; set another deviceName in the services.yml of one of them");
         }
         String conflict = devices.nameConflict(peerName, peerKey);
         if (!conflict.isEmpty()) {

@@ -43,7 +43,7 @@ record TlsHandshaker(DeviceTls tls, Consumer<TlsSocket> onClose) {
             try {
                 return handshakeOrClose(socket);
             } catch (IOException e) {
-                throw deadline.isExpired() ? new SocketTimeoutException("no answer in time") : e;
+                throw deadline.isExpired() ? new SocketTimeoutException("the connection timed out") : e;
             }
         }
     }

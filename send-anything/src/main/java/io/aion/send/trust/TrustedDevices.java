@@ -94,7 +94,7 @@ public final class TrustedDevices implements JoinedDevices {
 
     private static Map<String, TrustedDevice> parse(List<String> lines) {
         if (lines.isEmpty() || !lines.getFirst().equals(FORMAT_LINE)) {
-            throw new IllegalArgumentException("it does not begin with '" + FORMAT_LINE + "'");
+            throw new IllegalArgumentException("the file does not begin with '" + FORMAT_LINE + "'");
         }
         Map<String, TrustedDevice> parsed = new TreeMap<>();
         for (String line : lines.subList(1, lines.size())) {
@@ -201,8 +201,8 @@ public final class TrustedDevices implements JoinedDevices {
                         .filter(knownKey -> !knownKey.equals(key))
                         .isPresent()
                 ? "another device called '" + name
-                        + "' is joined already. If this one takes its place, run 'aionctl device remove " + name
-                        + "' first; else give one of them another deviceName"
+                        + "' has already joined. If the new device replaces it, run 'aionctl device remove " + name
+                        + "' first; otherwise give one of them another deviceName"
                 : "";
     }
 
@@ -222,7 +222,7 @@ public final class TrustedDevices implements JoinedDevices {
             updated.remove(previous.name());
         });
         if (updated.size() >= MAX_DEVICES) {
-            throw new IOException("a device can join " + MAX_DEVICES + " others at most");
+            throw new IOException("a device can join at most " + MAX_DEVICES + " other devices");
         }
         TrustedDevice device = new TrustedDevice(
                 name,

@@ -182,7 +182,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
         TlsSocket socket = connectWithTls(master.name(), master.host(), master.port(), timeout, DeviceTls.ALPN_WORKER);
         if (!DeviceTls.ALPN_WORKER.equals(socket.protocol())) {
             socket.close();
-            throw new DeviceRefusedException("it runs an older AION, which has no workers; update it");
+            throw new DeviceRefusedException("the master runs an older AION version that does not support workers; update the master");
         }
         return socket;
     }
@@ -221,10 +221,10 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
             return "";
         }
         if (!keyOwner.isEmpty()) {
-            return "the device that answers there is '" + keyOwner + "'; correct addr or aionPort of '" + device
-                    + "' in devices here. If it has a new name, join it again";
+            return "the device at that address is '" + keyOwner + "'; correct addr or aionPort of '" + device
+                    + "' under 'devices' in this device's services.yml. If the device was renamed, join it again";
         }
-        return "the device at that address has another key than '" + device
+        return "the device at that address has a different key than '" + device
                 + "', so somebody else may have its address. If it was reinstalled, run 'aionctl device remove "
                 + device + "' here and join it again";
     }

@@ -47,7 +47,7 @@ class JoinHandshakeTest {
                     .as("after 20 wrong tries")
                     .hasMessageContaining("was used");
             assertThatThrownBy(() -> two.sockets.joiner().join("edge-1", Set.of()))
-                    .hasMessageContaining("a code looks like");
+                    .hasMessageContaining("a join code must look like");
         }
     }
 
@@ -89,16 +89,16 @@ class JoinHandshakeTest {
             assertThatThrownBy(() -> two.connect(one))
                     .hasMessageContaining("have not joined; run 'aionctl device invite'");
             SocketDevice.join(one, two);
-            assertThatThrownBy(() -> two.connect(anew)).hasMessageContaining("another key than 'edge-1'");
+            assertThatThrownBy(() -> two.connect(anew)).hasMessageContaining("a different key than 'edge-1'");
             SocketDevice.join(three, two);
             assertThatThrownBy(() -> two.sockets.connect("edge-1", "127.0.0.1", three.port, SocketDevice.WITHIN))
                     .hasMessageContaining("is 'edge-3'; correct addr");
             assertThatThrownBy(() -> SocketDevice.join(anew, two))
-                    .hasMessageContaining("another device called 'edge-1' is joined already")
+                    .hasMessageContaining("another device called 'edge-1' has already joined")
                     .hasMessageContaining("aionctl device remove edge-1");
             assertThatThrownBy(() -> SocketDevice.join(one, anew))
                     .hasMessageContaining("both devices are called 'edge-1'");
-            assertThatThrownBy(() -> SocketDevice.join(one, one)).hasMessageContaining("this is the device itself");
+            assertThatThrownBy(() -> SocketDevice.join(one, one)).hasMessageContaining("cannot join itself");
 
             try (Socket socket = two.connect(one)) {
                 DeviceSockets.AcceptedSocket accepted = one.accepted("edge-2");
