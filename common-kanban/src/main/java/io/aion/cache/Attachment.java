@@ -102,15 +102,15 @@ public final class Attachment {
         int size = payload.bytes().length;
         if (size > Payload.MAX_BYTES) {
             throw new BadKanban("the payload '" + name + "' has " + size + " bytes, the limit is " + Payload.MAX_BYTES
-                    + "; put it into a file of dataPath and name that in fileList");
+                    + "; write it to a file in dataPath, and list the file in fileList");
         }
         if (payload.place() == Place.CACHE && size > CacheSettings.MAX_VALUE) {
-            throw new BadKanban("the payload '" + name + "' has " + size + " bytes, the cache takes "
+            throw new BadKanban("the payload '" + name + "' has " + size + " bytes, but the cache accepts "
                     + CacheSettings.MAX_VALUE + " at most; leave its location unset, or store it in a file");
         }
         if (payload.readers() < 1 || payload.readers() > Payload.MAX_READERS) {
-            throw new BadKanban("the payload '" + name + "' has " + payload.readers() + " readers; it may have 1 to "
-                    + Payload.MAX_READERS + ", as many as there are microservices that will handle it");
+            throw new BadKanban("the payload '" + name + "' has " + payload.readers() + " readers; readers must be 1 to "
+                    + Payload.MAX_READERS + ": the number of microservices that will handle the payload");
         }
         return new PayloadReference(
                 choosePlace(payload.place(), size, cacheLimitBytes),

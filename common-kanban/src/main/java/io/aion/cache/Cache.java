@@ -71,7 +71,7 @@ public final class Cache implements AutoCloseable {
         checkKey(key);
         if (value.length > CacheSettings.MAX_VALUE) {
             throw new IllegalArgumentException("the value of '" + key + "' has " + value.length
-                    + " bytes; the cache takes " + CacheSettings.MAX_VALUE + " at most: use a file");
+                    + " bytes, but the cache accepts " + CacheSettings.MAX_VALUE + " at most: use a file");
         }
         if (ttl.compareTo(MIN_TTL) < 0 || ttl.compareTo(MAX_TTL) > 0) {
             throw new IllegalArgumentException("'" + key + "' has an expiry of " + ttl.toMillis() / 1000.0
@@ -123,7 +123,7 @@ public final class Cache implements AutoCloseable {
         int keyBytes = key.getBytes(StandardCharsets.UTF_8).length;
         if (keyBytes == 0 || keyBytes > MAX_KEY_BYTES) {
             throw new IllegalArgumentException(
-                    "a key of the cache has 1 to " + MAX_KEY_BYTES + " bytes of UTF-8, not " + keyBytes);
+                    "a cache key must have 1 to " + MAX_KEY_BYTES + " bytes of UTF-8, not " + keyBytes);
         }
         if (key.startsWith(RESERVED_PREFIX)) {
             throw new IllegalArgumentException("the key '" + key + "' begins with " + RESERVED_PREFIX

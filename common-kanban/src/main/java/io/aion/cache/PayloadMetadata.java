@@ -88,13 +88,12 @@ final class PayloadMetadata {
         asMap(rawReferences(kanban)).forEach((name, value) -> merged.putIfAbsent(String.valueOf(name), value));
         for (String name : added.keySet()) {
             if (!NAME_PATTERN.matcher(name).matches()) {
-                throw new BadKanban("a payload can't be called '" + name
-                        + "': its name has 1 to 64 letters, digits, dots, underlines and hyphens");
+                throw new BadKanban("the payload name '" + name + "' is not valid; use 1 to 64 letters, digits, dots, underscores and hyphens");
             }
         }
         if (merged.size() > Payload.MAX_COUNT) {
-            throw new BadKanban("a kanban has " + Payload.MAX_COUNT + " payloads at most, not " + merged.size()
-                    + "; put several into one");
+            throw new BadKanban("a kanban can have " + Payload.MAX_COUNT + " payloads at most, not " + merged.size()
+                    + "; combine several into one");
         }
         Map<String, @Nullable Object> metadata = new LinkedHashMap<>(kanban.metadata());
         metadata.put(METADATA_KEY, merged);
@@ -105,7 +104,7 @@ final class PayloadMetadata {
         try {
             if (rawByName.size() > Payload.MAX_COUNT) {
                 throw new BadReference(
-                        "a kanban has " + Payload.MAX_COUNT + " payloads at most, not " + rawByName.size());
+                        "a kanban can have " + Payload.MAX_COUNT + " payloads at most, not " + rawByName.size());
             }
             if (!NAME_PATTERN.matcher(name).matches()) {
                 throw new BadReference("its name is not valid");

@@ -36,16 +36,16 @@ public record PayloadReference(Place place, String of, String key, long bytes, i
                 || of.indexOf('/') >= 0
                 || of.indexOf('\0') >= 0
                 || of.getBytes(StandardCharsets.UTF_8).length > MAX_OWNER_BYTES) {
-            throw new BadReference("of is not an instance name");
+            throw new BadReference("the field 'of' is not an instance name");
         }
         if (!UUID_V7_PATTERN.matcher(key).matches()) {
-            throw new BadReference("key is not a UUIDv7 in lower case");
+            throw new BadReference("the field 'key' is not a UUIDv7 in lower case");
         }
         if (bytes < 0 || bytes > MAX_BYTES) {
-            throw new BadReference("bytes is " + bytes + ", not 0 to " + MAX_BYTES);
+            throw new BadReference("the field 'bytes' is " + bytes + ", but must be 0 to " + MAX_BYTES);
         }
         if (readers < 1 || readers > MAX_READERS) {
-            throw new BadReference("readers is " + readers + ", not 1 to " + MAX_READERS);
+            throw new BadReference("the field 'readers' is " + readers + ", but must be 1 to " + MAX_READERS);
         }
     }
 
@@ -100,7 +100,7 @@ public record PayloadReference(Place place, String of, String key, long bytes, i
                 return place;
             }
         }
-        throw new BadReference("in is neither cache nor file");
+        throw new BadReference("the field 'in' must be 'cache' or 'file'");
     }
 
     private static String readString(Map<?, ?> members, String name) {

@@ -178,7 +178,7 @@ public final class Payloads implements AutoCloseable {
             if (ref.readers() == 1) {
                 delete(ref);
             } else {
-                cleaner.submit("note that " + describe(ref) + " is handled", () -> {
+                cleaner.submit("mark " + describe(ref) + " as handled", () -> {
                     switch (ref.place()) {
                         case CACHE -> cache.redis().markHandled(ref.cacheKey(), instance, ref.readers());
                         case FILE -> files.markHandled(ref, instance);

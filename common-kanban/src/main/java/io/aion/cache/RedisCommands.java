@@ -107,7 +107,7 @@ final class RedisCommands {
             if (message.startsWith("OOM")) {
                 throw new CacheFull(
                         "the cache at " + address + " is full (" + message
-                                + "): keep less in it, for a shorter time, or raise maxmemory in its configuration",
+                                + "). Store less data, use shorter expiry times, or raise maxmemory in the Redis configuration",
                         e);
             }
             throw unavailableException(e);

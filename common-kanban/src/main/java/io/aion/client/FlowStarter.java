@@ -88,7 +88,7 @@ final class FlowStarter {
         boolean isValidNumber = number == environment.number() || (number >= 1 && number <= environment.scale());
         if (!isValidNumber) {
             throw new KanbanRefused("the kanban has processNumber " + number + ", but " + environment.service()
-                    + " is number " + environment.number() + " here; leave processNumber 0");
+                    + " runs as instance " + environment.number() + " in this process; leave processNumber at 0");
         }
         return numbered;
     }

@@ -153,7 +153,7 @@ public final class StaticKanban implements AutoCloseable {
             return task.get(idleTimeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             throw new IOException(
-                    "status-kanban at " + baseUri + " was silent for " + idleTimeout.toSeconds() + " s", e);
+                    "status-kanban at " + baseUri + " sent no data for " + idleTimeout.toSeconds() + " s", e);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException io ? io : new IOException(e.getCause());
         } finally {
@@ -187,6 +187,6 @@ public final class StaticKanban implements AutoCloseable {
     }
 
     private IOException httpError(int status, String body) {
-        return new IOException("status-kanban at " + baseUri + " answered " + status + ": " + body);
+        return new IOException("status-kanban at " + baseUri + " returned HTTP " + status + ": " + body);
     }
 }

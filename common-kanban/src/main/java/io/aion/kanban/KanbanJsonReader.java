@@ -72,7 +72,7 @@ final class KanbanJsonReader {
             T decoded = readAction.apply(new KanbanJsonReader(in, limits, exactDecimals));
             if (in.nextToken() != null) {
                 throw new NotJsonException(
-                        "the body continues after its JSON value, at " + describeLocation(in.currentTokenLocation()));
+                        "the body has extra data after its JSON value, at " + describeLocation(in.currentTokenLocation()));
             }
             return decoded;
         } catch (StreamConstraintsException e) {

@@ -87,8 +87,8 @@ final class ProtoCodec {
     static void checkNesting(Kanban kanban) {
         if (!kanban.metadata().isEmpty() && nestingDepth(kanban.metadata()) > MAX_NESTING_DEPTH) {
             throw new BadKanban(
-                    "the metadata is nested too deeply for a message of gRPC, whose parsers take 100 messages"
-                            + " in one another (about 33 levels)");
+                    "the metadata is nested too deeply for a gRPC message: parsers accept 100 nested messages,"
+                            + " which is about 33 levels of metadata");
         }
     }
 

@@ -30,14 +30,14 @@ public record BrokerAddress(String uri, BooleanSupplier isCluster) {
      */
     private static final int MAX_BODY_BYTES = 128 * 1024 * 1024;
 
-    private static final String ENCODING_HINT = "; in a password write /, ?, # and @ as %2F, %3F, %23 and %40";
+    private static final String ENCODING_HINT = "; in a password, write /, ?, # and @ as %2F, %3F, %23 and %40";
 
     /** Matches a second URL, or a comma between the last {@code @} and the path. */
     private static final Pattern ADDRESS_LIST = Pattern.compile("amqps?://(.*[,; ]amqps?://.*|(.*@)?[^@/?]*,[^@]*)");
 
     public BrokerAddress {
         if (ADDRESS_LIST.matcher(uri).matches()) {
-            throw new IllegalArgumentException("RabbitMQ's address lists several hosts, but AION takes one. For a"
+            throw new IllegalArgumentException("RabbitMQ's address lists several hosts, but AION accepts only one. For a"
                     + " cluster, use the address of a load balancer or of a Kubernetes Service");
         }
         URI parsed = parse(uri);
@@ -48,7 +48,7 @@ public record BrokerAddress(String uri, BooleanSupplier isCluster) {
         }
         if (parsed.getHost() == null) {
             throw new IllegalArgumentException(
-                    "the broker's address " + redact(uri) + " names no host" + ENCODING_HINT);
+                    "the broker's address " + redact(uri) + " has no host" + ENCODING_HINT);
         }
         if ("amqp".equals(scheme) && BrokerTls.caFile(parsed).isPresent()) {
             throw new IllegalArgumentException("the broker's address " + redact(uri)

@@ -90,7 +90,7 @@ public final class BrokerTls {
                     "the cacertfile of RabbitMQ's address, " + file + ", can't be read: " + e.getMessage(), e);
         }
         if (certificates.isEmpty()) {
-            throw new IOException("no certificate is in " + file + ", which RabbitMQ's address names (cacertfile)");
+            throw new IOException("the cacertfile of RabbitMQ's address, " + file + ", contains no certificate");
         }
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);

@@ -111,7 +111,7 @@ public record Progress(String kanban, String flow, double done, String text) {
 
     private static void expect(boolean condition) {
         if (!condition) {
-            throw new BadKanban("the progress is not an object with parent, flow, done and text");
+            throw new BadKanban("the progress report is not a JSON object with the fields parent, flow, done and text");
         }
     }
 }

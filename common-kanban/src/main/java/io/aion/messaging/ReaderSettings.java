@@ -51,7 +51,7 @@ public record ReaderSettings(
         }
         if (number < 0 || remembered < 0) {
             throw new IllegalArgumentException(
-                    "number (" + number + ") and remembered (" + remembered + ") must not be negative");
+                    "the reader settings 'number' (" + number + ") and 'remembered' (" + remembered + ") must not be negative");
         }
     }
 

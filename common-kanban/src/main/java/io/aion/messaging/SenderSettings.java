@@ -44,14 +44,14 @@ public record SenderSettings(
 
     public SenderSettings {
         if (inFlight < 1 || inFlight > 10_000) {
-            throw new IllegalArgumentException("in flight must be 1 to 10000, not " + inFlight);
+            throw new IllegalArgumentException("the sender setting inFlight must be 1 to 10000, not " + inFlight);
         }
         if (firstPause.isNegative() || firstPause.compareTo(longestPause) > 0) {
             throw new IllegalArgumentException("the first pause (" + firstPause
                     + ") must not be negative or longer than the longest (" + longestPause + ")");
         }
         if (widenAfter < 1) {
-            throw new IllegalArgumentException("widen after must be at least 1 confirm, not " + widenAfter);
+            throw new IllegalArgumentException("the sender setting widenAfter must be at least 1 confirm, not " + widenAfter);
         }
     }
 

@@ -46,11 +46,11 @@ class PayloadReferenceTest {
         bad("it is not an object", "text");
         bad("it is not an object", null);
         for (Object in : new Object[] {"", "CACHE", "disk", 1L}) {
-            bad("in is neither cache nor file", with("in", in));
+            bad("the field 'in' must be 'cache' or 'file'", with("in", in));
         }
         for (String of :
                 List.of("", ".", "..", "a/b", "../camera_1", "/etc", "a\0b", "x".repeat(256), "ü".repeat(128))) {
-            bad("of is not an instance name", with("of", of));
+            bad("'of' is not an instance name", with("of", of));
         }
         bad("of is not text", with("of", 1L));
         for (String key : List.of(
@@ -64,13 +64,13 @@ class PayloadReferenceTest {
                 "../../../../etc/passwd",
                 KEY + "/..",
                 KEY + "\n")) {
-            bad("key is not a UUIDv7", with("key", key));
+            bad("'key' is not a UUIDv7", with("key", key));
         }
         for (Object bytes : new Object[] {-1L, Payload.MAX_BYTES + 1L, 1.5, "9", true, Long.MAX_VALUE, 1e300}) {
-            bad("bytes is", with("bytes", bytes));
+            bad("'bytes' is", with("bytes", bytes));
         }
         for (Object readers : new Object[] {0L, -1L, 1_001L, 1.5, "1", Long.MIN_VALUE, (1L << 32) + 1}) {
-            bad("readers is", with("readers", readers));
+            bad("'readers' is", with("readers", readers));
         }
         for (String name : List.of("in", "of", "key", "bytes")) {
             Map<String, Object> without = new HashMap<>(GOOD.toMetadata());
@@ -85,7 +85,7 @@ class PayloadReferenceTest {
         assertThat(PayloadMetadata.get(kanban, "image")).isEqualTo(GOOD);
         assertThatExceptionOfType(BadReference.class)
                 .isThrownBy(() -> PayloadMetadata.get(kanban, "bad"))
-                .withMessage("its payload 'bad' has a bad reference: in is neither cache nor file");
+                .withMessage("its payload 'bad' has a bad reference: the field 'in' must be 'cache' or 'file'");
         assertThatExceptionOfType(BadReference.class).isThrownBy(() -> PayloadMetadata.get(kanban, "b d"));
         assertThatExceptionOfType(BadReference.class).isThrownBy(() -> PayloadMetadata.allReferences(kanban));
         assertThat(PayloadMetadata.notForwarded(PayloadMetadata.rawReferences(kanban), Set.of()))

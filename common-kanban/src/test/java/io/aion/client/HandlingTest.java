@@ -155,6 +155,6 @@ class HandlingTest {
         Handling.of(Kanban.empty()).by(late::add);
         assertThatIllegalStateException()
                 .isThrownBy(() -> late.getFirst().finish(Kanban.empty()))
-                .withMessageContaining("came after the handler had returned");
+                .withMessageContaining("was called after the handler had returned");
     }
 }

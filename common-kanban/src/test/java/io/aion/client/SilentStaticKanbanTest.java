@@ -34,7 +34,7 @@ class SilentStaticKanbanTest {
         try (StaticKanban kept = new StaticKanban(address, Duration.ofSeconds(5))) {
             assertThatIOException()
                     .isThrownBy(() -> kept.follow("limits", came::add))
-                    .withMessage("status-kanban at " + address + " was silent for 5 s");
+                    .withMessage("status-kanban at " + address + " sent no data for 5 s");
         } finally {
             server.stop(0);
         }

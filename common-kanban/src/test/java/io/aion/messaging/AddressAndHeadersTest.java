@@ -41,7 +41,7 @@ class AddressAndHeadersTest {
         }) {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> new BrokerAddress(list))
-                    .withMessageContaining("lists several hosts, but AION takes one")
+                    .withMessageContaining("lists several hosts, but AION accepts only one")
                     .withMessageNotContaining("secret");
         }
         assertThat(new BrokerAddress("amqp://me:a,b@host/c,d").virtualHost()).isEqualTo("c,d");

@@ -87,7 +87,7 @@ class BrokerTlsTest {
                 .hasMessageContaining("/none/ca.crt");
         assertThatThrownBy(() -> BrokerTls.createSslContext(URI.create("https://h?cacertfile=" + empty)))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("no certificate is in " + empty);
+                .hasMessageContaining(empty + ", contains no certificate");
     }
 
     @Test

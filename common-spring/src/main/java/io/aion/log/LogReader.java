@@ -217,7 +217,7 @@ public final class LogReader implements AutoCloseable {
             return connection;
         } catch (IOException | TimeoutException e) {
             throw new LogUnavailableException(
-                    "RabbitMQ at " + address + " does not answer: " + BrokerConnection.describe(e), e);
+                    "RabbitMQ at " + address + " did not respond: " + BrokerConnection.describe(e), e);
         }
     }
 

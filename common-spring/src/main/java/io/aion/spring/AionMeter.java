@@ -27,7 +27,7 @@ public enum AionMeter {
             "Kanban in the queue of an instance, including those it is handling; NaN while unknown",
             Tag.SERVICE,
             Tag.NUMBER),
-    AGE("aion.kanban.age", Kind.GAUGE, "seconds", "Time since the last kanban in or out", Tag.SERVICE, Tag.NUMBER),
+    AGE("aion.kanban.age", Kind.GAUGE, "seconds", "Time since the instance last received or sent a kanban", Tag.SERVICE, Tag.NUMBER),
     HOP(
             "aion.kanban.hop",
             Kind.GAUGE,
@@ -41,7 +41,7 @@ public enum AionMeter {
             "aion.kanban.hop.overall",
             Kind.GAUGE,
             "seconds",
-            "The same over the last 4,096 hops on this device",
+            "Time from handing a kanban to RabbitMQ until the next handler is called, over the last 4,096 hops on this device",
             Tag.QUANTILE),
     FINISHED("aion.kanban.finished", Kind.COUNTER, "", "Kanban finished on this device, each counted once"),
     REPEATED("aion.kanban.repeated", Kind.COUNTER, "", "Kanban that appear in the log more than once"),
@@ -49,7 +49,7 @@ public enum AionMeter {
             "aion.kanban.reordered",
             Kind.COUNTER,
             "",
-            "Kanban that appear in the log after a later one from the same instance with the same key"),
+            "Kanban logged out of order: after a newer kanban from the same instance with the same key"),
     LOST("aion.kanban.lost", Kind.GAUGE, "", "Kanban that were sent, but neither arrived nor are in any queue"),
     // Kanban in the dead-letter queue.
     DEAD("aion.kanban.dead", Kind.GAUGE, "", "Kanban in the dead-letter queue `dead`"),
@@ -58,9 +58,9 @@ public enum AionMeter {
             Kind.GAUGE,
             "",
             "Kanban in the queue `unrouted`, because their connection key leads to no next service"),
-    LIMITS("aion.alarm.limits", Kind.GAUGE, "", "Number of limits: one per machine, tag and level", Tag.SERVICE),
+    LIMITS("aion.alarm.limits", Kind.GAUGE, "", "Number of alarm limits: one per machine, tag and level", Tag.SERVICE),
     LIMITS_CHECKED(
-            "aion.alarm.limits.checked", Kind.GAUGE, "", "Limits of an alarm that get valid values", Tag.SERVICE),
+            "aion.alarm.limits.checked", Kind.GAUGE, "", "Alarm limits that are being checked against valid readings", Tag.SERVICE),
     CYCLE_ON_TIME(
             "aion.cycle.on.time",
             Kind.GAUGE,
@@ -103,7 +103,7 @@ public enum AionMeter {
             "aion.cache.used",
             Kind.GAUGE,
             "bytes",
-            "Memory that Redis uses, for microservices and AION; NaN while it does not answer"),
+            "Memory that Redis uses, for microservices and AION; NaN while Redis is unreachable"),
     CACHE_LIMIT(
             "aion.cache.limit",
             Kind.GAUGE,
@@ -117,12 +117,12 @@ public enum AionMeter {
                     + " are left"),
     CACHE_EVICTED("aion.cache.evicted", Kind.COUNTER, "", "Keys that Redis evicted because it was full"),
 
-    INSTANCES("aion.instances", Kind.GAUGE, "", "Instances in this state", Tag.STATE),
+    INSTANCES("aion.instances", Kind.GAUGE, "", "Microservice instances in the state given by the `state` tag", Tag.STATE),
     RUNNING(
             "aion.instance.running",
             Kind.GAUGE,
             "",
-            "1 while the instance has a process, else 0",
+            "1 while the instance's process is running, else 0",
             Tag.SERVICE,
             Tag.NUMBER),
     RESTARTS(
@@ -139,63 +139,63 @@ public enum AionMeter {
             "Time to compare the running state with services.yml and to correct it (part=topology: RabbitMQ; part=instances:"
                     + " processes and queues)",
             Tag.PART),
-    REACHABLE("aion.broker.rabbitmq.reachable", Kind.GAUGE, "", "1 while RabbitMQ answers the service broker, else 0"),
-    REFUSED("aion.broker.refused", Kind.GAUGE, "", "Topology changes that AION can't apply; the log says why"),
+    REACHABLE("aion.broker.rabbitmq.reachable", Kind.GAUGE, "", "1 while the service broker can reach RabbitMQ, else 0"),
+    REFUSED("aion.broker.refused", Kind.GAUGE, "", "RabbitMQ topology changes that AION can't apply; see the log for the cause"),
 
     QUEUE_WAITING(
             "aion.queue.waiting",
             Kind.GAUGE,
             "",
-            "Messages in a queue that services.yml names in `env`, including unacknowledged ones",
+            "Messages, including unacknowledged ones, in a queue listed under `env` in services.yml",
             Tag.HOST,
             Tag.QUEUE),
-    QUEUE_CONSUMERS("aion.queue.consumers", Kind.GAUGE, "", "Consumers of such a queue", Tag.HOST, Tag.QUEUE),
+    QUEUE_CONSUMERS("aion.queue.consumers", Kind.GAUGE, "", "Consumers of a queue listed under `env` in services.yml", Tag.HOST, Tag.QUEUE),
     QUEUE_IN(
             "aion.queue.in.rate",
             Kind.GAUGE,
             "",
-            "Messages a second into such a queue, as RabbitMQ reports it",
+            "Messages per second that enter a queue listed under `env` in services.yml, as reported by RabbitMQ",
             Tag.HOST,
             Tag.QUEUE),
     QUEUE_OUT(
             "aion.queue.out.rate",
             Kind.GAUGE,
             "",
-            "Messages a second out of such a queue, as RabbitMQ reports it",
+            "Messages per second that leave a queue listed under `env` in services.yml, as reported by RabbitMQ",
             Tag.HOST,
             Tag.QUEUE),
 
-    WRITTEN("aion.replicator.written", Kind.COUNTER, "", "Kanban that were new in MongoDB"),
+    WRITTEN("aion.replicator.written", Kind.COUNTER, "", "New kanban that the replicator stored in MongoDB"),
     // Duplicates: kanban that were already stored.
-    KNOWN("aion.replicator.repeated", Kind.COUNTER, "", "Kanban that MongoDB already had"),
+    KNOWN("aion.replicator.repeated", Kind.COUNTER, "", "Duplicate kanban that were already stored in MongoDB"),
     BAD("aion.replicator.bad", Kind.COUNTER, "", "Kanban whose body could not be stored"),
     MISSED(
             "aion.replicator.missed",
             Kind.COUNTER,
             "",
             "Entries that the stream dropped before the replicator read them"),
-    ATTEMPTS("aion.replicator.attempts", Kind.COUNTER, "", "How often the replicator had to start reading again"),
-    BATCH("aion.replicator.batch", Kind.SUMMARY, "", "Kanban in one batch from the stream"),
+    ATTEMPTS("aion.replicator.attempts", Kind.COUNTER, "", "Times that the replicator had to restart reading the stream"),
+    BATCH("aion.replicator.batch", Kind.SUMMARY, "", "Kanban per batch that the replicator reads from the stream"),
     BEHIND(
             "aion.replicator.behind",
             Kind.GAUGE,
             "seconds",
-            "How far the stored log is behind; it also grows while nothing can be stored"),
-    REMOVED("aion.replicator.removed", Kind.COUNTER, "", "Kanban deleted because of their age, number or size"),
+            "Lag of the stored kanban log. The lag also grows while the replicator can't store kanban"),
+    REMOVED("aion.replicator.removed", Kind.COUNTER, "", "Kanban deleted from the log by the retention limits on age, count or size"),
     SPANS_SENT("aion.traces.sent", Kind.COUNTER, "", "Spans that the collector accepted"),
     SPANS_DROPPED(
             "aion.traces.dropped",
             Kind.COUNTER,
             "",
-            "Spans that the collector did not accept: it was too slow, did not answer or refused them"),
+            "Trace spans dropped because the collector was too slow, did not respond or refused them"),
     SWEPT_FILES("aion.sweeper.files", Kind.COUNTER, "", "Files that the data-sweeper deleted"),
-    SWEPT_BYTES("aion.sweeper.bytes", Kind.COUNTER, "", "Size of these files"),
+    SWEPT_BYTES("aion.sweeper.bytes", Kind.COUNTER, "", "Total size of the files that the data-sweeper deleted"),
     // Files that remain after a sweep, which is one cleanup pass of the data-sweeper.
     SWEEP_LEFT(
             "aion.sweeper.left",
             Kind.GAUGE,
             "",
-            "Files that match a rule but that the last sweep could not delete, except in folders that a user has exempted",
+            "Files that match a cleanup rule but that the last sweep could not delete. Folders that a user has exempted are not counted",
             Tag.REASON),
     DISK_FULL(
             "aion.sweeper.disk.full",
@@ -227,8 +227,8 @@ public enum AionMeter {
             "aion.device.waiting.age",
             Kind.GAUGE,
             "seconds",
-            "How long the oldest kanban has waited for another device to accept it, since AION first observed it; 0"
-                    + " while none does",
+            "Time that the oldest kanban has waited for another device to accept it, counted from when AION first saw the kanban; 0"
+                    + " if no kanban is waiting",
             Tag.DEVICE),
     TRANSFERS(
             "aion.device.transfers",
@@ -248,21 +248,21 @@ public enum AionMeter {
     /** The tags of metrics. Each has low cardinality: its values are fixed or come from services.yml. */
     public enum Tag {
         SERVICE("service", "the microservice"),
-        NUMBER("number", "the instance, from 1"),
+        NUMBER("number", "the instance number, starting at 1"),
         QUANTILE("quantile", "0.5 or 0.99"),
         CAUSE(
                 "cause",
                 "what a late cycle waited for: `queue`, `handler`, `program`, `standstill`, `core` or `collector`"),
-        STATE("state", "as `GET /api/services` reports it"),
-        HOST("virtual_host", "of RabbitMQ"),
-        QUEUE("queue", "its name"),
+        STATE("state", "the instance's state, as in `GET /api/services`"),
+        HOST("virtual_host", "the RabbitMQ virtual host"),
+        QUEUE("queue", "the queue's name"),
         CODE("code", "the kind of health alert"),
         SEVERITY("severity", "`bad`, `warn` or `note`"),
         SUBJECT("subject", "the microservice, page or server; empty for the whole device"),
-        WORKER("worker", "empty for this device"),
-        PART("part", "which part of the service"),
+        WORKER("worker", "the worker that has the alert; empty for this device"),
+        PART("part", "the component of the AION service"),
         DEVICE("device", "the other device"),
-        REASON("reason", "`used` by a kanban, a process or a database, or `kept` by hand");
+        REASON("reason", "why the file was not deleted: `used` by a kanban, a process or a database, or `kept` by a user");
 
         private final String key;
         private final String description;

@@ -46,7 +46,7 @@ public record AionService(
     public static List<AionService> all() {
         try (InputStream in = AionService.class.getResourceAsStream(FILE_NAME)) {
             if (in == null) {
-                throw new IllegalStateException("the build has left config/" + FILE_NAME + " out of common-spring");
+                throw new IllegalStateException("config/" + FILE_NAME + " is missing from this build of common-spring");
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
@@ -70,9 +70,9 @@ public record AionService(
         Matcher columns = LINE.matcher(line.strip());
         if (!columns.matches()) {
             throw new IllegalArgumentException(
-                    "config/" + FILE_NAME + ": a line is 'service image http actuator further"
-                            + " memory configuration', as its beginning explains,"
-                            + " and not: "
+                    "config/" + FILE_NAME + ": each line must be 'service image http actuator further"
+                            + " memory configuration', as the file's header explains."
+                            + " Invalid line: "
                             + line);
         }
         Map<String, Integer> otherPorts = new TreeMap<>();

@@ -126,13 +126,13 @@ public final class ApiGuard extends OncePerRequestFilter {
         if (!isAllowedHostName(request.getServerName())) {
             return refusal(
                     HttpStatus.MISDIRECTED_REQUEST,
-                    "the request does not use a name of this host; if it is one, add it to aion.api.allowed-hosts");
+                    "the request's URL does not use a name of this host. If the name does belong to this host, add it to aion.api.allowed-hosts");
         }
         @Nullable String origin = request.getHeader("Origin");
         if (origin != null && !isAllowedHostName(hostOf(origin))) {
             return refusal(
                     HttpStatus.FORBIDDEN,
-                    "the request comes from a web page of another host; if it is yours, add the host to"
+                    "the request comes from a web page on another host. If you trust that host, add it to"
                             + " aion.api.allowed-hosts");
         }
         return Optional.empty();

@@ -82,7 +82,7 @@ public final class BootConnections {
                 binder.bind(RABBITMQ_PREFIX + ".addresses", String[].class).orElseGet(() -> new String[0]);
         if (addresses.length > 1) {
             throw new IllegalArgumentException(
-                    "AION connects to one RabbitMQ; name only one in " + RABBITMQ_PREFIX + ".addresses");
+                    "AION accepts only one RabbitMQ address; list only one in " + RABBITMQ_PREFIX + ".addresses");
         }
         String address = addresses.length == 1
                 ? addresses[0]

@@ -62,7 +62,7 @@ public final class EventSubscribers {
     public void serve(HttpServletResponse response, Iteration iteration) throws InterruptedException {
         if (!slots.tryAcquire()) {
             throw ProblemException.unavailable(MAX_SUBSCRIBERS + " pages are already showing " + contentName
-                    + ", which is the maximum; close one");
+                    + ", which is the maximum; close one of these browser pages");
         }
         try {
             EventStream events = new EventStream(response);

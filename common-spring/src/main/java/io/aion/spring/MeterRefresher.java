@@ -45,7 +45,7 @@ final class MeterRefresher implements SmartLifecycle {
         try {
             source.refresh();
         } catch (RuntimeException e) {
-            LOG.warn("meters keep their last values: {}", e, e);
+            LOG.warn("could not refresh the metrics, so they keep their last values: {}", e, e);
         }
     }
 

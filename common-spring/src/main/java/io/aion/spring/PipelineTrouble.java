@@ -32,7 +32,7 @@ public enum PipelineTrouble {
             "warn",
             "is waiting for its new routes in RabbitMQ",
             "Remove the cause, or undo the change with: aionctl rollback"),
-    DISK("warn", "its disk stays full", "'aionctl sweep plan' shows which files stay."),
+    DISK("warn", "its disk stays full", "'aionctl sweep plan' shows which files the cleanup will not delete."),
     BEHIND("warn", "falls behind", "Make %s faster, or send it fewer kanban."),
     /** A service or server does not respond, so its state is unknown. */
     UNKNOWN("warn", "does not answer", "Check that %s runs, and read its log."),
@@ -47,18 +47,18 @@ public enum PipelineTrouble {
     AWAY("note", "is unreachable", "Check its power and its network."),
     /** A worker does not run its part, the services.yml that its master has generated for it. */
     NO_PART("note", "does not run the configuration from its master", "See: aionctl get devices"),
-    REFUSED_FILE("note", "services.yml was refused", "Correct it. The last valid file stays in effect."),
+    REFUSED_FILE("note", "services.yml was refused", "Correct services.yml. The last valid file stays in effect."),
     ROLLOUT("note", "a roll-out was stopped", "Correct the change, and apply it again."),
     /** A microservice too often misses its cycle, the period within which it must send or handle each kanban. */
-    CYCLE("note", "misses its cycle deadline", "'aionctl explain %s' names the causes."),
+    CYCLE("note", "misses its cycle deadline", "'aionctl explain %s' shows the causes."),
     PAGE("note", "can't be served", "Correct its entry in services.yml."),
-    DISK_FILLS("note", "its disk will be full within a day", "'aionctl sweep plan' shows which files stay."),
+    DISK_FILLS("note", "its disk will be full within a day", "'aionctl sweep plan' shows which files the cleanup will not delete."),
     LOG_BEHIND("note", "the log is behind", "Check the log store and its disk."),
     DEAD("note", "has dead or unrouted kanban", "Resend or drop them with 'aionctl dead'."),
-    BACKUP_FAILED("note", "the backup has failed", "Remove the cause before the next backup."),
+    BACKUP_FAILED("note", "the backup has failed", "Fix the cause of the failure before the next backup."),
     /** A finding about a microservice that works. It never stops the heartbeat, so a new check may report it. */
     WARNING("note", "has a warning", ""),
-    WEAR("note", "its flash storage is wearing out fast", "Write less, or use an SSD."),
+    WEAR("note", "its flash storage is wearing out fast", "Write less data to the disk, or use an SSD."),
     RESTARTED("event", "was restarted", ""),
     REPAIRED("event", "was repaired", ""),
     RESTORED("event", "was restored from a backup", ""),

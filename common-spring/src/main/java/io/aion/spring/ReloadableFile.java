@@ -153,7 +153,7 @@ public final class ReloadableFile<T> {
             }
             unsavedContent = null;
         } catch (IOException e) {
-            log.debug("no copy of {} was kept yet", file, e);
+            log.debug("could not save a copy of {} yet", file, e);
         }
     }
 

@@ -133,7 +133,7 @@ public final class ServiceRequest {
         try {
             connection.setRequestMethod(method);
         } catch (ProtocolException e) {
-            throw new IllegalArgumentException("no call of AION has the method " + method, e);
+            throw new IllegalArgumentException("AION's internal calls do not support the HTTP method " + method, e);
         }
         if (sslSocketFactory != null && connection instanceof HttpsURLConnection https) {
             https.setSSLSocketFactory(sslSocketFactory);

@@ -15,7 +15,7 @@ public final class ServiceResponse implements AutoCloseable {
 
     /** The body for every 401 response, because the JDK drops the real one if the request had a body. */
     private static final String UNAUTHORIZED_BODY = """
-            {"status":401,"detail":"the service that was called wants the token; all services need the same AION_HOME/token"}""";
+            {"status":401,"detail":"the called service rejected the API token; all services need the same AION_HOME/token"}""";
 
     private final HttpURLConnection connection;
     private final int status;
@@ -81,7 +81,7 @@ public final class ServiceResponse implements AutoCloseable {
         try {
             return JsonMapper.shared().readValue(body.readAllBytes(), type);
         } catch (JacksonException e) {
-            throw new IOException("its response can't be read; does it run another version of AION?", e);
+            throw new IOException("could not read the response; the called service may run a different version of AION", e);
         }
     }
 

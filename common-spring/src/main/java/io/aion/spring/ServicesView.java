@@ -132,14 +132,14 @@ public final class ServicesView {
 
     private void load() throws IOException {
         if (Files.size(loadedPath) > MAX_BYTES) {
-            LOG.warn("{} is larger than {} bytes; the last valid one stays in effect", loadedPath, MAX_BYTES);
+            LOG.warn("{} is larger than {} bytes; the last valid version stays in effect", loadedPath, MAX_BYTES);
             return;
         }
         ParsedServices parsed = ServicesParser.parseAccepted(
                 Files.readAllBytes(loadedPath), loadedPath.getFileName().toString());
         if (parsed.file().isEmpty()) {
             LOG.warn(
-                    "{} has {} errors; the last valid one stays in effect",
+                    "{} has {} errors; the last valid version stays in effect",
                     loadedPath,
                     parsed.faults().size());
             return;

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 public final class TimeParameter {
 
     /** Describes the accepted formats, for error messages. */
-    public static final String FORMATS = "a time such as 2026-01-31T10:20:30Z (with a + of an offset written %2B),"
-            + " or so long ago as 90s, 15m, 2h or 7d";
+    public static final String FORMATS = "a time such as 2026-01-31T10:20:30Z (write the + of a UTC offset as %2B),"
+            + " or a duration before now such as 90s, 15m, 2h or 7d";
 
     private static final Pattern RELATIVE_TIME = Pattern.compile("(\\d{1,9})(s|m|h|d)");
 

@@ -72,7 +72,7 @@ public record WorkerReport(
         public Optional<String> upgradeError(ServicesFile part) {
             return Optional.ofNullable(failedUpgrade)
                     .filter(failure -> part.releaseId().orElse("installed").equals(failure.id()))
-                    .map(failure -> "can't run the AION in "
+                    .map(failure -> "can't run the AION version from "
                             + (part.releaseId().isEmpty() ? "its package" : part.aionArchives()) + ": "
                             + failure.reason());
         }

@@ -45,7 +45,7 @@ class RedisConfiguration {
     HealthIndicator staticKanbanHealthIndicator(StaticStore store) {
         return () -> store.isReachable()
                 ? Health.up().build()
-                : Health.down().withDetail("reason", "Redis does not answer").build();
+                : Health.down().withDetail("reason", "Redis did not respond").build();
     }
 
     @Bean

@@ -106,7 +106,7 @@ class StaticKanbanTest {
             assertThat(kept.list(topic)).isEmpty();
             assertThatIOException()
                     .isThrownBy(() -> kept.keep("x".repeat(300), Kanban.empty()))
-                    .withMessageContaining("answered 400")
+                    .withMessageContaining("returned HTTP 400")
                     .withMessageContaining("255 bytes");
             follower.interrupt();
             follower.join(SOON);

@@ -152,7 +152,7 @@ class StatusKanbanTest {
     @Test
     void faultsSayWhatIsWrong() throws Exception {
         Service.assertProblem(service.post("/api/services/x/1/kanban", "{}"), 404, "services.yml has no service 'x'");
-        Service.assertProblem(service.post("/api/services/d/1/kanban", "{}"), 404, "takes kanban");
+        Service.assertProblem(service.post("/api/services/d/1/kanban", "{}"), 404, "receives kanban");
         Service.assertProblem(service.post("/api/services/a/2/kanban", "{}"), 404, "numbered 1 to 1");
         Service.assertProblem(service.post("/api/services/a/1/kanban", "{"), 400, "JSON");
         HttpResponse<String> stranger = Service.HTTP.send(

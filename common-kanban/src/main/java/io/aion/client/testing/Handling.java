@@ -237,7 +237,7 @@ public record Handling(
         public void finish(Kanban output, Map<String, ? extends Payload> with) {
             if (over) {
                 throw new IllegalStateException(
-                        "finish(...) came after the handler had returned; call it before the handler returns");
+                        "finish(...) was called after the handler had returned; call it before the handler returns");
             }
             Kanban sent = checks.validate(output);
             try {

@@ -71,7 +71,7 @@ public final class Simulation {
     private List<Kanban> step(Kanban kanban, String id, String timer) {
         Handling handling = Handling.of(kanban).by(handler, stored, id, timer);
         if (handling.givenUp() != null) {
-            throw new AssertionError("the kanban was given up: " + handling.givenUp());
+            throw new AssertionError("the kanban would move to the dead-letter queue: " + handling.givenUp());
         }
         if (handling.failure() != null) {
             throw new AssertionError("the handler failed: " + handling.failure(), handling.failure());

@@ -294,7 +294,7 @@ public final class BrokerConnection implements AutoCloseable {
     }
 
     private void onBlocked(String reason) {
-        LOG.warn("RabbitMQ at {} blocks publishers ({}); senders wait", address, reason);
+        LOG.warn("RabbitMQ at {} is blocking publishers ({}); senders wait until the block is lifted", address, reason);
         currentConnection.setAlarm("RabbitMQ blocks all publishers: " + reason);
         alarmListeners.forEach(listener -> listener.onBlockedChanged(true));
     }

@@ -42,7 +42,7 @@ public final class CloseReasons {
 
     /** Formats the error for a rejected message, with advice. */
     public static String describeRejection(String reason) {
-        return "RabbitMQ rejects it (" + reason + ")"
+        return "RabbitMQ rejected the message (" + reason + ")"
                 + (isMessageTooLarge(reason) ? "; put the data in a file and name it in fileList" : "");
     }
 

@@ -107,7 +107,7 @@ public final class Spool {
                 if (!hasWarned) {
                     hasWarned = true;
                     LOG.warn(
-                            "waiting kanban may fill the heap, because no file can be written to {}: {}",
+                            "could not write a buffer file to {}, so waiting kanban stay in memory and may fill the heap: {}",
                             folder,
                             e.toString());
                 }

@@ -66,7 +66,7 @@ final class DurableState {
     /** Returns the stored values as JSON. */
     Map<String, String> entries() {
         if (journal == null) {
-            throw new IllegalStateException("this receiver has no folder for a state; use ReceiverSettings.withMarks");
+            throw new IllegalStateException("this receiver has no folder to store its state in; set one with ReceiverSettings.withMarks");
         }
         return storedState.entries();
     }

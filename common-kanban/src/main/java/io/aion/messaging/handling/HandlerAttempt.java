@@ -184,7 +184,7 @@ final class HandlerAttempt implements Work {
     public void finish(Kanban output, Map<String, ? extends Payload> payloadsByName) {
         if (handlerReturned) {
             throw new IllegalStateException("finish(...) of kanban " + trail().id()
-                    + " came after its handler had returned; call it before the handler returns");
+                    + " was called after its handler had returned; call it before the handler returns");
         }
         if (finishedOutputs.size() >= maxOutputs) {
             throw new IllegalStateException(

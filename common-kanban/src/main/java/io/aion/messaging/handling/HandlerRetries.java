@@ -43,7 +43,7 @@ record HandlerRetries(ReceiverSettings settings, DurableState state, CountDownLa
         }
         KanbanLogLine.withIds(LOG.atWarn(), kanban.trail())
                 .log(
-                        "the handler of {} failed on kanban {} of flow {}, attempt {} of {}, next in {} ms: {}",
+                        "the handler of {} failed on kanban {} of flow {}, attempt {} of {}; retrying in {} ms: {}",
                         Names.instanceName(settings.service(), settings.number()),
                         kanban.trail().id(),
                         kanban.trail().flow(),

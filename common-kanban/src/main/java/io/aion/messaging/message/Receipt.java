@@ -141,7 +141,7 @@ public final class Receipt {
     private static void expect(boolean condition) {
         if (!condition) {
             throw new BadKanban(
-                    "the receipt is not an array of handled kanban, each with id, flow, parent, entered, left");
+                    "the receipt is not an array of handled kanban, each with the fields id, flow, parent, entered, left");
         }
     }
 }

@@ -196,8 +196,8 @@ public final class KanbanSender implements AutoCloseable {
     public void close() {
         List<OutgoingMessage> unconfirmed = window.close(settings.closeWait().toNanos());
         if (unconfirmed != null) {
-            String reason = "RabbitMQ did not confirm it within " + settings.closeWait()
-                    + " of closing; it may have arrived or not";
+            String reason = "RabbitMQ did not confirm the kanban within " + settings.closeWait()
+                    + " of closing the sender; the kanban may or may not have arrived";
             unconfirmed.forEach(message -> message.confirmed.completeExceptionally(new NotConfirmed(reason)));
             connection.removeAlarmListener(alarmListener);
             recovery.stop();

@@ -104,7 +104,7 @@ public final class StateJournal {
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
             if (file.length() != size) {
                 throw new IOException(path + " was changed by another process."
-                        + " Only one process may use the state of an instance; restart it");
+                        + " Only one process may use the state of an instance. Restart the instance");
             }
             try {
                 file.seek(size);
@@ -148,7 +148,7 @@ public final class StateJournal {
 
     private void truncateDamaged(byte[] damagedTail) throws IOException {
         LOG.warn(
-                "the last {} bytes of {} are incomplete, as after a power cut; they move to journal.damaged",
+                "the last {} bytes of {} are incomplete, as after a power cut; moving them to journal.damaged",
                 damagedTail.length,
                 path);
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {

@@ -142,7 +142,7 @@ public final class StoredState {
                 journal.append(record);
             }
         } catch (IOException e) {
-            LOG.warn("the next process may repeat a step, because the state can't be written: {}", e.toString());
+            LOG.warn("could not write the state, so the microservice may repeat a step after a restart: {}", e.toString());
         }
     }
 

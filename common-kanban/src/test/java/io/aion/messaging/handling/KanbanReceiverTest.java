@@ -69,7 +69,7 @@ class KanbanReceiverTest extends ServiceScene {
             assertThatIllegalStateException()
                     .isThrownBy(() -> late.join().finish(Kanban.empty()))
                     .withMessage(
-                            "finish(...) of kanban k0 came after its handler had returned; call it before the handler returns");
+                            "finish(...) of kanban k0 was called after its handler had returned; call it before the handler returns");
         }
     }
 

@@ -70,7 +70,7 @@ class LoweredLimitTest {
             assertThat(got).doesNotContain(0L, 20L);
             assertThat(dead).containsOnlyKeys("large", "k20");
             assertThat(reason(one(dead, "k20")))
-                    .contains("its output was refused: RabbitMQ rejects it")
+                    .contains("its output was refused: RabbitMQ rejected the message")
                     .contains("message size");
             Path file = Path.of(KanbanCodec.fromJson(one(dead, "large").getBody())
                     .fileList()

@@ -63,7 +63,7 @@ class StoredStateTest {
         for (Object wrong : List.of(Double.NaN, new Object())) {
             Handling handling =
                     Handling.of(Kanban.empty()).by(work -> work.state().set("v", wrong));
-            assertThat(handling.givenUp()).contains("the state's entry 'v'");
+            assertThat(handling.givenUp()).contains("the state entry 'v'");
         }
     }
 

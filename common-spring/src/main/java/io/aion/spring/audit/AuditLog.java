@@ -77,7 +77,7 @@ public final class AuditLog {
             append(new AuditEntry(now, action, person, source, subject, result));
         }
         if (count == MAX_PER_DAY) {
-            append(new AuditEntry(now, action, "", "AION", "", "further entries like the last one are omitted today"));
+            append(new AuditEntry(now, action, "", "AION", "", "daily limit reached: no more entries like the previous one are recorded today"));
         }
     }
 
@@ -108,7 +108,7 @@ public final class AuditLog {
                     StandardOpenOption.CREATE,
                     StandardOpenOption.APPEND);
         } catch (IOException e) {
-            LOG.warn("the audit log can't be written ({}), and lacks this entry: {}", e.toString(), line);
+            LOG.warn("could not write to the audit log ({}), so this entry is missing from it: {}", e.toString(), line);
         }
     }
 

@@ -44,7 +44,7 @@ public final class LogErasureController {
     @PostMapping(LogCalls.MARK_PATH)
     ErasureResponse take(@RequestBody LogCalls.MarkRequest request) {
         if (request.kanban().size() > ErasureCriteria.MAX_IDS) {
-            throw ProblemException.badRequest("give at most " + ErasureCriteria.MAX_IDS + " kanban at once");
+            throw ProblemException.badRequest("an erase request may list at most " + ErasureCriteria.MAX_IDS + " kanban");
         }
         return callStore(() -> new ErasureResponse(erasure.markErased(request), ""));
     }
@@ -71,8 +71,8 @@ public final class LogErasureController {
         } catch (LogConvertingException e) {
             throw ProblemException.unavailable(String.valueOf(e.getMessage()));
         } catch (DataAccessException e) {
-            log.warn("nothing can be erased from the log now: {}", e.getMessage());
-            throw ProblemException.unavailable("MongoDB does not answer");
+            log.warn("could not erase kanban from the log: {}", e.getMessage());
+            throw ProblemException.unavailable("MongoDB did not respond");
         }
     }
 }

@@ -89,7 +89,7 @@ public final class KanbanLogController {
     @GetMapping("/api/trace/{flow}")
     Trace trace(@PathVariable("flow") String flow) {
         if (flow.length() > MAX_ID_LENGTH) {
-            throw ProblemException.badRequest("a flow's id has at most " + MAX_ID_LENGTH + " characters");
+            throw ProblemException.badRequest("a flow id can have at most " + MAX_ID_LENGTH + " characters");
         }
         return queryStore(() -> kanbanLog.trace(flow))
                 .orElseThrow(
@@ -107,7 +107,7 @@ public final class KanbanLogController {
         LogLag currentLag = lagSupplier.get();
         return currentLag.behind()
                 ? ProblemException.unavailable(
-                        item + " may not be stored yet; " + currentLag.message() + ". Ask again later")
+                        item + " may not be stored yet; " + currentLag.message() + ". Try again later")
                 : ProblemException.notFound(notFoundMessage);
     }
 
@@ -120,10 +120,10 @@ public final class KanbanLogController {
         } catch (DataAccessException e) {
             if (e instanceof QueryTimeoutException || e.getCause() instanceof MongoExecutionTimeoutException) {
                 throw ProblemException.unavailable(
-                        "the search took too long; narrow it with flow, service, from or to");
+                        "the search took too long; narrow it with the parameters flow, service, from or to");
             }
             log.warn("could not query the log: {}", e.getMessage());
-            throw ProblemException.unavailable("MongoDB does not answer. No kanban is lost; try again later");
+            throw ProblemException.unavailable("MongoDB did not respond. No kanban is lost; try again later");
         }
     }
 }

@@ -90,7 +90,7 @@ record KanbanQuery(LogSelection selection, KanbanFilter filter, PageCursor curso
             throw ProblemException.badRequest(name + " is given " + values.size() + " times; give it once");
         }
         if (values.getFirst().length() > MAX_VALUE_CHARS || name.length() > MAX_VALUE_CHARS) {
-            throw ProblemException.badRequest("a condition has more than " + MAX_VALUE_CHARS + " characters");
+            throw ProblemException.badRequest("a query parameter has more than " + MAX_VALUE_CHARS + " characters");
         }
         return values.getFirst();
     }
@@ -110,7 +110,7 @@ record KanbanQuery(LogSelection selection, KanbanFilter filter, PageCursor curso
         return switch (value) {
             case "true" -> selection;
             case "false" -> selection.withoutReceipts();
-            default -> throw ProblemException.badRequest("receipts must be true or false, not \"" + value + "\"");
+            default -> throw ProblemException.badRequest("'receipts' must be true or false, not \"" + value + "\"");
         };
     }
 
@@ -144,7 +144,7 @@ record KanbanQuery(LogSelection selection, KanbanFilter filter, PageCursor curso
 
     private static LogSelection withTimeRange(LogSelection selection, @Nullable Instant from, @Nullable Instant to) {
         if (from != null && to != null && !from.isBefore(to)) {
-            throw ProblemException.badRequest("from must be before to");
+            throw ProblemException.badRequest("'from' must be before 'to'");
         }
         LogSelection withStart =
                 from == null ? selection : selection.since(ChronoUnit.MICROS.between(Instant.EPOCH, from));
@@ -153,7 +153,7 @@ record KanbanQuery(LogSelection selection, KanbanFilter filter, PageCursor curso
 
     private static MetadataCondition parseMetadataCondition(String name, String value) {
         if (!name.startsWith(METADATA_PREFIX) || name.length() == METADATA_PREFIX.length()) {
-            throw ProblemException.badRequest("there is no condition \"" + name + "\"; there are "
+            throw ProblemException.badRequest("unknown query parameter \"" + name + "\"; the valid parameters are "
                     + String.join(", ", PARAMETER_NAMES.stream().sorted().toList())
                     + " and meta.<path>, for instance meta.load=1");
         }

@@ -7,7 +7,7 @@ public record RetentionLimits(Duration maxAge, long maxKanban, long maxBytes) {
 
     public RetentionLimits {
         if (maxAge.isNegative() || maxAge.isZero() || maxKanban < 1 || maxBytes < 1) {
-            throw new IllegalArgumentException("retention needs an age, a number and a size above zero, not " + maxAge
+            throw new IllegalArgumentException("the retention limits for age, kanban count and size must be above zero, but are " + maxAge
                     + ", " + maxKanban + ", " + maxBytes);
         }
     }

@@ -213,7 +213,7 @@ final class BucketContents {
                 size += inflater.inflate(data, size, size);
             }
             if (!inflater.finished()) {
-                throw new DataFormatException("it ends too early");
+                throw new DataFormatException("the compressed data is truncated");
             }
             return ByteBuffer.wrap(data, 0, size).order(ByteOrder.LITTLE_ENDIAN);
         }

@@ -62,7 +62,7 @@ public final class OtlpSpanExporter implements SpanSink {
         this.sentSpans = AionMeter.SPANS_SENT.counter(registry);
         this.droppedSpans = AionMeter.SPANS_DROPPED.counter(registry);
         thread.start();
-        LOG.info("traces go to {}", collector);
+        LOG.info("exporting traces to {}", collector);
     }
 
     @Override

@@ -167,7 +167,7 @@ public final class AlarmController {
     public QueuedAction act(@PathVariable String action, @RequestBody AlarmRequest request, HttpServletRequest http)
             throws InterruptedException {
         Kind kind = Kind.of(action)
-                .orElseThrow(() -> ProblemException.notFound("the actions are seen, shelve, unshelve and forget"));
+                .orElseThrow(() -> ProblemException.notFound("unknown alarm action; use 'seen', 'shelve', 'unshelve' or 'forget'"));
         Microservice rule = requireRule(checkedText("service", request.service()));
         String user =
                 checkedText("user", CallerHeaders.user(http).isEmpty() ? request.user() : CallerHeaders.user(http));
@@ -226,7 +226,7 @@ public final class AlarmController {
                 .current()
                 .microservice(name)
                 .filter(service -> service.isRule() && !service.has(Trait.SOURCE))
-                .orElseThrow(() -> ProblemException.notFound("this device has no rule '" + name + "' that takes kanban"
+                .orElseThrow(() -> ProblemException.notFound("this device has no rule '" + name + "' that receives kanban"
                         + (servicesView.current().microservices().containsKey(name)
                                 ? ""
                                 : servicesView.current().suggestionFor(name))));
@@ -256,7 +256,7 @@ public final class AlarmController {
         if (targets.isEmpty()) {
             throw ProblemException.notFound(
                     "'" + rule.name() + "' has no such " + (kind == Kind.UNSHELVE ? "shelved " : "")
-                            + "alarm on this device; 'aionctl get alarms' lists all");
+                            + "alarm on this device; 'aionctl get alarms' lists all alarms");
         }
         return targets;
     }
@@ -283,7 +283,7 @@ public final class AlarmController {
                     && (!by.containsKey("tag") || Objects.equals(by.get("level"), group.get("level")));
         }
         if (request.value() == null) {
-            throw ProblemException.badRequest("name a machine, or a machine and a tag, as in: \"press-1, heat\"");
+            throw ProblemException.badRequest("specify a machine, or a machine and a tag, for example: \"press-1, heat\"");
         }
         // The value must match whole names at the start of "machine, tag, level". It may also omit the machine, or give
         // only the machine's connector. For example, "press-1", "press-1, heat" and "heat" all match "press-1, heat,
@@ -307,7 +307,7 @@ public final class AlarmController {
         String defaultField = hasRequestedValue(request) && groupsByMachine ? LimitTable.MACHINE_FIELD : null;
         if (!(rule.readyMade().orElseThrow().settings().getOrDefault("by", defaultField) instanceof String field)) {
             if (request.value() != null) {
-                throw ProblemException.badRequest("'" + rule.name() + "' has no 'by', so it takes no value");
+                throw ProblemException.badRequest("'" + rule.name() + "' has no 'by' setting, so leave out the value");
             }
             return Map.of();
         }
@@ -317,7 +317,7 @@ public final class AlarmController {
             case Number _, Boolean _ -> Map.of(field, value);
             case null, default ->
                 throw ProblemException.badRequest(
-                        "'" + rule.name() + "' keeps its state by '" + field + "'; give the value of that field");
+                        "'" + rule.name() + "' keeps a separate state for each value of the field '" + field + "'; specify the value");
         };
     }
 

@@ -38,7 +38,7 @@ public final class ApiFaults {
 
     @ExceptionHandler
     public ErrorResponse handleRedisFailure(DataAccessException e) {
-        return ProblemException.unavailable("this call needs Redis, which does not answer: "
+        return ProblemException.unavailable("this request needs Redis, but Redis did not respond: "
                 + e.getMostSpecificCause().getMessage());
     }
 

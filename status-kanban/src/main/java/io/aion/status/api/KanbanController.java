@@ -80,7 +80,7 @@ public final class KanbanController {
                 .microservice(name)
                 .filter(Microservice::hasQueue)
                 .orElseThrow(() -> ProblemException.notFound("services.yml has no service '" + name
-                        + "' that takes kanban" + servicesView.current().suggestionFor(name)))
+                        + "' that receives kanban" + servicesView.current().suggestionFor(name)))
                 .scale();
         if (number < 1 || number > scale) {
             throw ProblemException.notFound(

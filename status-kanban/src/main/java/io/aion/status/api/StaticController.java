@@ -116,7 +116,7 @@ public final class StaticController {
 
     private static String checkTopic(String topic) {
         if (topic.getBytes(StandardCharsets.UTF_8).length > MAX_TOPIC_BYTES) {
-            throw ProblemException.badRequest("a topic's name has at most " + MAX_TOPIC_BYTES + " bytes");
+            throw ProblemException.badRequest("a topic name can have at most " + MAX_TOPIC_BYTES + " bytes");
         }
         return topic;
     }

@@ -37,7 +37,7 @@ public final class RedisConnections {
         URI uri = URI.create(url);
         if (!JedisURIHelper.isValid(uri)) {
             throw new IllegalArgumentException(
-                    "aion.redis.url names no Redis; expected redis://user:password@host:port/database");
+                    "aion.redis.url is not a valid Redis address; expected redis://user:password@host:port/database");
         }
         RedisStandaloneConfiguration server = new RedisStandaloneConfiguration(uri.getHost(), uri.getPort());
         server.setUsername(JedisURIHelper.getUser(uri));

@@ -123,8 +123,8 @@ public final class DirectSender implements AutoCloseable {
     private void requireBinding(PublishTarget target) {
         try {
             if (!boundTargets.contains(target) && !management.isBound(target)) {
-                throw new KanbanRefused("no queue is bound for it: the service broker has not connected "
-                        + target.exchange() + " yet; 'aionctl get services' says why");
+                throw new KanbanRefused("no queue is bound for this kanban: the service broker has not connected "
+                        + target.exchange() + " yet; 'aionctl get services' shows the cause");
             }
         } catch (IOException e) {
             // Sending must also work without the management API.

@@ -96,7 +96,7 @@ public final class GrpcServer implements AutoCloseable {
         } catch (IOException e) {
             throw new IllegalStateException(
                     "can't listen for gRPC on " + settings.address() + ":" + settings.port() + " (" + e.getMessage()
-                            + "); free it, or set aion.status-kanban.grpc.port",
+                            + "); free the port, or set aion.status-kanban.grpc.port",
                     e);
         }
     }

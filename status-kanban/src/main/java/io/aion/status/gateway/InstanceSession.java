@@ -123,7 +123,7 @@ final class InstanceSession {
             }
             reader = stream.end(status);
             LOG.info(
-                    "{} stopped receiving; {} kanban return to its queue",
+                    "{} stopped receiving; {} kanban were returned to its queue",
                     Names.instanceName(instance.service(), instance.number()),
                     requeued.size());
         }

@@ -29,7 +29,7 @@ final class RoundingWarning {
             hasWarned = true;
             KanbanLogLine.withIds(LOG.atWarn(), delivery.trail())
                     .log(
-                            "metadata '{}' has a whole number that gRPC can't carry: {} receives it rounded, and others like it;"
+                            "metadata '{}' has an integer too large for gRPC to carry exactly, so {} receives this and similar values rounded;"
                                     + " send such numbers as text",
                             roundedField,
                             Names.instanceName(instance.service(), instance.number()));

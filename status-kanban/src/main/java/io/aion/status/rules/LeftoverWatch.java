@@ -159,7 +159,7 @@ final class LeftoverWatch {
                 .map(queue -> RuleTrouble.of(
                         rule.instance(),
                         RuleTrouble.Cause.UPSTREAM,
-                        "its kanban wait in " + queue + " until AION has moved them; see: aionctl get services"));
+                        "kanban for this rule are waiting in the queue " + queue + " until AION has moved them; see: aionctl get services"));
     }
 
     /**

@@ -83,6 +83,6 @@ public record RuleTroubles(
                 .map(name -> RuleTrouble.of(
                         rule.instance(),
                         RuleTrouble.Cause.UPSTREAM,
-                        "its kanban are blocked at " + name + "; see: aionctl explain " + name));
+                        "kanban for this rule are blocked upstream at " + name + "; see: aionctl explain " + name));
     }
 }

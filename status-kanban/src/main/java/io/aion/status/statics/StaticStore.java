@@ -252,8 +252,8 @@ public final class StaticStore {
         } catch (DataAccessException e) {
             if (String.valueOf(e.getMostSpecificCause().getMessage()).startsWith(OUT_OF_MEMORY_PREFIX)) {
                 throw new StaticsFullException(
-                        "Redis has reached its maxmemory with keys that never expire (aion_cache_endless counts"
-                                + " those of microservices); delete unused keys, or give them an expiry");
+                        "Redis has reached its maxmemory with keys that never expire (the metric aion_cache_endless counts"
+                                + " such keys of microservices); delete unused keys, or give them an expiry");
             }
             throw new StaticsUnavailableException(e);
         }

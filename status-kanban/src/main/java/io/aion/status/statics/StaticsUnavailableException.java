@@ -7,7 +7,7 @@ public final class StaticsUnavailableException extends RuntimeException {
 
     StaticsUnavailableException(Throwable cause) {
         super(
-                "static kanban are kept in Redis, which does not answer now (" + rootMessage(cause) + "); try again",
+                "static kanban are kept in Redis, which did not respond (" + rootMessage(cause) + "); try again",
                 cause);
     }
 

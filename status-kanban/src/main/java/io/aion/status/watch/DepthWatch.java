@@ -147,7 +147,7 @@ public final class DepthWatch implements AutoCloseable {
             if (!hasWarned) {
                 hasWarned = true;
                 LOG.warn(
-                        "RabbitMQ's management API does not answer ({}), so the live status can't show waiting or"
+                        "RabbitMQ's management API did not respond ({}), so the live status can't show waiting or"
                                 + " lost kanban. Check aion.rabbitmq.management-url, and that the management plugin is enabled",
                         e.toString());
             }

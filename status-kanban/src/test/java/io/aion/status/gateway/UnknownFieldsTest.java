@@ -75,7 +75,7 @@ class UnknownFieldsTest {
             assertThat(b.next().getUnknownFields().getSerializedSize()).isEqualTo(LIMIT);
             Status status = statusOf(() -> gateway.microservice("a").answer(of(LIMIT - 3)));
             assertThat(status.getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
-            assertThat(status.getDescription()).contains("65537 bytes in fields that this AION does not know");
+            assertThat(status.getDescription()).contains("65537 bytes in fields that this AION version does not know");
         }
     }
 

@@ -90,7 +90,7 @@ public class ScriptedMicroservice {
                 work.setTimer(text(act, "timer"), work.time().plusMillis((long) (number(act, "in") * 1000)));
             case "cancel" -> work.cancelTimer(text(act, "cancel"));
             case "state" -> work.finish(state(work));
-            default -> throw new GiveUp("no act is called like this: " + act.keySet());
+            default -> throw new GiveUp("unknown act: " + act.keySet());
         }
     }
 

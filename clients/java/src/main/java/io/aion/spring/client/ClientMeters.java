@@ -21,15 +21,15 @@ final class ClientMeters implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        registerReaderCounter(registry, "handled", "handled and acknowledged", ReaderStats::handled);
-        registerReaderCounter(registry, "given.up", "moved to the dead-letter queue", ReaderStats::parked);
-        registerReaderCounter(registry, "copies", "duplicates that were skipped", ReaderStats::duplicates);
+        registerReaderCounter(registry, "handled", "Kanban that were handled and acknowledged", ReaderStats::handled);
+        registerReaderCounter(registry, "given.up", "Kanban moved to the dead-letter queue", ReaderStats::parked);
+        registerReaderCounter(registry, "copies", "Duplicate kanban that were skipped", ReaderStats::duplicates);
         Gauge.builder(PREFIX + "in.hand", client, source -> readerValue(source, ReaderStats::inHand))
-                .description("received and not settled")
+                .description("Kanban that were received but are not yet acknowledged")
                 .register(registry);
-        registerSenderCounter(registry, "sent", "confirmed by RabbitMQ", SenderStats::confirmed);
+        registerSenderCounter(registry, "sent", "Sent kanban that RabbitMQ confirmed", SenderStats::confirmed);
         registerSenderCounter(
-                registry, "refused.by.full.queue", "to be sent again, because a queue was full", SenderStats::nacked);
+                registry, "refused.by.full.queue", "Kanban that had to be resent because a queue was full", SenderStats::nacked);
     }
 
     private void registerReaderCounter(

@@ -125,7 +125,7 @@ public class KanbanAutoConfiguration {
                 ? health.apply("UP", Map.of("queue", queue))
                 : health.apply(
                         "DOWN",
-                        Map.of("queue", queue, "reason", "RabbitMQ can't be reached, or the queue is not there yet"));
+                        Map.of("queue", queue, "reason", "RabbitMQ is unreachable, or the queue does not exist yet"));
     }
 
     @Configuration(proxyBeanMethods = false)

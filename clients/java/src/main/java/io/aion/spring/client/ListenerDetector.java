@@ -74,7 +74,7 @@ final class ListenerDetector implements BeanPostProcessor {
                             candidates.stream()
                                     .map(candidate -> ListenerMethod.qualifiedName(candidate.method()))
                                     .toList())
-                    + "; an instance has one queue and so one listener: keep one, or make two microservices");
+                    + ". A microservice can have only one listener. Remove the others, or move them to separate microservices");
         }
         return candidates.stream()
                 .findFirst()

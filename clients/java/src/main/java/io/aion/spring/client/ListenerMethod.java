@@ -79,7 +79,7 @@ final class ListenerMethod implements Handler {
         if (returnType != void.class && !Iterable.class.isAssignableFrom(returnType) && !canHoldMetadata(returnType)) {
             throw new IllegalStateException(
                     "@KanbanListener " + qualifiedName(method) + " returns " + returnType.getName()
-                            + "; it may return nothing, a record of yours, a Kanban, or an Iterable of them");
+                            + "; the return type must be void, your own record, Kanban, or an Iterable of these");
         }
         if (AopUtils.isAopProxy(bean)
                 && (AnnotatedElementUtils.hasAnnotation(declaredMethod, Async.class)
@@ -187,7 +187,7 @@ final class ListenerMethod implements Handler {
         } else if (!canHoldMetadata(parameter.getParameterType())
                 || parameter.getParameterType().getName().startsWith("io.aion.kanban.")) {
             throw new IllegalStateException("@KanbanListener " + qualifiedName(method) + " has a parameter of type "
-                    + parameter.getParameterType().getName() + "; it may have a record of yours, a Kanban and a Work");
+                    + parameter.getParameterType().getName() + "; the allowed parameter types are your own record, Kanban and Work");
         }
         Type type = GenericTypeResolver.resolveType(parameter.getGenericParameterType(), AopUtils.getTargetClass(bean));
         // A timer call has no metadata.
@@ -221,7 +221,7 @@ final class ListenerMethod implements Handler {
                     .map(error -> (error instanceof FieldError field ? field.getField() + " " : "")
                             + error.getDefaultMessage())
                     .sorted()
-                    .collect(Collectors.joining("; ", "its metadata are not valid: ", "")));
+                    .collect(Collectors.joining("; ", "the kanban's metadata are not valid: ", "")));
         }
         return value;
     }

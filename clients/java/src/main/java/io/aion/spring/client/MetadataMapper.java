@@ -76,7 +76,7 @@ final class MetadataMapper {
      */
     static GiveUp mismatchError(String fieldPath, @Nullable Class<?> expectedType, @Nullable String detail) {
         return new GiveUp(
-                "its metadata do not fit the listener: " + (fieldPath.isEmpty() ? "" : fieldPath.substring(1) + " ")
+                "the kanban's metadata do not match the listener's parameter: " + (fieldPath.isEmpty() ? "" : fieldPath.substring(1) + " ")
                         + (expectedType == null
                                 ? "can't be read: " + detail
                                 : "is not a valid " + expectedType.getSimpleName()));
@@ -87,7 +87,7 @@ final class MetadataMapper {
         if (JsonValues.mapLeaves(output, this::toJsonValue) instanceof Map<?, ?> members) {
             return (Map<String, @Nullable Object>) members;
         }
-        throw new KanbanRefused("a " + output.getClass().getName() + " is not a JSON object; put it into a record");
+        throw new KanbanRefused("an output of type " + output.getClass().getName() + " is not a JSON object; wrap it in a record");
     }
 
     private @Nullable Object toJsonValue(Object value) {

@@ -75,7 +75,7 @@ final class MicroserviceLifecycle implements SmartLifecycle {
         try {
             client.awaitIdle(properties.endWhenIdle());
             if (running) {
-                LOG.info("no kanban for {}: the microservice exits", properties.endWhenIdle());
+                LOG.info("the microservice is exiting because it received no kanban for {}", properties.endWhenIdle());
                 context.close();
             }
         } catch (InterruptedException e) {

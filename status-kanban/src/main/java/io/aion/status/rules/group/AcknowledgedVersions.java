@@ -32,7 +32,7 @@ final class AcknowledgedVersions {
                     versions.getOrDefault(instance, 0L) - journal.emptyCommit().version();
             if (lostCount > 0) {
                 LOG.warn(
-                        "Redis has lost the last {} commits of {}, which continues from the older state",
+                        "Redis has lost the last {} state updates of the rule {}; the rule continues from an older state",
                         lostCount,
                         instance.service());
                 context.store().recordStateLoss(instance, context.clock().instant());

@@ -23,7 +23,7 @@ final class PoisonKanbanDetector {
     static final int MAX_ATTEMPTS = 5;
 
     static final String DEAD_LETTER_REASON = "the rules failed or were killed " + MAX_ATTEMPTS
-            + " times while they processed this kanban. AION's log has the cause; if that is a lack of"
+            + " times while they processed this kanban. AION's log has the cause; if the cause is a lack of"
             + " memory, send smaller kanban";
 
     private static final Logger LOG = LoggerFactory.getLogger(PoisonKanbanDetector.class);
@@ -77,7 +77,7 @@ final class PoisonKanbanDetector {
     }
 
     private void stopCounting(DataAccessException cause) {
-        LOG.debug("could not record the delivery attempts until these rules restart: {}", cause.toString());
+        LOG.debug("could not record a delivery attempt; attempts are not counted until these rules restart: {}", cause.toString());
         enabled = false;
     }
 

@@ -242,7 +242,7 @@ public final class RuleGroup implements AutoCloseable {
                 runTurns(newRun, tasks);
                 newRun.finish(tasks);
             } catch (InterruptedException e) {
-                LOG.info("{} stopped without its last commit; RabbitMQ will redeliver its kanban", thread.getName());
+                LOG.info("{} stopped before it had saved its latest state; RabbitMQ will redeliver its kanban", thread.getName());
             }
             // Store a stateless group's unconfirmed outputs if needed, so that they keep their IDs in the next run.
             newRun.storeFinalState(replaced);
@@ -286,7 +286,7 @@ public final class RuleGroup implements AutoCloseable {
         if (failure == null && !closed) {
             LOG.atWarn()
                     .setCause(cause instanceof DataAccessException ? null : cause)
-                    .log("{} will restart from its last commit: {}", thread.getName(), newFailure.text());
+                    .log("{} will restart from its last saved state: {}", thread.getName(), newFailure.text());
         }
         failure = newFailure;
     }
@@ -302,7 +302,7 @@ public final class RuleGroup implements AutoCloseable {
                         ? Optional.of(RuleTrouble.of(
                                 instance,
                                 RuleTrouble.Cause.NO_QUEUE,
-                                "it is waiting for RabbitMQ, or for a connected rule; see: aionctl get services"))
+                                "the rule is waiting for RabbitMQ, or for a connected rule; see: aionctl get services"))
                         : Optional.empty());
     }
 
@@ -335,17 +335,17 @@ public final class RuleGroup implements AutoCloseable {
             if (thrown instanceof OptimisticLockingFailureException) {
                 return new Failure(
                         RuleTrouble.Cause.NO_STATE,
-                        "Redis refused its commit, because it has another version of the state. That is normal after a"
+                        "could not save the rule's state, because Redis holds a different version of that state. That is normal after a"
                                 + " failover or restart of Redis. If it recurs, stop the second AION that uses the same"
                                 + " Redis and virtual host");
             }
             return thrown instanceof DataAccessException redisFailure
                     ? new Failure(
                             RuleTrouble.Cause.NO_STATE,
-                            "Redis, which stores its state, has failed ("
+                            "Redis, which stores the rule's state, has failed ("
                                     + redisFailure.getMostSpecificCause().getMessage()
                                     + "); check that Redis is running, and has free memory and disk space")
-                    : new Failure(RuleTrouble.Cause.FAILED, "it has failed with " + thrown + "; AION's log says more");
+                    : new Failure(RuleTrouble.Cause.FAILED, "the rule failed with " + thrown + "; see AION's log for details");
         }
     }
 

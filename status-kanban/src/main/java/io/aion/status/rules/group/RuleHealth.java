@@ -99,12 +99,12 @@ final class RuleHealth {
      */
     synchronized Optional<RuleTrouble> findTrouble(RuleInbox inbox, RuleOutbox outbox, boolean isUnrouted, long now) {
         if (!inbox.isReading()) {
-            return troubleOf(RuleTrouble.Cause.NO_QUEUE, "it can't read its queue; if this lasts, check RabbitMQ");
+            return troubleOf(RuleTrouble.Cause.NO_QUEUE, "the rule can't read its queue; if this lasts, check RabbitMQ");
         }
         if (isUnrouted) {
             return troubleOf(
                     RuleTrouble.Cause.NO_QUEUE,
-                    "it waits until the service broker has set up its routes; see: aionctl get services");
+                    "the rule is waiting for the service broker to set up its routes; see: aionctl get services");
         }
         if (outbox.toDeadLetters.oldestAgeMillis() > REPORT_AFTER_MILLIS) {
             return troubleOf(
@@ -122,19 +122,19 @@ final class RuleHealth {
         if (rejectedStreak >= (hasSucceeded || !definition.has(Trait.RAISES_ALARMS) ? STREAK_THRESHOLD : 1)) {
             return troubleOf(
                     RuleTrouble.Cause.GIVES_UP,
-                    "it moves every kanban to the dead-letter queue (aionctl dead list): " + lastRejection);
+                    "the rule moves every kanban to the dead-letter queue (aionctl dead list): " + lastRejection);
         }
         if (now - startedAt > REPORT_AFTER_MILLIS
                 || (slowStreak >= STREAK_THRESHOLD && inbox.unhandledCount() >= STREAK_THRESHOLD)) {
             return troubleOf(
                     RuleTrouble.Cause.SLOW,
-                    "it takes " + Math.max(lastDurationMillis, now - startedAt)
+                    "the rule takes " + Math.max(lastDurationMillis, now - startedAt)
                             + " ms for one kanban; simplify its expressions and patterns");
         }
         if (now - overdueSince > REPORT_AFTER_MILLIS) {
             return troubleOf(
                     RuleTrouble.Cause.UPSTREAM,
-                    "its outputs are over a minute late, because older kanban still wait; see: aionctl get services");
+                    "the rule's outputs are over a minute late, because older kanban are still waiting; see: aionctl get services");
         }
         return Optional.empty();
     }

@@ -81,7 +81,7 @@ final class RuleOutbox implements AutoCloseable {
         Trail trail = output.trail();
         String reasonPrefix = switch (output.destination()) {
             case NEXT -> "this output of the rule was refused: ";
-            case OWN_QUEUE -> "the rule's queue refused it: ";
+            case OWN_QUEUE -> "the rule's queue refused this kanban: ";
             case DEAD -> output.reason() + "; ";
         };
         return send(output, body)

@@ -252,7 +252,7 @@ public final class LinkedRule {
             journal.apply(e.stateChange());
             return reject(e.reason());
         } catch (BadKanban | KanbanRefused e) {
-            return reject("its output can't be sent: " + e.getMessage());
+            return reject("the rule's output can't be sent: " + e.getMessage());
         } catch (RuntimeException | StackOverflowError e) {
             // Otherwise the kanban would be redelivered forever and block the whole group.
             return reject("the rule failed with " + e);
@@ -317,7 +317,7 @@ public final class LinkedRule {
                     SmallFields.of(output.metadata()),
                     trail,
                     UnsentOutput.OutputDestination.DEAD,
-                    "this output of the rule can't be sent, and lacks its large fields here: " + e.getMessage(),
+                    "this output of the rule can't be sent (this copy omits its large fields): " + e.getMessage(),
                     SmallFields.LIMITS.maxBytes());
             return Optional.empty();
         }
