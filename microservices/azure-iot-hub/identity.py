@@ -38,8 +38,8 @@ class Identity:
         self._key_setting = "symmetricKey" if "idScope" in settings else "connectionString"
         if bool(self._key) == ("certificate" in settings):
             if "idScope" in settings:
-                raise SystemExit("give either 'symmetricKey' or 'certificate'")
-            raise SystemExit("give either a 'connectionString' with SharedAccessKey, or one with x509=true and 'certificate'")
+                raise SystemExit("set either 'symmetricKey' or 'certificate'")
+            raise SystemExit("set either a 'connectionString' with SharedAccessKey, or one with x509=true and 'certificate'")
         self._tls = tls.client_context(settings)
         self._clock_is_behind = False
 
@@ -70,9 +70,9 @@ class Identity:
                 continue
             was_behind, self._clock_is_behind = self._clock_is_behind, seconds == LONG_TOKEN_SECONDS
             if self._clock_is_behind and not was_behind:
-                log.warning("%s takes only tokens that last longer than a day, so this device's clock is behind; set it", remote_name)
+                log.warning("%s accepts only tokens valid for over a day, so this device's clock is behind; set the clock", remote_name)
             return connection
-        hint = f"the key in '{self._key_setting}'" if self._key else "that it knows 'certificate'"
+        hint = f"the key in '{self._key_setting}'" if self._key else "that 'certificate' is registered there"
         raise DeviceRefused(f"{subject} refuses the device '{login['clientId']}'; check {hint}, and that the device exists and is enabled")
 
     def _token(self, resource: str, seconds: int) -> str:

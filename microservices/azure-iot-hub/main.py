@@ -98,9 +98,9 @@ class IotHub(MqttBridge):
         # The hub disconnects when a message is too large, which would look like a permanent outage.
         size = len(body) + sum(len(f"{name}{value}".encode()) for name, value in properties.items())
         if size > MAX_MESSAGE_BYTES:
-            raise aion.GiveUp(f"its message has {size} bytes, but an IoT hub takes at most {MAX_MESSAGE_BYTES}")
+            raise aion.GiveUp(f"the message has {size} bytes, but an IoT hub accepts at most {MAX_MESSAGE_BYTES}")
         if len(topic) > MAX_TOPIC_BYTES:
-            raise aion.GiveUp(f"its properties make a topic of {len(topic)} bytes, but MQTT allows {MAX_TOPIC_BYTES}")
+            raise aion.GiveUp(f"the message properties make a topic of {len(topic)} bytes, but MQTT allows {MAX_TOPIC_BYTES}")
         # QoS 1, not retained.
         return Message(topic, body, 1, False)
 

@@ -55,9 +55,9 @@ class DirectMethods:
         status = azure.get("status", 200) if isinstance(azure, dict) else 200
         body, problem = template.as_text(fields).encode(), ""
         if isinstance(status, bool) or status not in range(1000):
-            problem = "the answer's azure.status is not a whole number from 0 to 999"
+            problem = "azure.status in the method response is not a whole number from 0 to 999"
         elif len(body) > MAX_RESPONSE_BYTES:
-            problem = f"the answer has {len(body)} bytes, but a method may answer with {MAX_RESPONSE_BYTES}"
+            problem = f"the method response has {len(body)} bytes, but the limit is {MAX_RESPONSE_BYTES}"
         _respond(connection, request_id, *((500, _error_body(problem)) if problem else (int(status), body)))
         with self._lock:
             self._open_calls.pop(request_id, None)

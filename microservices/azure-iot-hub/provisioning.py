@@ -90,10 +90,10 @@ class Provisioning:
                     return Assignment(state["assignedHub"].strip(), state["deviceId"].strip())
                 reason = one_line(state.get("errorMessage") or state["status"])
             except queue.Empty:
-                raise TryLater(f"{connection.broker} has not answered for {TIMEOUT_SECONDS:.0f} s") from None
+                raise TryLater(f"{connection.broker} did not respond within {TIMEOUT_SECONDS:.0f} s") from None
             except (ValueError, LookupError, TypeError, AttributeError):
-                reason = "its answer is malformed"
-        raise TryLater(f"{connection.broker} assigns no hub to '{self._registration_id}': {reason}; check its enrollment")
+                reason = "its response is malformed"
+        raise TryLater(f"{connection.broker} assigned no hub to '{self._registration_id}': {reason}; check its enrollment")
 
     def _await_result(self, connection: Connection, answers: queue.SimpleQueue[MQTTMessage]) -> Any:
         """Sends the registration, and polls until its status is no longer "assigning". Retries status 429 and above until the timeout."""
@@ -112,5 +112,5 @@ class Provisioning:
                 operation = quote(body["operationId"], safe="")
             if 300 <= status < 429 or time.monotonic() + delay > deadline:
                 hint = "; check 'idScope', 'registrationId' and the enrollment" if 300 <= status < 429 else ""
-                raise TryLater(f"{connection.broker} answers {status}{hint}: {one_line(bytes(answer.payload))}", delay)
+                raise TryLater(f"{connection.broker} responded with {status}{hint}: {one_line(bytes(answer.payload))}", delay)
             connection.ended.wait(delay)

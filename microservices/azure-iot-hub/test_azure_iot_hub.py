@@ -92,7 +92,7 @@ def test_a_method_is_answered_by_what_its_flow_sends_back(device, hub, start):
     reply_third({"text": "x" * 128 * 1024})
     assert first.result(WAIT_SECONDS) == (200, {"delay": 5, "done": True})
     assert second.result(WAIT_SECONDS) == (409, {"why": "busy"})
-    assert third.result(WAIT_SECONDS)[0] == 500 and "may answer with 131072" in device.take_dead()[1]
+    assert third.result(WAIT_SECONDS)[0] == 500 and "the limit is 131072" in device.take_dead()[1]
     assert [hub.events.get(timeout=WAIT_SECONDS)[1] for _ in range(2)] == [{"load": 1}, {"later": True}]
     assert hub.call("explode", {}).result(WAIT_SECONDS) == (404, {"error": "this device has no method 'explode'"})
 
@@ -110,12 +110,12 @@ def test_the_twin_gives_all_desired_properties_and_takes_reported_ones(device, h
     hub.twin_throttled = True
     bad = device.put({"a.b": 1}, connectionKey="reported")
     good = device.put({"speed": 2, "azure": {"version": 4}}, connectionKey="reported")
-    device.await_log("answers 429")
+    device.await_log("with 429")
     hub.twin_throttled = False
     device.await_handled(good)
     assert hub.reported == {"speed": 2, "$version": 2}
     id, reason = device.take_dead()
-    assert id == bad and "answers 400" in reason
+    assert id == bad and "with 400" in reason
 
 
 def test_a_wrong_key_has_one_sentence_and_loses_nothing(device, hub, start):

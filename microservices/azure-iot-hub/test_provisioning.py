@@ -116,8 +116,8 @@ def test_a_certificate_registers_over_websocket(device, dps, hub, settings, cert
     ("key", "state", "said"),
     [
         (KEY.replace("A", "B"), ASSIGNED, "check the key in 'symmetricKey'"),
-        (KEY, 401, "answers 401; check 'idScope'"),
-        (KEY, {"status": "disabled"}, "assigns no hub to 'test': disabled"),
+        (KEY, 401, "responded with 401; check 'idScope'"),
+        (KEY, {"status": "disabled"}, "assigned no hub to 'test': disabled"),
         (KEY, {"status": "failed", "errorMessage": "No linked hub"}, "No linked hub"),
         (KEY, ASSIGNED | {"assignedHub": None}, "malformed"),
     ],

@@ -21,7 +21,7 @@ PERMANENT_ERRORS = ("400", "413")
 def subscribe(connection: Connection, prefix: str) -> None:
     """Subscribes to all topics under the prefix. Raises TryLater if the hub refuses."""
     if connection.subscribe(prefix + "#", 1).is_failure:
-        raise TryLater(f"{connection.broker} refuses the subscription to {prefix}#; a hub of the basic tier takes only messages from devices")
+        raise TryLater(f"{connection.broker} refuses the subscription to {prefix}#; a basic-tier hub supports only device-to-cloud messages")
 
 
 class Twin:
@@ -36,20 +36,20 @@ class Twin:
         """Returns all desired properties, including `$version`."""
         status, answer = self._request(connection, "GET", b"")
         if status != "200":
-            raise TryLater(f"{connection.broker} answers {status} when asked for the twin")
+            raise TryLater(f"{connection.broker} responded with {status} to the request for the twin")
         desired: dict[str, Any] = json.loads(answer)["desired"]
         return desired
 
     def report(self, connection: Connection, patch: bytes) -> None:
         """Updates the reported properties. Raises GiveUp if the hub will never accept this patch."""
         if len(patch) > MAX_PATCH_BYTES:
-            raise aion.GiveUp(f"its reported properties have {len(patch)} bytes, but a twin holds 32 KB of them")
+            raise aion.GiveUp(f"the reported properties have {len(patch)} bytes, but a twin holds at most 32 KB")
         status, answer = self._request(connection, "PATCH/properties/reported", patch)
         if status in PERMANENT_ERRORS:
-            detail = one_line(answer) if answer else "a name must not have '.', '$' or a space, and all together may have 32 KB"
-            raise aion.GiveUp(f"{connection.broker} answers {status} to these reported properties: {detail}")
+            detail = one_line(answer) if answer else "names must not contain '.', '$' or a space, and the total size limit is 32 KB"
+            raise aion.GiveUp(f"{connection.broker} rejected the reported properties with {status}: {detail}")
         if not status.startswith("2"):
-            raise TryLater(f"{connection.broker} answers {status} to reported properties" + (", because it is throttling" if status == "429" else ""))
+            raise TryLater(f"{connection.broker} rejected reported properties with {status}" + (" (throttled)" if status == "429" else ""))
 
     def on_response(self, topic: str, payload: bytes) -> None:
         """Passes a message received under RESPONSES_TOPIC to the waiting request."""
@@ -73,4 +73,4 @@ class Twin:
                     continue
                 if answered_id == request_id:
                     return status, answer
-            raise TryLater(f"{connection.broker} has not answered a request to the twin for {TIMEOUT_SECONDS:.0f} s")
+            raise TryLater(f"{connection.broker} did not respond to a twin request within {TIMEOUT_SECONDS:.0f} s")

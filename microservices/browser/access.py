@@ -45,7 +45,7 @@ class Browsers:
         token, origin = bearer.strip() if scheme.lower() == "bearer" else parameter(request, "token"), header(request, "Origin")
         refusal = _find_refusal(self._settings, header(request, "Host"), origin, token)
         if refusal is Refusal.ORIGIN:
-            self._refusal_log.warning("refused a page of %s; if it is yours, add that to 'origins'", one_line(origin))
+            self._refusal_log.warning("refused a web page from the origin %s; to allow it, add the origin to 'origins'", one_line(origin))
         return refusal
 
 

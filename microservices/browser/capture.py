@@ -122,13 +122,13 @@ class Capture:
 
         async def wait_for_stall() -> None:
             await wait_until(flowing=False)
-            log.info("WebRTC has stopped, and the WebSocket takes over")
+            log.info("WebRTC has stopped; falling back to the WebSocket")
 
         await wait_until(flowing=True)
         while not incoming.samples.empty():  # already received over the WebSocket
             incoming.samples.get_nowait()
         self._uses_webrtc = True
-        log.info("the browser sends by WebRTC")
+        log.info("the browser is now sending over WebRTC")
         try:
             await send_json(page, "webrtc")
             await race(self._receive_webrtc(incoming), wait_for_stall())

@@ -43,7 +43,7 @@ class IncomingMedia:
                 for name, enabled in zip(("video", "audio", "a data channel"), (*is_enabled.values(), settings["messages"]), strict=True)
                 if enabled
             ]
-            raise SignallingError(HTTPStatus.UNPROCESSABLE_ENTITY, f"The offer has nothing that the settings ask for: send {' or '.join(names)}.")
+            raise SignallingError(HTTPStatus.UNPROCESSABLE_ENTITY, f"The offer contains none of the configured inputs: send {' or '.join(names)}.")
         self._next_frame: asyncio.Future[av.VideoFrame] | None = None
         self._reformatter = VideoReformatter()
         self._drop_log = Seldom()

@@ -47,14 +47,14 @@ class FrameCache:
         """Stores the frame if someone is watching or an update is due. Blocks on the cache."""
         value = f"{uuid.uuid4()}\n{json.dumps(frame.metadata)}\n".encode() + frame.picture
         if len(value) > MAX_MESSAGE_BYTES:
-            self._failure_log.warning("AION's page does not show a frame of %d bytes; it takes %d at most", len(value), MAX_MESSAGE_BYTES)
+            self._failure_log.warning("a frame of %d bytes is too large for AION's web page; the limit is %d bytes", len(value), MAX_MESSAGE_BYTES)
             return
         try:
             if frame.received_at >= self._next_update_at or self._cache.ask("EXISTS", f"aion:watched:{self._instance}"):
                 self._next_update_at = frame.received_at + IDLE_INTERVAL_SECONDS
                 self._cache.ask("SET", f"aion:live:{self._instance}", value, "EX", MAX_AGE_SECONDS)
         except aion.CacheError as error:
-            self._failure_log.warning("AION's page gets no live video: %s", error)
+            self._failure_log.warning("could not send live video to AION's web page: %s", error)
 
 
 class LiveVideo:
@@ -80,7 +80,7 @@ class LiveVideo:
         try:
             picture = work.payload("frame")
         except (LookupError, aion.PayloadGone, aion.CacheError, OSError) as error:
-            self._skip_log.warning("a kanban is not shown: %s", error)
+            self._skip_log.warning("could not show a kanban as live video: %s", error)
         else:
             # MEMBER is the metadata key that holds the payload references.
             metadata = {name: value for name, value in work.kanban.metadata.items() if name != MEMBER}

@@ -150,7 +150,7 @@ class VideoFeed:
                     asyncio.get_running_loop().call_later(KEY_FRAME_PAUSE_SECONDS + 0.01, self.wake)
                 last_encoded, packet = frame, await asyncio.to_thread(encoder.encode, frame.picture, key_frame)
                 if packet is None:
-                    self._unsupported_log.warning("WebRTC shows only upright frames in JPEG or PNG; pages get the others on their WebSocket")
+                    self._unsupported_log.warning("WebRTC shows only upright frames in JPEG or PNG; other frames are sent over the WebSocket")
                 for viewer in self._viewers:
                     viewer.put(EncodedVideoFrame(frame.metadata, packet))
             await self._woken.wait()

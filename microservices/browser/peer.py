@@ -54,7 +54,7 @@ class Peer:
             kinds = [section.kind for section in media]
             if not kinds or len(set(kinds)) < len(kinds):
                 raise SignallingError(
-                    HTTPStatus.UNPROCESSABLE_ENTITY, "The offer must have video, audio or data channels, and at most one track of a kind."
+                    HTTPStatus.UNPROCESSABLE_ENTITY, "The offer must have video, audio or data channels, and at most one track of each kind."
                 )
             # Remove the offer's candidates, so that this device sends only to addresses that passed an authenticated ICE check.
             await self._connection.setRemoteDescription(RTCSessionDescription(CANDIDATE_LINES.sub("", self.offer), "offer"))
@@ -85,7 +85,7 @@ class Peer:
         transceiver = self._transceiver("video", required=True)
         # aiortc stores the offer's direction reversed, so "sendonly" means that the peer only receives.
         if transceiver is None or transceiver._offerDirection not in ("sendonly", "sendrecv"):
-            raise SignallingError(HTTPStatus.UNPROCESSABLE_ENTITY, "The offer asks for no video: to send, call /whip.")
+            raise SignallingError(HTTPStatus.UNPROCESSABLE_ENTITY, "The offer does not request video. To send media, use /whip.")
         for other in self._connection.getTransceivers():
             if not other.stopped:
                 other.direction = "sendonly" if other is transceiver else "inactive"
@@ -125,7 +125,7 @@ class Peer:
             if self._transport and time.monotonic() - self._transport.last_received_at > IDLE_TIMEOUT_SECONDS:
                 if self._connection.connectionState != "connected":
                     unreachable_log.warning(
-                        "WebRTC from %s does not arrive; open the UDP port %d in the firewall", self.address, self._local_address[1]
+                        "no WebRTC traffic has arrived from %s; open the UDP port %d in the firewall", self.address, self._local_address[1]
                     )
                 return
             if any(cast(Any, receiver)._RTCRtpReceiver__decoder_queue.qsize() > MAX_UNDECODED_FRAMES for receiver in self._connection.getReceivers()):
@@ -143,7 +143,7 @@ class Peer:
             return transceiver
         if required:
             raise SignallingError(
-                HTTPStatus.UNPROCESSABLE_ENTITY, f"The offer has no {kind} codec that this device knows: offer {SUPPORTED_CODECS[kind]}."
+                HTTPStatus.UNPROCESSABLE_ENTITY, f"The offer has no {kind} codec that this device supports: offer {SUPPORTED_CODECS[kind]}."
             )
         return None
 

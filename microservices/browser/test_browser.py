@@ -142,7 +142,7 @@ def test_a_handled_frame_makes_room_and_bad_messages_do_no_harm(device):
             assert file.read_bytes() == JPEG + bytes([number])
             file.unlink()
     device.stop()
-    assert "still there" not in device.log and "Traceback" not in device.log
+    assert "is unreleased" not in device.log and "Traceback" not in device.log
 
 
 def test_sound_comes_in_wav_files_without_gaps_and_a_second_browser_waits_for_its_turn(device):

@@ -244,7 +244,7 @@ def test_each_refusal_is_one_sentence_and_the_next_offer_works(device):
     video, token = offer_of(OrangeVideo()), {"Authorization": "Bearer sesame"}
     av1 = video.replace("VP8/", "AV1/").replace("H264/", "VP9/")
     for path, body, headers, status, words in (
-        ("/whip", av1, token, 422, "no video codec that this device knows: offer VP8, or H.264"),
+        ("/whip", av1, token, 422, "no video codec that this device supports: offer VP8, or H.264"),
         ("/whep", av1.replace("sendonly", "recvonly"), token, 422, "no video codec"),
         ("/whip", video, {}, 401, "token is missing or wrong"),
         ("/whep", video, {"Authorization": "Bearer sésame"}, 401, "token is missing or wrong"),
@@ -257,7 +257,7 @@ def test_each_refusal_is_one_sentence_and_the_next_offer_works(device):
         ("/whip", offer_of(OrangeVideo(), OrangeVideo()), token, 422, "at most one track"),
         ("/whip", offer_of(AudioStreamTrack()), token, 422, "send video."),
         ("/whip", offer_of("video"), token, 422, "send video."),
-        ("/whep", video, token, 422, "to send, call /whip"),
+        ("/whep", video, token, 422, "To send media, use /whip"),
         ("/whip?socket=closed", video, token, 409, "WebSocket of this page"),
     ):
         answer = call(port, "POST", path, body, **headers)
@@ -279,7 +279,7 @@ def test_each_refusal_is_one_sentence_and_the_next_offer_works(device):
     watch = offer_of("video")
     sessions = [call(port, "POST", "/whep?token=sesame", watch)[1]["Location"] for _ in range(32)]
     # A machine that stands still for long has ended the first ones by then.
-    assert call(port, "POST", "/whep?token=sesame", watch)[0] == 503 or "does not arrive" in device.log
+    assert call(port, "POST", "/whep?token=sesame", watch)[0] == 503 or "no WebRTC traffic" in device.log
     call(port, "DELETE", sessions[-1])
     with opened(port, "/watch?token=sesame") as page:
         assert heard(page) == "start"
@@ -295,9 +295,9 @@ def test_a_device_that_cannot_get_the_packages_of_webrtc_runs_with_the_websocket
     subprocess.run("rm -r installed/browser/optional-requirements.txt lib/*/site-packages/aiortc*", shell=True, cwd=home / "environment", check=True)
     monkeypatch.setenv("AION_READY_MADE_HOME", str(home))
     port = start(device, camera="back")
-    assert "lacks a package of browser" in device.log and "goes on without" in device.log
+    assert "lacks a package of browser" in device.log and "continuing without" in device.log
     status, _, sentence = call(port, "POST", "/whip", offer_of(OrangeVideo()))
-    assert status == 501 and "only the WebSocket" in sentence
+    assert status == 501 and "WebRTC is not available" in sentence
     with sender(port) as page:
         assert heard(page) == "frame"
 

@@ -82,7 +82,7 @@ class WebServer:
             server = await serve(self._on_connected, address, port, ssl=self._tls, compression=None, **requests, **limits)
         except OSError as error:
             raise TryLater(f"can't listen on {address}, port {port}: {one_line(error)}") from None
-        log.info("listens on %s, port %d, for %s", address, port, "https" if self._tls else "http")
+        log.info("listening on %s, port %d, for %s", address, port, "https" if self._tls else "http")
         return server
 
     async def _on_request(self, browser: ConnectionWithBody, request: Request) -> Response | None:

@@ -71,7 +71,7 @@ class Signalling:
                 case "DELETE", Session(_, task):
                     await _cancel(task)
                     return _response(HTTPStatus.OK)
-            raise SignallingError(HTTPStatus.METHOD_NOT_ALLOWED, "POST an offer to /whip or /whep, and DELETE the address in the answer's Location.")
+            raise SignallingError(HTTPStatus.METHOD_NOT_ALLOWED, "POST an offer to /whip or /whep, and DELETE the URL from the Location header.")
         except SignallingError as error:
             # Log the reason, because clients such as OBS show only the status.
             if request.method == "POST" and error.status != HTTPStatus.FORBIDDEN:
@@ -100,7 +100,7 @@ class Signalling:
             await asyncio.to_thread(importlib.import_module, "peer")
         except ImportError as error:
             hint = "install the packages of optional-requirements.txt"
-            raise SignallingError(HTTPStatus.NOT_IMPLEMENTED, f"This device has only the WebSocket ({one_line(error)}): {hint}.") from None
+            raise SignallingError(HTTPStatus.NOT_IMPLEMENTED, f"WebRTC is not available on this device ({one_line(error)}): {hint}.") from None
         from peer import Peer
 
         page, path = self._page_of(request), f"{endpoint}/{secrets.token_urlsafe(16)}"
@@ -121,7 +121,7 @@ class Signalling:
         """
         if not (socket_id := parameter(request, "socket")):
             if self._browsers.is_full():
-                raise SignallingError(HTTPStatus.SERVICE_UNAVAILABLE, "Too many screens are connected: try again when another has left.")
+                raise SignallingError(HTTPStatus.SERVICE_UNAVAILABLE, "Too many screens are connected: try again after one has disconnected.")
             return None
         page = self._browsers.pages.get(socket_id)
         if page is None or any(session.page is page for session in self._sessions.values()):
@@ -130,7 +130,7 @@ class Signalling:
 
     async def _run(self, path: str, peer: "Peer", handler: PeerHandler, page: ServerConnection | None) -> None:
         # The waiting POST request gets this error if the session ends without an SDP answer.
-        failure = SignallingError(HTTPStatus.SERVICE_UNAVAILABLE, "The session has ended before its answer: try again.")
+        failure = SignallingError(HTTPStatus.SERVICE_UNAVAILABLE, "The session ended before the SDP answer was ready: try again.")
         try:
             await peer.read_offer()
             await race(handler(peer, page), peer.wait_ended(), *([page.wait_closed()] if page else []))

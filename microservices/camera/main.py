@@ -86,7 +86,7 @@ class Camera:
     def shoot(self, work: aion.Work) -> None:
         """Forwards the kanban with a fresh frame. Gives up after `maxAge`, because a late frame would show a different workpiece."""
         deadline = template.deadline(work, self._settings["maxAge"])
-        since, cause, saw_unusable_frame = time.monotonic(), "the kanban came too late", False
+        since, cause, saw_unusable_frame = time.monotonic(), "the kanban arrived too late", False
         while (remaining := deadline - time.monotonic()) > 0:
             if self._service.stopping.is_set():
                 raise TryLater("the microservice stopped before it got a frame")
@@ -100,7 +100,7 @@ class Camera:
                 since, saw_unusable_frame = time.monotonic(), True
             cause = Backoff.current_outage() or f"{self._subject} has sent no frame that is known to be current"
         cause = f"{self._subject}: {self._frame_check.record_miss()}" if saw_unusable_frame else cause
-        raise aion.GiveUp(f"no fresh frame within {self._settings['maxAge']} s of the start of its flow ('maxAge'): {cause}")
+        raise aion.GiveUp(f"no fresh frame within {self._settings['maxAge']} s of the start of the flow ('maxAge'): {cause}")
 
     def _metadata(self, frame: Frame) -> dict[str, object]:
         # `at` is the capture time in epoch seconds, and `clock` is the same moment on the monotonic clock.

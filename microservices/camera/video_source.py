@@ -35,7 +35,7 @@ USUAL_RATE = 25.0  # frames per second assumed for a file that specifies no rate
 USB_RESOLUTIONS = (1920, 1080), (1280, 720), (640, 480)  # tried in order; the last is OpenCV's default, too coarse to detect distant people
 USB_RATE = 30.0  # frames per second that most USB cameras support
 STOPPED_PROBLEM, UNPLUGGED_HINT = "it has stopped sending pictures", "check that the camera is plugged in"
-NO_PICTURE_PROBLEM = "it has no picture that can be read"
+NO_PICTURE_PROBLEM = "it delivered no readable picture"
 LAG_PROBLEM = "its stream falls behind, because the network or this device is too slow for it; choose a smaller stream"
 
 # Use TCP, because UDP packet loss on a busy network corrupts pictures. This variable is the only way to pass the option to FFmpeg.
@@ -158,7 +158,7 @@ class Source:
         opened_at = time.monotonic()
         is_remote = "://" in self._address  # checked first, because a URL may be too long for a file name
         is_file = not is_remote and Path(self._address).is_file()
-        reason = "OpenCV finds no video in it"
+        reason = "OpenCV found no video stream"
         if is_remote:
             reason = "check the camera's address, user and password"
             limits = [cv2.CAP_PROP_OPEN_TIMEOUT_MSEC, ANSWER, cv2.CAP_PROP_READ_TIMEOUT_MSEC, ANSWER]
@@ -284,7 +284,7 @@ def _diagnose_device(device: str) -> str:
     try:
         os.close(os.open(device, os.O_RDWR | os.O_NONBLOCK))
     except PermissionError:
-        return "this user may not use it; add the user to the group video (sudo adduser USER video), log in again and start AION again"
+        return "permission denied; add the user to the group video (sudo adduser USER video), log in again and start AION again"
     except OSError as error:
         if error.errno != errno.EBUSY:
             return UNPLUGGED_HINT

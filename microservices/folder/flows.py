@@ -65,7 +65,7 @@ class FlowStarter:
                 self._send_rows(record, self._rows(record))
             except (UnreadableFileError, FileNotFoundError) as error:
                 log.warning(
-                    "the rows of %r after line %d can't be sent, so the file counts as new: %s", record.version.display_name, record.line, error
+                    "the rows of %r after line %d can't be sent, so the file is treated as new: %s", record.version.display_name, record.line, error
                 )
                 self._store.forget(record.version.name)
                 self._unfinished = None

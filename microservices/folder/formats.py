@@ -68,7 +68,7 @@ class FileRows:
             file_format.lines += 1
             # Appended lines may not match the encoding of the earlier ones. U+FFFD marks bytes that could not be decoded.
             if self._lines_before and "\ufffd" in text:
-                self._skip_line(file_format.lines, f"line {file_format.lines} has bytes that are not {self._encoding}")
+                self._skip_line(file_format.lines, f"line {file_format.lines} has bytes that are not valid {self._encoding}")
             elif not file_format.encoding and (not text.isascii() or self._encoding != "utf-8"):
                 file_format.encoding = files.wide_encoding(file) or self._encoding
         if (

@@ -106,7 +106,7 @@ class FolderWatcher:
             except OSError as error:
                 self._io_errors[version] = f"the file {version.display_name!r} can't be copied or removed: {error.strerror}"
             except UnreadableFileError as cause:
-                self._refusals[version] = f"the file {version.display_name!r} is refused: {cause}"
+                self._refusals[version] = f"the file {version.display_name!r} was rejected: {cause}"
                 self._waiting_since[version.name] = now, version.size
                 if self._logged_refusals.get(version.name) != self._refusals[version]:  # log once, even if the file keeps growing
                     log.warning("%s", self._refusals[version])

@@ -126,7 +126,7 @@ def test_rows_of_csv_a_refused_file_and_a_file_that_grows(device):
     write(inbox / "lot.csv", "測定結果\r\n\r\n部品;mm\r\n007;10,5\r\n".encode("shift_jis"))
     device.start("folder", {"path": "inbox", "settle": 100, "format": "csv"})
     assert device.take()["metadata"] == {"部品": "007", "mm": 10.5, "folder": {"name": "lot.csv", "line": 4}}
-    device.await_log("the file 'bad.csv' is refused: line 3 has 3 values for 2 columns")
+    device.await_log("the file 'bad.csv' was rejected: line 3 has 3 values for 2 columns")
     with open(inbox / "lot.csv", "ab", buffering=0) as gauge:
         gauge.write(b"008;1")
         write(inbox / "bad.csv", b"part;mm\n1;2,5\n")
@@ -143,7 +143,7 @@ def test_json_lines_keep_their_values(device):
     device.start("folder", {"path": "inbox", "settle": 100, "format": "jsonl", "remove": True})
     assert device.take()["metadata"] == {"a": 340123450000000017, "b": None, "c": "0.12345678901234567891", "folder": {"name": "good", "line": 1}}
     assert device.take()["metadata"] == {"body": [1], "folder": {"name": "good", "line": 3}}
-    device.await_log("the file 'bad' is refused: line 2 is not a single JSON value")
+    device.await_log("the file 'bad' was rejected: line 2 is not a single JSON value")
     until(lambda: os.listdir(device.data / "inbox") == ["bad"])
 
 

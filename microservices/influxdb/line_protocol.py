@@ -74,7 +74,7 @@ def point_of(settings: Options, work: aion.Work) -> Point:
     if "fields" in settings:
         leaves = {name: part for name, part in leaves.items() if _is_listed(name, tuple(settings["fields"]))}
         if not leaves and not machine:  # a machine's reading may lack all listed fields, because it omits unchanged values
-            raise aion.GiveUp(f"the metadata has no field of 'fields': {', '.join(settings['fields'])}")
+            raise aion.GiveUp(f"the metadata has no field that is listed in 'fields': {', '.join(settings['fields'])}")
     else:
         leaves = {name: part for name, part in leaves.items() if not tags.get(name) and name != settings.get("time")}
     integers = tuple(settings.get("integers", ()))
@@ -109,7 +109,7 @@ def _is_listed(name: str, names: tuple[str, ...]) -> bool:
 def _escape_key(name: str) -> str:
     if name == "time" or '"' in name:
         raise aion.GiveUp(
-            f"no field or tag can be called {format_for_message(name)}; leave it out with 'fields', or name it in 'time' if it has the time"
+            f"no field or tag can be called {format_for_message(name)}; omit it with 'fields', or set 'time' to it if it is the timestamp"
         )
     return _escape(name, " ,=")
 
@@ -131,10 +131,10 @@ def _format_value(name: str, value: object, is_integer: bool) -> str:
         return str(value).lower()
     if not isinstance(value, int | float):
         if "\n" in (text := template.as_text(value)):
-            raise aion.GiveUp(f"its field '{name}' has a line end, which the line protocol can't hold; replace it, or leave it out with 'fields'")
+            raise aion.GiveUp(f"the field '{name}' has a line break, which the line protocol can't hold; replace it, or leave it out with 'fields'")
         return '"' + text.replace("\\", "\\\\").replace('"', '\\"') + '"'
     if is_integer and (value % 1 or not -(2**63) <= value < 2**63):
-        raise aion.GiveUp(f"its field '{name}' is in 'integers', but {format_for_message(value)} is not a whole number of 64 bits")
+        raise aion.GiveUp(f"the field '{name}' is listed in 'integers', but {format_for_message(value)} is not a 64-bit integer")
     if not is_integer and isinstance(value, int) and abs(value) > MAX_EXACT_INT:
-        raise aion.GiveUp(f"its field '{name}' has more digits than a float holds; add it to 'integers'")
+        raise aion.GiveUp(f"the field '{name}' has more digits than a float can hold; add it to 'integers'")
     return f"{int(value)}i" if is_integer else repr(value)

@@ -48,7 +48,7 @@ class PointWriter:
             # Dead-letter a kanban with omitted fields if nothing was written, it was resent, or a field was not reported in the last hour.
             if point.omitted and (not point.fields or work.trail.resent or point.omitted.keys() - self._reported_at.keys()):
                 self._reported_at |= dict.fromkeys(point.omitted, now)
-                note = ["its other fields were written, and for an hour later points lose this field without a report"] if point.fields else []
+                note = ["the other fields were written; for the next hour, later points silently omit this field"] if point.fields else []
                 batch.give_up(work, "; ".join([*point.omitted.values(), *note]))
 
 

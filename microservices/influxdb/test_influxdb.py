@@ -77,10 +77,10 @@ class TestContract:
 
     def test_a_value_arrives_as_it_is_or_its_kanban_goes_to_dead_alone(self, device, counterpart):
         readings = contract.odd_readings()
-        bad = {device.put({"text": readings.pop(1)["text"]}): "'text' has a line end", device.put({"none": 1}): "no field"}
+        bad = {device.put({"text": readings.pop(1)["text"]}): "'text' has a line break", device.put({"none": 1}): "no field"}
         sent = contract.put_all(device, readings[:3])
-        odd = [({"whole": 1.5}, "not a whole number"), ({"fraction": 2**53 + 1}, "add it to 'integers'"), ({"n": "today"}, "neither a time")]
-        bad |= {device.put(fields): words for fields, words in [*odd, ({"text": contract.HALF_EMOJI}, "half of a character")]}
+        odd = [({"whole": 1.5}, "not a 64-bit integer"), ({"fraction": 2**53 + 1}, "add it to 'integers'"), ({"n": "today"}, "neither a time")]
+        bad |= {device.put(fields): words for fields, words in [*odd, ({"text": contract.HALF_EMOJI}, "half a character")]}
         sent |= contract.put_all(device, readings[3:])
         device.start(counterpart.name, counterpart.settings)
         contract.assert_delivered(counterpart, sent)
@@ -95,7 +95,7 @@ def test_an_odd_field_costs_only_itself_and_is_reported_once(device, influx):
     device.await_handled(device.put({"heat": 20, "on": False} | machine("p", 20)))
     id, reason = device.take_dead()
     assert [point["heat"] for point in influx.points()] == list(range(21)) and influx.points()[-1]["on"] is False
-    assert id == sent[0] and "line end" in reason and reason.count("type conflict") == 2 and device.count("dead") == 0
+    assert id == sent[0] and "line break" in reason and reason.count("type conflict") == 2 and device.count("dead") == 0
 
 
 def test_machines_stay_apart_behind_a_rule(device, influx):

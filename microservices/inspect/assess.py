@@ -32,22 +32,22 @@ PIXELS_SCHEMA = json.loads(Path(__file__).with_name("settings.json").read_bytes(
 
 def parse_arguments() -> argparse.Namespace:
     defaults = list(dict.fromkeys([PIXELS_SCHEMA["default"], 224, PIXELS_SCHEMA["maximum"]]))
-    parser = argparse.ArgumentParser("run --assess inspect", description="Shows which bad parts inspect would miss, also with other settings.")
+    parser = argparse.ArgumentParser("run --assess inspect", description="Shows which bad parts 'inspect' would miss, and compares settings.")
     parser.add_argument("good", type=Path, help="a folder with pictures of good parts, as for 'pictures'")
-    parser.add_argument("bad", type=Path, help="a folder with pictures of bad parts, also in subfolders. It learns nothing from them")
-    parser.add_argument("--teach", type=int, default=20, metavar="N", help="how many of the good pictures it learns (default: 20)")
+    parser.add_argument("bad", type=Path, help="a folder with pictures of bad parts (subfolders included), used only for testing")
+    parser.add_argument("--teach", type=int, default=20, metavar="N", help="number of good pictures to train on (default: 20)")
     parser.add_argument("--pixels", type=int, nargs="+", default=defaults, metavar="N", help="values of 'pixels' to compare (default: %(default)s)")
-    parser.add_argument("--mask", type=Path, metavar="FILE", help="as the setting 'mask'")
-    parser.add_argument("--model", type=Path, metavar="FOLDER", help="as the setting 'model'")
-    parser.add_argument("--report", type=Path, default=Path("inspection.html"), metavar="FILE", help="default: inspection.html")
+    parser.add_argument("--mask", type=Path, metavar="FILE", help="same as the setting 'mask'")
+    parser.add_argument("--model", type=Path, metavar="FOLDER", help="same as the setting 'model'")
+    parser.add_argument("--report", type=Path, default=Path("inspection.html"), metavar="FILE", help="the report file (default: inspection.html)")
     args = parser.parse_args()
     if (
         not all(PIXELS_SCHEMA["minimum"] <= pixels <= PIXELS_SCHEMA["maximum"] for pixels in args.pixels)
         or not MIN_GOOD <= args.teach <= MAX_PICTURES
     ):
-        parser.error(f"--pixels takes {PIXELS_SCHEMA['minimum']} to {PIXELS_SCHEMA['maximum']}, and --teach {MIN_GOOD} to {MAX_PICTURES}")
+        parser.error(f"--pixels must be {PIXELS_SCHEMA['minimum']} to {PIXELS_SCHEMA['maximum']}, and --teach {MIN_GOOD} to {MAX_PICTURES}")
     if args.mask and args.mask.is_dir():
-        parser.error("--mask takes the file for this product")
+        parser.error("--mask must be the mask file of this product")
     return args
 
 
@@ -59,9 +59,9 @@ def usable_pictures(files: list[Path], allow_duplicates: bool) -> list[Path]:
             if is_blank(preview := thumbnail(picture(read_file(file)))):
                 raise aion.GiveUp(BLANK_FAULT)
             if not allow_duplicates and any(are_alike(preview, other) for other in kept.values()):
-                raise aion.GiveUp("the picture is the same as another")
+                raise aion.GiveUp("the picture is a duplicate")
         except aion.GiveUp as error:
-            print(f"{file} is left out: {error}", file=sys.stderr)
+            print(f"skipped {file}: {error}", file=sys.stderr)
         else:
             kept[file] = preview
     return list(kept)
@@ -69,7 +69,7 @@ def usable_pictures(files: list[Path], allow_duplicates: bool) -> list[Path]:
 
 def assess(model: Dinov2, pixels: int, mask: Image.Image | None, taught: list[Path], good: list[Path], bad: list[Path]) -> Assessment:
     """Scores all pictures at one resolution. `taught` holds the training pictures, each of which is scored against the others."""
-    print(f"judges {len(taught) + len(good) + len(bad)} pictures with {pixels} pixels", file=sys.stderr)
+    print(f"scoring {len(taught) + len(good) + len(bad)} pictures with {pixels} pixels", file=sys.stderr)
     patches = (model.patches(apply_mask(picture(read_file(file)), mask), pixels) for file in taught)
     judge = Judge(functools.reduce(GoodPictures.adding, patches, GoodPictures()))
 
@@ -91,7 +91,7 @@ def main() -> None:
     # Bad pictures may have duplicates, and good ones may not.
     good, bad = usable_pictures(list(args.good.glob("*")) + list(args.good.glob("good/*")), False), usable_pictures(list(args.bad.rglob("*")), True)
     if len(good) < MIN_GOOD or not bad:
-        raise SystemExit(f"it needs {MIN_GOOD} good pictures and a bad one; {args.good} has {len(good)}, and {args.bad} has {len(bad)}")
+        raise SystemExit(f"at least {MIN_GOOD} good pictures and 1 bad one are needed; {args.good} has {len(good)}, and {args.bad} has {len(bad)}")
     random.Random(0).shuffle(good)  # Shuffle, because files with adjacent names often show parts of one production batch.
     model = weights.load(args.model, Path(os.environ.get("HF_HOME", Path(sys.prefix).with_name("models"))))
     results = [assess(model, pixels, mask, good[: args.teach], good[args.teach :], bad) for pixels in args.pixels]
@@ -106,7 +106,7 @@ def main() -> None:
         )
     except OSError as error:
         raise SystemExit(f"{args.report} can't be written: {error.strerror}; name another file with --report") from None
-    print(f"\n{args.report} has the plots, and the pictures that it misclassified")
+    print(f"\n{args.report} contains the plots and the misclassified pictures")
 
 
 if __name__ == "__main__":

@@ -63,7 +63,7 @@ def html_page(results: Sequence[Assessment], jpeg_of: Callable[[ScoredPicture], 
         parts += [f"<h2>pixels: {result.pixels}</h2>", _plot(result), "<table>"]
         parts += ["<tr>" + "".join(f"<td>{cell}" for cell in row[1:]) for row in summary_table([result])] + ["</table>"]
         for title, mistakes in zip(("Bad parts that pass", "Good parts that are rejected"), result.mistakes(100), strict=True):
-            parts.append(f"<h3>{title} with tolerance 100: {len(mistakes)}{f', of which these {MAX_PICTURES}' * (len(mistakes) > MAX_PICTURES)}</h3>")
+            parts.append(f"<h3>{title} with tolerance 100: {len(mistakes)}{f', {MAX_PICTURES} of them shown' * (len(mistakes) > MAX_PICTURES)}</h3>")
             for scored in mistakes[:MAX_PICTURES]:
                 image = f'<img src="data:image/jpeg;base64,{base64.b64encode(jpeg_of(scored)).decode()}">'
                 parts.append(f"<figure>{image}<figcaption>{scored.score:.2f} {html.escape(str(scored.file))}</figcaption></figure>")

@@ -95,7 +95,7 @@ class Inspection:
         metadata = work.kanban.metadata
         if isinstance(teach := metadata.get("teach"), dict) and "undo" in teach:
             name = self._teachings.undo(number := template.as_text(teach["undo"])[:30], user_of(work))
-            log.info("the teaching %s is undone", number)
+            log.info("undid teaching number %s", number)
             self._products.get(name).learn()
             return
         name = self._product_name(work)
@@ -139,7 +139,7 @@ class Inspection:
                 self._service.here.data_path / "rejects", data, mark_anomalies(self._masked(name, image), anomaly)
             )
         except OSError as error:
-            self._write_log.warning("rejects are forwarded without their pictures, which can't be saved: %s", error)
+            self._write_log.warning("could not save pictures of rejected parts, so the results are forwarded without them: %s", error)
             return verdict, ()
 
     def _teach(self, work: aion.Work, name: str, kind: str, data: bytes) -> None:
@@ -155,7 +155,7 @@ class Inspection:
             if kind == "good" and score > judge.usual_limit:
                 self._require_confirmation(work, (user_of(work), name, file_name(data)), score)
                 file = self._teachings.folder / name / kind / file_name(data)
-                log.warning("%s is taught as good, although it scores %.2f; if it shows a flaw, that flaw passes", file, score)
+                log.warning("%s was taught as good despite its anomaly score of %.2f; any flaw in it will pass inspection", file, score)
         self._teachings.add(name, kind, data, user_of(work), score, work.kanban.metadata.get("shown"))
         self._last_picture = b"", None  # Users resend the picture to see the effect, which must not count as a frozen camera.
         product.learn()
@@ -187,7 +187,7 @@ class Inspection:
         # A screen's button sends the metadata of the displayed kanban in `shown`.
         name = template.fill("{shown.inspection.product?}", work) or template.fill(self._settings["product"], work).strip()
         if not FOLDER_NAME.fullmatch(name):
-            raise aion.GiveUp(f"its product {name[:70]!r} can't name a folder; that takes 1 to 63 characters, without '/' or a leading '.'")
+            raise aion.GiveUp(f"the product {name[:70]!r} is not a valid folder name; use 1 to 63 characters, without '/' or a leading '.'")
         return name
 
     def _new_product(self, name: str) -> Product:

@@ -15,7 +15,7 @@ MAX_GREY_SHARE = 0.1  # allowed fraction of grey pixels; soft brushes and JPEG c
 def load_masks(path: Path) -> dict[str, Image.Image]:
     """Loads the masks by product name. A single file applies to all products, under the key ''. Exits with all errors, if any."""
     files = {file.stem: file for file in visible_entries(path) if file.suffix.lower() in PICTURE_SUFFIXES} if path.is_dir() else {"": path}
-    masks, errors = {}, [] if files else [f"the folder {path} has no mask; name each after its product, as in 4711.png"]
+    masks, errors = {}, [] if files else [f"the folder {path} has no mask; name each mask file after its product, as in 4711.png"]
     for name, file in files.items():
         try:
             masks[name] = _load_mask(file)

@@ -81,7 +81,7 @@ class Product:
             if (files := [self.files("good"), self.files("bad")]) == self._files:
                 return
             if max(map(len, files)) > MAX_PICTURES:
-                log.warning("%s has too many pictures; only the newest %d good and bad ones count", self._folders[0], MAX_PICTURES)
+                log.warning("%s has too many pictures; only the newest %d good and bad pictures are used", self._folders[0], MAX_PICTURES)
             self._digests = {file: self._digest(file) for group in files for file in group[-MAX_PICTURES:]}
             self._features = {digest: self._features[digest] for digest in self._digests.values() if isinstance(digest, bytes)}
             bad = {digest for file in files[1][-MAX_PICTURES:] if isinstance(digest := self._digests[file], bytes)}
@@ -132,7 +132,7 @@ class Product:
                     raise aion.GiveUp(BLANK_FAULT)
                 self._features[digest] = Features(self._patches_of(image), preview)
         except aion.GiveUp as error:
-            log.warning("%s is left out: %s", file.path, error)
+            log.warning("skipped %s: %s", file.path, error)
             return str(error)
         return digest
 
@@ -141,15 +141,15 @@ class Product:
         if not judge:
             log.warning("%s %s", folder, self.fault)
             return
-        message = "%s has taught %d good and %d bad pictures; the limit %.2f will reject about %.0f %% of good parts"
+        message = "%s: trained on %d good and %d bad pictures; the score limit %.2f will reject about %.0f %% of good parts"
         log.info(message, folder, self.good_count, bad_count, judge.limit, 100 * judge.false_rejects)
         for file, score in zip(good, judge.scores, strict=True):
             if score > judge.far_limit:
-                log.warning("%s is far from all other good pictures, with the score %.2f; if it shows a flaw, that flaw passes", file, score)
+                log.warning("%s differs from all other good pictures (anomaly score %.2f); any flaw in it will pass inspection", file, score)
         if self.warning:
             log.warning("%s", self.warning)
         if judge.missed_count:
-            log.warning("%d of the bad pictures of %s would pass; show the flaw larger, or raise 'pixels'", judge.missed_count, folder)
+            log.warning("%d of the bad pictures of %s would pass; photograph the flaw more closely, or raise 'pixels'", judge.missed_count, folder)
 
 
 class ProductCache:

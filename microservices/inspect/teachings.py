@@ -44,7 +44,7 @@ class Teachings:
         """Undoes a teaching and returns its product. The picture reverts to its remaining teaching, or is deleted if there is none."""
         with self._transaction() as database:
             if not (row := database.execute("SELECT product, file, kind, undone FROM teachings WHERE number = ?", [number]).fetchone()):
-                raise aion.GiveUp(f"there is no teaching with the number {number}; take one from the list")
+                raise aion.GiveUp(f"there is no teaching with the number {number}; use a number from the list of taught pictures")
             product, name, kind, undone = row
             if not undone:
                 database.execute("UPDATE teachings SET undone = ?, undone_by = ? WHERE number = ?", (as_text(datetime.now(UTC)), user, number))
@@ -84,7 +84,7 @@ class Teachings:
         except OSError as error:
             raise aion.GiveUp(f"{self.folder} can't be written: {error.strerror}") from None
         except (sqlite3.Error, UnicodeError) as error:
-            raise aion.GiveUp(f"{self._file} can't be used: {error}; if it is damaged, delete it, which loses no picture") from None
+            raise aion.GiveUp(f"{self._file} can't be used: {error}; if it is damaged, delete it (no pictures are lost)") from None
 
 
 def _current_kinds(database: sqlite3.Connection) -> dict[tuple[str, str], str]:

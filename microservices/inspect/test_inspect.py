@@ -91,13 +91,13 @@ def test_nothing_is_good_until_it_is_taught_and_it_follows_its_folder(device, tm
     fill(folder, [*pictures[:4], pictures[0], pictures[4][:999]])
     device.start("inspect", settings)
     assert judged(device, pictures[0])["metadata"].items() >= {"good": False, "score": None}.items()
-    assert "has 4 good pictures" in device.log and device.log.count("5.png is left out") == 1
+    assert "has 4 good pictures" in device.log and device.log.count("5.png: ") == 1
     device.await_handled(put(device, pictures[5], teach="good"))
     device.stop()
     device.start("inspect", settings)
     assert judged(device, pictures[0])["metadata"]["good"]
     (folder / "5.png").write_bytes(pictures[4])
-    device.await_log("has taught 6 good")
+    device.await_log("trained on 6 good")
     folder.rename(tmp_path / "gone")
     device.await_log("has 1 good pictures")
     assert not judged(device, pictures[0])["metadata"]["good"]
@@ -111,7 +111,7 @@ def test_it_asks_before_it_learns_a_flaw_and_an_undo_brings_the_earlier_verdicts
     scratch, next_scratch = plate(100, "scratch"), plate(101, "scratch")
     before = judged(device, next_scratch)["metadata"]
     assert not before["good"] and before["inspection"]["taught"] == 8
-    device.await_log("has taught 8 good")
+    device.await_log("trained on 8 good")
 
     put(device, scratch, teach="good", sure=False)
     assert "differs from all good ones" in device.take_dead()[1] and judged(device, next_scratch)["metadata"] == before
@@ -119,8 +119,8 @@ def test_it_asks_before_it_learns_a_flaw_and_an_undo_brings_the_earlier_verdicts
     put(device, scratch, teach="good")  # as a program does that knows no question
     put(device, scratch, teach="good", sure=True)
     assert judged(device, scratch)["metadata"]["good"] and judged(device, next_scratch)["metadata"]["score"] < before["score"]
-    assert f"{file_name(scratch)} is taught as good, although it scores" in device.log
-    assert f"{file_name(scratch)} is far from all other good pictures" in device.log
+    assert f"{file_name(scratch)} was taught as good despite its anomaly score" in device.log
+    assert f"{file_name(scratch)} differs from all other good pictures" in device.log
 
     for _ in range(2):
         device.put({"teach": {"undo": 3}, "aionPage": {"name": "station", "user": "ann"}})
@@ -214,7 +214,7 @@ def test_the_assessment_shows_what_would_pass(tmp_path):
     fill(tmp_path / "bad" / "<cracks>", [plate(100, "scratch"), plate(51, "broken corner"), plate(1)])
     command = [Path(__file__).parents[1] / "run", "--assess", "inspect", "good", "bad", "--teach", "8", "--pixels", "112", "168"]
     done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=True)
-    assert "9.png is left out: the picture is the same" in done.stderr and "10.png is left out" in done.stderr
+    assert "9.png: the picture is a duplicate" in done.stderr and "10.png: " in done.stderr
     assert [row.split()[1:4] for row in done.stdout.splitlines() if row.split()[:1] == ["125"]] == [["1", "of", "3"]] * 2
     report = (tmp_path / "inspection.html").read_text()
     assert report.count("<circle") == 2 * 12 and report.count("&lt;cracks&gt;/2.png</figcaption>") == 2 and "/0.png</figcaption>" not in report
@@ -223,7 +223,7 @@ def test_the_assessment_shows_what_would_pass(tmp_path):
 def test_a_wrong_model_ends_it_with_the_cure(device, tmp_path):
     (tmp_path / "model.safetensors").write_bytes((2).to_bytes(8, "little") + b"{}")
     device.start("inspect", {"pictures": "pictures", "model": str(tmp_path)})
-    assert device.process.wait(WAIT_SECONDS) == 1 and "replace it with that of facebook/dinov2-small" in device.log
+    assert device.process.wait(WAIT_SECONDS) == 1 and "replace it with the file from facebook/dinov2-small" in device.log
 
 
 def test_a_stray_picture_does_not_move_the_limit_and_a_close_bad_one_lowers_it():

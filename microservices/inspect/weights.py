@@ -21,7 +21,7 @@ def load(folder: Path | None, models: Path) -> Dinov2:
         # Fail at startup on a wrong model, or every kanban would be dead-lettered.
         model.patches(Image.new("RGB", (PATCH_PIXELS, PATCH_PIXELS)), PATCH_PIXELS)
     except (OSError, KeyError, ValueError) as error:
-        raise SystemExit(f"{file} can't be used: {one_line(error)}; replace it with that of {MODEL}") from None
+        raise SystemExit(f"{file} can't be used: {one_line(error)}; replace it with the file from {MODEL}") from None
     return model
 
 

@@ -58,7 +58,7 @@ class LineDevice:
             if self._service.stopping.wait(QUIET_SECONDS):
                 raise TryLater(f"{self._subject} is not open")
         if not port or time.monotonic() > deadline:
-            raise aion.GiveUp(f"nothing was sent to {self._subject}: its flow began more than {self._settings['maxAge']} s ago ('maxAge')")
+            raise aion.GiveUp(f"nothing was sent to {self._subject}: the flow started more than {self._settings['maxAge']} s ago ('maxAge')")
         try:
             with self._command_log.writing(work, self._subject):
                 port.deliver(command, max(deadline, time.monotonic() + tcp.MIN_DELIVERY_SECONDS))
@@ -90,9 +90,9 @@ class LineDevice:
             if lines or not self._splitter.has_partial_line:
                 line_start = now
             elif paused and now - line_start > RESPONSE_TIMEOUT_SECONDS:
-                self._splitter.discard_partial(f"has no end after {RESPONSE_TIMEOUT_SECONDS:.0f} s (check 'framing')")
+                self._splitter.discard_partial(f"has no terminator after {RESPONSE_TIMEOUT_SECONDS:.0f} s (check 'framing')")
             if now > response_deadline:
-                raise TryLater(f"answers 'ask' with no line within {RESPONSE_TIMEOUT_SECONDS:.0f} s (check the command, 'framing' and the wires)")
+                raise TryLater(f"did not reply to 'ask' within {RESPONSE_TIMEOUT_SECONDS:.0f} s (check the command, 'framing' and the wiring)")
             # Keep only one request outstanding. A slow device would otherwise queue them and answer later and later.
             if now >= next_poll_at:
                 next_poll_at = max(next_poll_at + self._settings["every"] / 1000, now)

@@ -43,7 +43,7 @@ class LineSplitter:
             self._pending = self._pending.lstrip(TRAILERS)
         lines = [line for part in terminated if (line := self._complete_line(part))]
         if len(self._pending) > MAX_LINE_BYTES:
-            self.discard_partial(f"has no end within {MAX_LINE_BYTES} bytes (check 'framing' and 'baud')")
+            self.discard_partial(f"has no terminator within {MAX_LINE_BYTES} bytes (check 'framing' and 'baud')")
         return lines
 
     def end_by_pause(self) -> list[bytes]:

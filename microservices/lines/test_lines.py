@@ -66,12 +66,12 @@ def test_ten_thousand_lines_come_once_whole_and_in_order(device, connected):
 def test_half_a_line_is_never_a_value(device, connected):
     reader = connected()
     reader.sendall(b"x" * 3 * MAX_LINE_BYTES + b"\n007\n12")
-    device.await_log("has no end after 5 s")
+    device.await_log("has no terminator after 5 s")
     reader.sendall(b"34\n\xff\n008\n56")
     reader.close()
     connected().sendall(b"\n009\n")
     assert [device.take()["metadata"] for _ in range(3)] == [{"line": code} for code in ("007", "008", "009")]
-    assert sum("no end within" in one for one in warnings(device)) == 1
+    assert sum("no terminator within" in one for one in warnings(device)) == 1
 
 
 def test_a_value_adds_no_command_and_an_old_kanban_is_not_sent(device, connected):

@@ -30,16 +30,16 @@ class LineCodec:
         except ValueError as error:
             raise SystemExit(str(error)) from None
         if "\n".encode(self._encoding) != b"\n":
-            raise SystemExit("'encoding' must have a line end of one byte, as utf-8 and shift_jis do")
+            raise SystemExit("'encoding' must encode a line break as one byte, as utf-8 and shift_jis do")
         if unknown := [name for name in settings.get("numbers", ()) if name not in self._pattern.groupindex]:
-            raise SystemExit(f"'numbers' takes named groups of 'pattern', which has no {', '.join(unknown)}")
+            raise SystemExit(f"'numbers' lists names that are not named groups in 'pattern': {', '.join(unknown)}")
 
     def fields(self, line: bytes) -> dict[str, Any]:
         """Parses a line. Raises ValueError with a message that completes the phrase "a line that ..."."""
         try:
             text = line.decode(self._encoding)
         except UnicodeDecodeError:
-            raise ValueError(f"is not {self._settings['encoding']} (check 'encoding', 'baud', 'dataBits' and 'parity')") from None
+            raise ValueError(f"is not valid {self._settings['encoding']} (check 'encoding', 'baud', 'dataBits' and 'parity')") from None
         if "pattern" not in self._settings and text.startswith("{"):
             with contextlib.suppress(ValueError):
                 return {"line": text} | incoming.as_fields(incoming.parse_json(text))
@@ -52,7 +52,7 @@ class LineCodec:
         try:
             return self._frame(template.fill(self._settings["send"], work, self._require_safe))
         except UnicodeEncodeError as error:
-            raise aion.GiveUp(f"nothing was sent: {self._settings['encoding']} has no {error.object[error.start]!r}") from None
+            raise aion.GiveUp(f"nothing was sent: {self._settings['encoding']} can't encode {error.object[error.start]!r}") from None
 
     def _frame(self, text: str) -> bytes:
         return FRAME_FORMATS[self._settings["framing"]].format(text).encode(self._encoding)
@@ -61,8 +61,8 @@ class LineCodec:
         """Rejects characters that could inject a command: line breaks, but also a semicolon in SCPI or a caret in ZPL."""
         for char in value:
             if not char.isprintable() or not (char.isalnum() or char in f" {self._settings['signs']}"):
-                hint = "; if it can't on this device, add it to 'signs'" if char.isprintable() else ""
-                raise aion.GiveUp(f"nothing was sent: a value has {char!r}, which could begin another command{hint}")
+                hint = "; if this character is safe for the device, add it to 'signs'" if char.isprintable() else ""
+                raise aion.GiveUp(f"nothing was sent: a value contains {char!r}, which could start another command{hint}")
         return value
 
 

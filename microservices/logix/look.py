@@ -13,12 +13,12 @@ MAX_TAGS = 500  # the most tags that the setting `read` allows
 
 
 def main() -> None:
-    parser = argument_parser(__file__, "Reads tags of a Logix controller, and prints a line for 'read' for each.", ("host", "port", "slot"))
-    parser.add_argument("tags", nargs="*", default=[], help=f"such as Motor.Speed or Zones[0..3]. Without any, the first {MAX_TAGS} that it lists")
+    parser = argument_parser(__file__, "Reads tags of a Logix controller, and prints a 'read' entry for each tag.", ("host", "port", "slot"))
+    parser.add_argument("tags", nargs="*", default=[], help=f"tags, such as Motor.Speed or Zones[0..3] (default: the controller's first {MAX_TAGS})")
     args = vars(parser.parse_args())
     names, settings, address_schema = args.pop("tags"), cast(LogixSettings, args), schema_of(__file__)["read"]["additionalProperties"]
     if "host" not in settings:
-        parser.error("it needs --host")
+        parser.error("--host is required")
     if invalid := [name for name in names if not accepts(address_schema, name)]:
         parser.error(f"'{invalid[0]}' is not {address_schema['title']}")
     with exit_on_failure(plc_name(settings)), contextlib.closing(Client(settings)) as client:

@@ -91,12 +91,12 @@ class Tag:
     def encode(self, value: object) -> object:
         """Validates a value and converts it to the argument for `write`."""
         if self._is_custom_string or self._type == LONG_STRING:
-            raise ValueRefusedError("of all types of texts, AION writes only STRING")
+            raise ValueRefusedError("STRING is the only string type that AION can write")
         if self._scaled_layout:
             return struct.unpack(f">{self._code}", self._scaled_layout.encode(value))[0]
         converted = fit_to_type(value, self._code)
         if self._code == "s" and (len(converted) > MAX_STRING_CHARS or max(converted, default="") > "\xff"):
-            raise ValueRefusedError(f"it takes at most {MAX_STRING_CHARS} characters of Latin-1")
+            raise ValueRefusedError(f"the tag holds at most {MAX_STRING_CHARS} Latin-1 characters")
         return converted
 
     def write(self, encoded: object) -> None:

@@ -15,7 +15,7 @@ def address_parser(rows: Sequence[tags.Row]) -> tags.AddressOf:
         name = (f"Program:{row['scope']}." if row.get("scope") else "") + row.get("address", "")
         if array := re.search(r"\[(.+)\]$", row.get("type", "")):
             if not array[1].isdecimal():
-                raise ValueRefusedError("name the elements of an array with several dimensions one by one")
+                raise ValueRefusedError("list each element of a multidimensional array separately")
             name += f"[0..{int(array[1]) - 1}]"
         return name + suffix(row)
 

@@ -51,7 +51,7 @@ class DigestScheduler:
                 self._close(work, group, work.time + MILLISECOND)
             case ["send", id]:
                 if id not in work.state:
-                    raise aion.GiveUp(f"this gathered mail was sent, or is older than {RETENTION.days} days")
+                    raise aion.GiveUp(f"this digest mail was already sent, or is older than {RETENTION.days} days")
                 to = work.state[id]["to"]
                 rows = [row for name in _entry_names(work, id) for row in work.state[name]]
                 self._send_now(to, compose_digest(self._settings, work, to, rows, self._zone))

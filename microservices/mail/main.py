@@ -43,7 +43,7 @@ class Mailer:
                 with contextlib.suppress(OSError):
                     server.quit()
         except smtplib.SMTPResponseException as answer:
-            raise TryLater(f"{self._server_name} answers {answer.smtp_code} {one_line(answer.smtp_error)}") from None
+            raise TryLater(f"{self._server_name} responded with {answer.smtp_code} {one_line(answer.smtp_error)}") from None
         except OSError as error:
             raise TryLater(f"{self._server_name} can't be used: {one_line(error)}") from None
         if refused:
@@ -68,7 +68,7 @@ class Mailer:
             if self._tokens:
                 self._tokens.invalidate()
             hint = f"that the application of 'oauth' may send as {settings['from']}" if self._tokens else "'username' and 'password'"
-            raise TryLater(f"{self._server_name} answers {refusal.smtp_code} {one_line(refusal.smtp_error)}; check {hint}") from None
+            raise TryLater(f"{self._server_name} responded with {refusal.smtp_code} {one_line(refusal.smtp_error)}; check {hint}") from None
 
     def _send_envelope(self, server: smtplib.SMTP, to: list[str], size: int) -> dict[str, Reply]:
         """Sends the envelope and returns the permanently rejected recipients.

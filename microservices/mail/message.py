@@ -34,7 +34,7 @@ def recipients(settings: Options, work: aion.Work) -> list[str]:
     addresses.pop("", None)
     for address, entry in addresses.items():
         if not ADDRESS.fullmatch(address):
-            raise aion.GiveUp(f"'{entry}' of 'to' is not one mail address in this kanban")
+            raise aion.GiveUp(f"the entry '{entry}' of 'to' does not resolve to a single mail address for this kanban")
     if not addresses:
         raise aion.GiveUp("all entries of 'to' are empty for this kanban")
     return list(addresses)
@@ -137,13 +137,13 @@ def attachments(work: aion.Work) -> list[tuple[Path, bytes]]:
             if file.name.endswith(".snapshot.jpg") and not file.exists():
                 continue  # The snapshot was deleted or is on another node. Send the alarm without it.
             if not file.is_relative_to(data_folder) or not file.is_file():
-                raise aion.GiveUp(f"{name!r} of its fileList is not a file in {data_folder}")
+                raise aion.GiveUp(f"{name!r} in the kanban's fileList is not a file in {data_folder}")
             with open(file, "rb") as opened:
                 content = opened.read(remaining + 1)
         except (OSError, ValueError) as error:
-            raise aion.GiveUp(f"{name!r} of its fileList can't be read: {error}") from None
+            raise aion.GiveUp(f"{name!r} in the kanban's fileList can't be read: {error}") from None
         remaining -= len(content)
         if remaining < 0:
-            raise aion.GiveUp(f"its files have more than {MAX_ATTACHMENT_BYTES} bytes, which is too much for a mail")
+            raise aion.GiveUp(f"the kanban's files total more than {MAX_ATTACHMENT_BYTES} bytes, which is too much for a mail")
         files.append((file, content))
     return files

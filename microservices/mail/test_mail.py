@@ -87,7 +87,7 @@ def test_text_stays_text(device):
     assert [one.mail["Subject"] for one in mails] == [subject.replace("\r\n", "  ") for subject in subjects]
     for one in mails:
         assert (one.to, one.mail["Bcc"], one.mail.get_content().splitlines()) == (["shift@example.com"], None, text.splitlines())
-    assert device.take_dead() == (two, "'{to?}' of 'to' is not one mail address in this kanban")
+    assert device.take_dead() == (two, "the entry '{to?}' of 'to' does not resolve to a single mail address for this kanban")
 
 
 def test_a_refusal_for_now_waits_and_one_for_good_goes_to_dead(device):

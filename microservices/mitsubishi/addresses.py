@@ -42,7 +42,7 @@ class ShiftJisText:
             data: bytes = fit_to_type(value, "s").encode("cp932")
             if len(data) <= self.capacity and self.decode(words := self._swap_if_needed(data.ljust(self.size, b"\0"))) == value:
                 return words
-        raise ValueRefusedError(f"it takes at most {self.capacity} bytes of Shift_JIS")
+        raise ValueRefusedError(f"the address holds at most {self.capacity} bytes of Shift_JIS")
 
     def _swap_if_needed(self, data: bytes) -> bytes:
         # `index ^ 1` is the other byte of the same word.
@@ -52,7 +52,7 @@ class ShiftJisText:
 def parse_point(text: str, series: str) -> Point:
     """Parses an address whose type the schema has validated. Raises ValueRefusedError if this PLC series has no such device."""
     if not (match := _ADDRESS.fullmatch(text)):
-        raise ValueRefusedError(f"'{text}' is not a device")
+        raise ValueRefusedError(f"'{text}' is not a PLC device address")
     area, length = match["area"], int(match["length"] or 0)
     base, base_name = (
         (8, "octal") if area in ("X", "Y") and series in OCTAL_SERIES else (16, "hexadecimal") if area in HEXADECIMAL_DEVICES else (10, "decimal")

@@ -14,14 +14,14 @@ TYPES = ("INT", "UINT", "DINT", "UDINT", "REAL", "LREAL", "STRING[20]")
 
 
 def main() -> None:
-    parser = argument_parser(__file__, "Reads one device, and prints a line for 'read' in each type that it can have.", SETTING_KEYS)
-    parser.add_argument("device", help="without a type, such as D100 or Y20")
+    parser = argument_parser(__file__, "Reads one PLC address, and prints an entry for the 'read' setting for each possible data type.", SETTING_KEYS)
+    parser.add_argument("device", help="the address without a data type, such as D100 or Y20")
     args = vars(parser.parse_args())
     device, settings = args.pop("device").upper(), cast(MitsubishiSettings, args)
     if not all(key in settings for key in SETTING_KEYS):
-        parser.error("it needs --host, --port and --series")
+        parser.error("--host, --port and --series are required")
     if not device.isalnum() or not accepts(schema_of(__file__)["read"]["additionalProperties"], device):
-        parser.error(f"'{device}' is not a device without a type, such as D100 or Y20")
+        parser.error(f"'{device}' is not a plain PLC address (without a data type), such as D100 or Y20")
     with exit_on_failure(plc_name(settings)), contextlib.closing(Plc(settings)) as plc:
         types = ("BOOL",) if parse_point(device, settings["series"]).area in BIT_DEVICES else TYPES
         addresses = {type_name.lower().partition("[")[0]: f"{device} {type_name}" for type_name in types}

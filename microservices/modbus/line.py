@@ -90,7 +90,7 @@ class Line:
             and not self._should_pause_after_timeout
         ):
             self._should_pause_after_timeout = True
-            message = "unit %d of %s has missed a request that closely followed one to the silent unit %d; the line now pauses for %.1f s after those"
+            message = "unit %d of %s missed a request sent just after unit %d timed out; AION now pauses for %.1f s after such timeouts"
             log.info(message, unit, line_name(self._settings), silent_unit, LISTEN_WINDOW_SECONDS)
         self._last_unanswered = unit, started + self._pause
         # The seconds during which the response may still arrive. Modbus TCP needs no such wait, because it has transaction ids.

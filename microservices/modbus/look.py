@@ -26,14 +26,14 @@ def candidates(address: str) -> dict[str, str]:
 
 
 def main() -> None:
-    parser = argument_parser(__file__, "Reads one address of a Modbus device, and prints a line for 'read' in each type and order.", SETTING_KEYS)
-    parser.add_argument("address", nargs="+", help="without a type, such as 40003 or holding 2")
+    parser = argument_parser(__file__, "Reads one Modbus address, and prints a 'read' entry for each data type and byte order.", SETTING_KEYS)
+    parser.add_argument("address", nargs="+", help="the address without a data type, such as 40003 or holding 2")
     args = vars(parser.parse_args())
     address, settings = " ".join(args.pop("address")), cast(ModbusSettings, args)
     if ("host" in settings) == ("serial" in settings):
-        parser.error("it needs either --host or --serial")
+        parser.error("either --host or --serial is required")
     if speaks_rtu(settings) and settings["unit"] == 0:
-        parser.error("with RTU, no device answers --unit 0")
+        parser.error("--unit must not be 0 with RTU, because no device responds to a broadcast")
     address_schema = schema_of(__file__)["read"]["additionalProperties"]
     if not accepts(address_schema, address) or not all(accepts(address_schema, candidate) for candidate in candidates(address).values()):
         parser.error(f"'{address}' is not an address without a type; write 40003, which counts from 1, or holding 2, which counts from 0")

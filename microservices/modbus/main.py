@@ -101,9 +101,9 @@ def devices_of(settings: ModbusSettings, shared: dict[str, str] | None = None) -
     if any("countsFrom" in section and not isinstance(section.get("read"), str) for section in (settings, *settings.get("units", ()))):
         errors.append("'table' and 'countsFrom' have no effect unless the 'read' beside them names a tag list; remove them")
     if has_units and settings["unit"] != 1:
-        errors.append("'unit' has no effect beside 'units'; make it an entry there")
+        errors.append("'unit' has no effect when 'units' is set; move it into 'units' as an entry")
     if speaks_rtu(settings) and any(device.id == 0 for device in devices.values()):
-        errors.append("with RTU, 'unit' must not be 0: every device on the wire takes such a write, and none answers")
+        errors.append("with RTU, 'unit' must not be 0: 0 is the broadcast address, so every device executes the write and none responds")
     if errors:
         raise SystemExit("; ".join(errors))
     return devices

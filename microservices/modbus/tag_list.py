@@ -36,7 +36,7 @@ def address_parser(settings: ModbusSettings | UnitSettings, rows: Sequence[Row])
     """Returns the function that converts a row to an address. Raises UnreadableFileError if the list's numbering is ambiguous."""
     suffix, addresses = scale_formatter(rows), [_raw_address(row).partition(".")[0] for row in rows]
     if unmarked := [address for address in addresses if re.fullmatch(r"(?=.*\d)(?=.*[a-f])[0-9a-f]{1,4}", address)]:
-        raise UnreadableFileError(f"the address {unmarked[0].upper()} is hexadecimal, so the others may be too; call that column Address hex")
+        raise UnreadableFileError(f"the address {unmarked[0].upper()} is hexadecimal, so the others may be too; rename the column to 'Address hex'")
     if "countsFrom" not in settings and (
         plain := [address for address in addresses if _parse_number(address) is not None and not _PREFIXED_ADDRESS.fullmatch(address)]
     ):
@@ -75,7 +75,7 @@ def _parse_table(text: str) -> str:
         return word
     if code := re.fullmatch(r"(?:fc ?|0x)?0?([1-4])h?(?: *[/,].*)?", text.lower()):
         return TABLES_BY_FUNCTION[int(code[1])]
-    raise ValueRefusedError(f"'{text}' is not a table, such as holding, or a function code from 1 to 4" if text else "it has no table; set 'table'")
+    raise ValueRefusedError(f"'{text}' is not a table, such as holding, or a function code from 1 to 4" if text else "no table given; set 'table'")
 
 
 def _type_of(row: Row, is_bit: bool) -> str:
@@ -86,5 +86,5 @@ def _type_of(row: Row, is_bit: bool) -> str:
     if type_name in STRING_TYPES and length.isdecimal():
         return f"STRING[{2 * int(length)}]"
     if length.isdecimal() and not is_bit and (code := STRUCT_CODES.get(type_name or "UINT")) and int(length) != Number(code).size // 2:
-        raise ValueRefusedError(f"it has a length of {length} registers, which does not fit the type {type_name or 'UINT'}")
+        raise ValueRefusedError(f"the tag has a length of {length} registers, which does not fit the type {type_name or 'UINT'}")
     return type_name

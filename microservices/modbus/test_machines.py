@@ -130,7 +130,7 @@ def test_machines_are_read_on_threads_if_greenlet_is_not_installed(device, plant
         device.process = subprocess.Popen([sys.executable, Path(__file__).with_name("main.py")], env=os.environ | variables, stdout=output)
     device.take_where(lambda values: values["machine"]["name"] == "a")
     device.take_where(lambda values: values["machine"]["name"] == "b")
-    assert "on its own thread" in device.log
+    assert "one thread per machine" in device.log
 
 
 def test_writes_for_a_machine_that_is_away_never_fill_the_window(device, plant, refusing):
@@ -142,7 +142,7 @@ def test_writes_for_a_machine_that_is_away_never_fill_the_window(device, plant, 
     write(device, "near", 2)
     device.channel = channel
     until(lambda: plant.written[machines["near"]["port"]] == [2])
-    assert "too many kanban wait" in device.take_dead()[1]
+    assert "too many kanban are waiting" in device.take_dead()[1]
 
 
 def test_a_saved_list_takes_effect_with_the_writes_that_wait_and_a_broken_one_does_not(device, plant, refusing, tmp_path):
@@ -249,12 +249,12 @@ def test_a_list_is_read_as_people_save_it(tmp_path, text, encoding):
 def test_a_wrong_row_is_left_out_with_its_line(tmp_path, caplog):
     rows = ["Name,IP,Port", "a,10.0.0.1", "b,10.0.0.010", "c,10.0.0.3,0", "a,10.0.0.4", "d,10.0.0.1", "e", ",10.0.0.5"]
     assert list(listed(tmp_path, "\n".join(rows))) == ["a"]
-    assert [message.partition("leaves out ")[2] for message in caplog.messages] == [
+    assert [message.partition(": skipped ")[2] for message in caplog.messages] == [
         "line 3, 'b': the host '10.0.0.010' is not a host name, or an IP address without a port and leading zeros",
         "line 4, 'c': the port '0' is not a whole number from 1 to 65535",
-        "line 5, 'a': line 2 has that name already",
-        "line 6, 'd': line 2 has that address already",
-        "line 7, 'e': it has no host",
+        "line 5, 'a': line 2 already has the same name",
+        "line 6, 'd': line 2 already has the same address",
+        "line 7, 'e': the machine has no host",
         "line 8, '': the name '' is not a name of up to 63 characters in one line",
     ]
     with pytest.raises(SystemExit, match="no line has the headers Name and Host"):

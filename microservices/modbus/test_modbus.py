@@ -204,7 +204,7 @@ def test_a_write_survives_a_closed_connection_but_is_never_repeated(device, plc,
     proxy.cut_after = lambda data: data[7:10] == bytes([6, 0, 11])
     unconfirmed = device.put({"b": 3, "a": 3})
     id, reason = device.take_dead()
-    assert id == unconfirmed and "'b', which may have been written" in reason and reason.endswith("written before it: a")
+    assert id == unconfirmed and "'b', which may have been written" in reason and reason.endswith("already written: a")
     assert proxy.cuts == 1
     proxy.is_unreachable = True
     device.put({"a": 4})
@@ -214,7 +214,7 @@ def test_a_write_survives_a_closed_connection_but_is_never_repeated(device, plc,
     device.put({"b": 5}, unconfirmed)  # a sender's duplicate, with another value so that a write would show
     start(device, proxy, **settings)
     id, reason = device.take_dead()
-    assert id == unconfirmed and "delivered before" in reason
+    assert id == unconfirmed and "was redelivered" in reason
     assert registers(plc, 10, 2) == [4, 3]
     device.await_handled(device.put({"b": 6}, unconfirmed, {"aion-resent": 1}))
     assert registers(plc, 10, 2) == [4, 6]

@@ -64,11 +64,11 @@ def test_a_row_that_cannot_be_used_gets_a_sentence_and_the_others_go_on(tags, ca
         "I;40008",
     ]
     assert tags("\n".join(rows)) == {"U": "40001 INT", "I": "40008"}
-    assert [message.partition("leaves out ")[2] for message in caplog.messages] == [
-        "line 3, 'U': line 2 has that name already; rename one",
+    assert [message.partition(": skipped ")[2] for message in caplog.messages] == [
+        "line 3, 'U': line 2 already has the same name; rename one of the tags",
         "line 4, '': a name needs 1 to 63 characters",
         "line 5, 'B': '40004 BCD' is not a Modbus address with its type",
-        "line 6, 'L': it has a length of 2 registers, which does not fit the type INT",
+        "line 6, 'L': the tag has a length of 2 registers, which does not fit the type INT",
         "line 7, 'F': '1.000' is not a plain number",
     ]
 
@@ -82,11 +82,11 @@ def test_a_number_that_contradicts_its_table_is_left_out(tags, caplog):
     ("text", "cure"),
     [
         ("Name,Address\na,40001\nb,100", "set 'table' and 'countsFrom'"),
-        ("Name,Address\na,0010\nb,001A", "call that column Address hex"),
-        ("Name,Address,Gain\na,40001,10", "call that column Factor or Divisor"),
-        ("Name,Address,Offset\na,40002,1", "call it Value offset"),
+        ("Name,Address\na,0010\nb,001A", "rename the column to 'Address hex'"),
+        ("Name,Address,Gain\na,40001,10", "rename the column to Factor or Divisor"),
+        ("Name,Address,Offset\na,40002,1", "rename it to 'Value offset'"),
         ("What,Where\na,40001", "headers Name and Address"),
-        ("PK\x03\x04", "workbook or an archive, not a text; save it as CSV in UTF-8"),
+        ("PK\x03\x04", "workbook or an archive, not a text file; save it as CSV in UTF-8"),
         pytest.param("Name,Address\n" + "a,40001\n" * 20_001, "more than 20000 tags", id="too long"),
     ],
 )

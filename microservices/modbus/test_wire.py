@@ -242,7 +242,7 @@ def test_look_shows_an_address_in_each_type_and_order(tmp_path):
         wire.memory[1].holding[998], wire.memory[1].holding[999] = 0x6666, 0x41AA
         shown = look("holding", "998")
         assert "real_cdab: holding 998 REAL CDAB # 21.3 " in shown and "uint_abcd: holding 998 UINT ABCD # 26214 " in shown and "LREAL" not in shown
-        assert look("41001").endswith("gives no value there: illegal data address (exception 2)")
+        assert look("41001").endswith("returned no value for that address: illegal data address (exception 2)")
         assert "is not an address without a type" in look("40001 REAL")
 
 
@@ -259,7 +259,7 @@ def test_each_bad_surrounding_gets_one_sentence_and_the_readings_go_on(device, t
         device.await_log("check 'baud'")
         wire.baud = termios.B9600
         reads(11)
-        assert [device.log.count(words) for words in ("line 2 has that name already", "check 'baud'", "echoes each request")] == [1, 1, 1]
+        assert [device.log.count(words) for words in ("line 2 already has the same name", "check 'baud'", "echoes each request")] == [1, 1, 1]
         wire.unplug()
         device.await_log("can't be opened")
         wire.plug(port)

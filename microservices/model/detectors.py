@@ -83,7 +83,7 @@ class SsdDetector:
         inputs, outputs = self.interpreter.get_input_details(), self.interpreter.get_output_details()
         shapes = [tuple(int(side) for side in tensor["shape"]) for tensor in (*inputs, *outputs)]
         if shapes != ssd.SHAPES:
-            raise ValueError(f"is not the expected model: found the shapes {shapes}, expected {ssd.SHAPES}; bring your own as ONNX")
+            raise ValueError(f"is not the expected model: found the shapes {shapes}, expected {ssd.SHAPES}; export a custom model to ONNX")
         self._input, self._outputs = inputs[0]["index"], [tensor["index"] for tensor in outputs]
 
     def find(self, width: int, height: int, scaled: ScaledPicture) -> Candidates:

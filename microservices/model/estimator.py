@@ -30,7 +30,7 @@ class Estimator:
             found = ", ".join(f"{node.type} {node.shape}" for node in inputs)
             raise UnusableModelError(f"takes {found}, not rows of a fixed length; export it with to_onnx(model, X[:1]), or remove 'fields'")
         if (count := sum(node.shape[1] for node in inputs)) != len(fields):
-            raise UnusableModelError(f"takes {count} values, but 'fields' has {len(fields)}; list the columns of its training, in their order")
+            raise UnusableModelError(f"takes {count} values, but 'fields' has {len(fields)}; list the training columns in their original order")
         fields_by_input = {re.sub(r"\W|^(?=[0-9])", "_", field): field for field in fields}  # as skl2onnx names its inputs
         # Match the fields to the inputs by name if all names agree, and otherwise by position.
         ordered = iter([fields_by_input[node.name] for node in inputs] if fields_by_input.keys() == {node.name for node in inputs} else fields)
@@ -40,7 +40,7 @@ class Estimator:
         # category.
         self._is_classifier = self._outputs[0] in ("label", "output_label")
         if clashing := {field.partition(".")[0] for field in fields} & ({"label", "score", "scores"} if self._is_classifier else {"value"}):
-            raise UnusableModelError(f"would overwrite the field '{min(clashing)}' with its result; rename that field with a compute")
+            raise UnusableModelError(f"would overwrite the field '{min(clashing)}' with its result; rename that field in a 'compute' step")
 
     def __call__(self, row: Mapping[str, Any]) -> dict[str, Any]:
         """Returns the fields to add. Raises GiveUp."""
@@ -87,7 +87,7 @@ def _require_fit(field: str, value: Any, kind: type[Any]) -> Any:
     else:
         fits = isinstance(value, int | float) and abs(value) < 3.4e38
     if not fits:
-        raise aion.GiveUp(f"its field '{field}' has {format_for_message(value)}, but the model takes {kind.__name__} there")
+        raise aion.GiveUp(f"the field '{field}' has {format_for_message(value)}, but the model expects {kind.__name__}")
     return value
 
 

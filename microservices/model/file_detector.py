@@ -24,11 +24,11 @@ class FileDetector:
         self._min_score = settings["minScore"] / 100
         is_tflite = file.suffix.lower() == ".tflite"
         if is_tflite and settings["provider"] != "cpu":
-            raise UnusableModelError("runs only on the processor; remove 'provider', or use an ONNX file")
+            raise UnusableModelError("runs only on the CPU; remove 'provider', or use an ONNX file")
         try:
             self._detector = SsdDetector(file, settings["threads"]) if is_tflite else OnnxDetector(runtime.open(file))
         except ValueError as problem:
-            raise UnusableModelError(f"{problem}; a model on readings needs 'fields'") from None
+            raise UnusableModelError(f"{problem}; a model for sensor readings needs 'fields'") from None
         except Exception as error:  # noqa: BLE001  The libraries have no common class of errors.
             raise UnusableModelError(f"can't be opened: {one_line(error)}; use a detector that is exported to ONNX") from None
 

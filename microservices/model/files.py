@@ -41,7 +41,7 @@ def config_of(folder: Path) -> dict[str, Any]:
         return dict(json.loads((folder / "config.json").read_bytes()))
     except (OSError, ValueError, TypeError) as error:
         raise UnusableModelError(
-            f"has no config.json that can be read: {one_line(error)}; name a folder that microservices/model/export has written"
+            f"has no readable config.json: {one_line(error)}; use a folder written by microservices/model/export"
         ) from None
 
 
@@ -121,7 +121,7 @@ def _download(name: str, folder: Path) -> None:
         model_files = with_weights(network_files(task, available), available)
     except UnusableModelError:
         if export := _export_of(name, task, hub):
-            raise UnusableModelError(f"has no ONNX files, but {export} is an export of it; set 'name' to that") from None
+            raise UnusableModelError(f"has no ONNX files, but {export} is an ONNX export of it; use that as 'name'") from None
         raise
     for path in [
         path for path in available if path == POOLING_CONFIG or "/" not in path and path.endswith((".json", ".txt", ".model"))

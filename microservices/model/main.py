@@ -32,7 +32,7 @@ from readymade.settings import load
 from settings import ModelSettings
 
 LIBRARY_MIB = 200  # MiB that the libraries use without a model
-BLANK_FAULT = "its picture is blank, so the model gives no result; check the camera's lens and the light"
+BLANK_FAULT = "the picture is blank, so the model gives no result; check the camera's lens and the light"
 MAX_CORNERS = 100  # per zone, as in settings.json
 
 log = logging.getLogger("model")
@@ -70,7 +70,7 @@ class Inference:
         needed = LIBRARY_MIB + sum((folder / path).stat().st_size for path in files.with_weights(onnx_files, present)) // 2**20
         if needed > (free := memory.available_mib()):
             raise UnusableModelError(f"needs more than {needed} MiB of memory, and {free} MiB are available; use a smaller model")
-        log.info("loads %s, which needs more than %d MiB of memory; %d MiB are available", folder, needed, free)
+        log.info("loading %s, which needs more than %d MiB of memory; %d MiB are available", folder, needed, free)
         import tasks  # Imported late, because it takes seconds and reads environment variables on import.
 
         try:
@@ -99,7 +99,7 @@ class Inference:
             # A camera deletes a shared frame if one of its readers lags behind. Any other missing payload is an error.
             if not is_streamed(work) or all(reference.readers == 1 for reference in work.payloads.values()):
                 raise
-            self._skip_log.warning("skips frames that the camera has deleted while this microservice was not reading")
+            self._skip_log.warning("skipping frames that the camera connector deleted while this microservice was not reading")
 
     def _infer(self, work: aion.Work) -> None:
         if self._is_too_old(work):
@@ -152,7 +152,7 @@ class Inference:
         limit = self._settings.get("maxAge")
         is_old = limit is not None and not work.here.trial and (datetime.now(UTC) - template.flow_start(work)).total_seconds() > limit
         if is_old and not self._has_logged_skipping:
-            log.info("skips kanban that are older than %d s, as 'maxAge' says", limit)
+            log.info("skipping kanban that are older than %d s ('maxAge')", limit)
             self._has_logged_skipping = True
         return is_old
 
@@ -195,7 +195,7 @@ def main() -> None:
         # AION restarts the process with backoff, and shows this message as the reason.
         raise SystemExit(f"the model {name} {error}") from None
     log.info("%s is ready for %s, and needs %d MiB of memory", name, inference.task, memory.peak_mib())
-    log.info("it runs on %s", inference.runtime.active_provider())
+    log.info("the model runs on %s", inference.runtime.active_provider())
     if trouble := inference.runtime.trouble():
         log.warning("%s", trouble)
     service.outage = inference.trouble

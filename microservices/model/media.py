@@ -35,10 +35,10 @@ def _samples(data: bytes) -> Iterator[np.ndarray]:
     try:
         with av.open(io.BytesIO(data), "r", options={"format_whitelist": AUDIO_FORMATS}) as file:
             if not file.streams.audio:
-                raise aion.GiveUp("its input has no sound")
+                raise aion.GiveUp("the input has no audio")
             resampler = av.AudioResampler("flt", "mono", SAMPLE_RATE, frame_size=SAMPLE_RATE)
             for frame in file.decode(audio=0):
                 yield from (part.to_ndarray()[0] for part in resampler.resample(frame))
             yield from (part.to_ndarray()[0] for part in resampler.resample(None))
     except (av.FFmpegError, ValueError) as error:
-        raise aion.GiveUp(f"its input is not a whole recording in WAV, MP3, FLAC, Ogg, AAC, M4A or WebM: {one_line(error)}") from None
+        raise aion.GiveUp(f"the input is not a complete recording in WAV, MP3, FLAC, Ogg, AAC, M4A or WebM: {one_line(error)}") from None

@@ -36,7 +36,7 @@ class ReadingsTask:
         row = {field: template.value(f"{{{field}?}}", work) for field in self._fields}
         if not (identity := machine_of(work)):
             if missing := _missing_fields(row):
-                raise aion.GiveUp(f"it has no value for {missing} of 'fields'")
+                raise aion.GiveUp(f"the kanban has no value for {missing} (listed in 'fields')")
             return self._estimator(row)
         machine, details = identity.text(), metadata["machine"]
         previous = self._rows.pop((work.sender, machine), {})

@@ -49,7 +49,7 @@ def boxes_in(device, colour):
 def test_a_zone_keeps_those_who_stand_in_it(device, yolo):
     device.start("model", {"file": yolo, "zone": "0.5,0.7 1,0.7 1,1 0,1"})
     assert boxes_in(device, "red") == FOUND[2:] and boxes_in(device, "blue") == []
-    assert "it runs on CPUExecutionProvider" in device.log
+    assert "the model runs on CPUExecutionProvider" in device.log
 
 
 def put_frame(device, colour, readers):
@@ -65,7 +65,7 @@ def test_each_next_service_gets_frame_and_snapshot_but_no_result_for_a_blank_fra
     monkeypatch.setenv("AION_SEND_SNAPSHOT", "true")
     device.start("model", {"file": yolo, "zone": "0,0.7 1,0.7 1,1 0,1"})
     put_frame(device, "black", 1)
-    device.await_outage_report("its picture is blank")
+    device.await_outage_report("the picture is blank")
     for readers, owner in (1, "gate_1"), (2, "a_1"):
         file = put_frame(device, "white", readers)
         frame, snapshot = device.take()["metadata"]["aion-payloads"].values()
@@ -92,7 +92,7 @@ def test_it_skips_only_the_shared_frames_that_the_camera_has_deleted(device, yol
         (file := put_frame(device, "white", readers)).unlink()
     device.start("model", {"file": yolo})
     assert file.name in device.take_dead()[1]
-    device.await_log("skips frames that the camera has deleted")
+    device.await_log("skipping frames that the camera connector deleted")
 
 
 @pytest.mark.parametrize(
@@ -129,7 +129,7 @@ def test_openvino_runs_on_the_processor_and_says_that_it_has_no_gpu(device, yolo
         if subprocess.run(install, check=False).returncode:
             pytest.skip(f"left out: {OPENVINO} can't be installed")
     device.start("model", {"file": yolo, "provider": "openvino"})
-    assert boxes_in(device, "red") == FOUND and "it runs on OpenVINOExecutionProvider" in device.log
+    assert boxes_in(device, "red") == FOUND and "the model runs on OpenVINOExecutionProvider" in device.log
     assert not device.take("progress")["text"]
     device.stop()
     if not os.path.exists("/dev/dri"):

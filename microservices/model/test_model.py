@@ -83,11 +83,11 @@ def test_it_classifies_each_file_and_gives_up_what_is_no_picture(device, tmp_pat
     device.start("model", {"folder": export(tmp_path / "colours", "ViTForImageClassification", ["red", "green", "blue"], graph)})
     os.mkfifo(tmp_path / "pipe")
     for fields, reason in (
-        ({"fileList": [saved(tmp_path / "a.txt", b"text")]}, "its input is not a picture"),
-        ({"fileList": [saved(tmp_path / "half.jpg", picture("red", format="JPEG")[:-20])]}, "its picture can't be read"),
+        ({"fileList": [saved(tmp_path / "a.txt", b"text")]}, "the input is not a picture"),
+        ({"fileList": [saved(tmp_path / "half.jpg", picture("red", format="JPEG")[:-20])]}, "the picture can't be read"),
         ({"fileList": [saved(tmp_path / "thread.pgm", b"P5 1 9000 255 " + bytes(9000))]}, "too narrow"),
         ({"fileList": [str(tmp_path / "pipe")]}, "is not a file"),
-        ({}, "it has nothing for the model"),
+        ({}, "the kanban has no input for the model"),
     ):
         id = device.put({}, **fields)
         dead = device.take_dead()
@@ -120,11 +120,11 @@ def test_it_detects_in_the_frames_of_a_camera_and_skips_old_ones(device, tmp_pat
         assert device.take()["metadata"] == frame | {"boxes": boxes}
         assert (device.data.with_name("gate_1") / "taken").read_text() == id
     two = device.put({"aion-payloads": {"left": payload(device, b"1"), "right": payload(device, b"2")}})
-    assert device.take_dead() == (two, "it has the payloads left, right; set 'payload' to the name of the one for the model")
+    assert device.take_dead() == (two, "the kanban has the payloads left, right; set 'payload' to the name of the model's input payload")
 
 
 def test_a_model_that_cannot_be_had_is_one_sentence(device, tmp_path, monkeypatch):
-    assert "has no config.json" in ends_with(device, {"folder": str(tmp_path)})
+    assert "has no readable config.json" in ends_with(device, {"folder": str(tmp_path)})
     saved(tmp_path / "config.json", b'{"architectures": ["ResNetForImageClassification"]}')
     assert "has no model.onnx; run 'microservices/model/export" in ends_with(device, {"folder": str(tmp_path)})
     with open(tmp_path / "model.onnx", "wb") as sparse:
@@ -154,7 +154,7 @@ def test_it_downloads_whisper_once_and_writes_down_speech_without_internet(devic
     bad = device.put({}, fileList=[saved(tmp_path / "a.wav", b"no sound")])
     device.put({}, fileList=[str(tmp_path / "long.wav")])
     dead = device.take_dead()
-    assert dead[0] == bad and "is not a whole recording" in dead[1]
+    assert dead[0] == bad and "is not a complete recording" in dead[1]
     heard = device.take()["metadata"]
     assert "machine" in heard["text"].lower() and "manager" in heard["text"].lower() and heard["language"] == "en"
 
@@ -165,7 +165,7 @@ def test_a_model_without_onnx_files_points_to_its_export(device, tmp_path, monke
     said = ends_with(device, {"name": "openai/whisper-tiny"})
     if "can't be downloaded" in said:
         pytest.skip(f"left out: {said}")
-    assert said == f"the model openai/whisper-tiny has no ONNX files, but {WHISPER} is an export of it; set 'name' to that"
+    assert said == f"the model openai/whisper-tiny has no ONNX files, but {WHISPER} is an ONNX export of it; use that as 'name'"
 
 
 def test_it_embeds_texts_as_the_model_card_shows(device, monkeypatch):

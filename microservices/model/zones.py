@@ -14,11 +14,11 @@ def points(text: str, name: str, min_count: int, max_count: int) -> list[Point]:
         except ValueError:
             x = y = -1.0
         if not (0 <= x <= 1 and 0 <= y <= 1):
-            raise ValueError(f"{name} has the point '{part}'; write x,y from 0 to 1, as in 0.5,0.25 for the middle of the upper half")
+            raise ValueError(f"{name} has the invalid point '{part}'; write x,y from 0 to 1, as in 0.5,0.25 for the middle of the upper half")
         parsed.append((x, y))
     if not min_count <= len(parsed) <= max_count:
         raise ValueError(
-            f"{name} has {len(parsed)} points; it takes {min_count if min_count == max_count else f'{min_count} to {max_count}'}, such as "
+            f"{name} has {len(parsed)} points; it needs {min_count if min_count == max_count else f'{min_count} to {max_count}'}, such as "
             f"'{' '.join(['0.1,0.9', '0.5,0.2', '0.9,0.9'][:min_count])}'"
         )
     return parsed

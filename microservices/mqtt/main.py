@@ -78,19 +78,19 @@ class MqttConnector(MqttBridge):
             if error.reason.value not in PERMANENT_ERRORS:
                 raise
             # The broker does not say which message caused the disconnect. GiveUp bisects the batch until that message is isolated.
-            raise aion.GiveUp(f"{connection.broker} refuses its message: {describe_reason(error.reason)}") from None
+            raise aion.GiveUp(f"{connection.broker} rejected the message: {describe_reason(error.reason)}") from None
 
     def _to_message(self, work: aion.Work, connection: Connection) -> Message:
         settings, id = self._settings, template.header_id(work)
         topic = template.fill(settings["publish"], work, topics.escape_level)
         payload = template.fill(settings["text"], work).encode() if "text" in settings else template.json_body(settings.get("json"), work)
         if not 0 < len(topic.encode()) <= MAX_TOPIC_BYTES:
-            raise aion.GiveUp(f"its topic has {len(topic.encode())} bytes, but MQTT allows 1 to {MAX_TOPIC_BYTES}")
+            raise aion.GiveUp(f"the topic has {len(topic.encode())} bytes, but MQTT allows 1 to {MAX_TOPIC_BYTES}")
         # A broker disconnects when a packet is too large, which would look like a permanent outage.
         size = len(topic.encode()) + len(payload) + len(id) + PACKET_OVERHEAD
         limit = min(filter(None, (connection.max_packet_bytes, settings.get("maxBytes"))), default=size)
         if size > limit:
-            raise aion.GiveUp(f"its message has {size} bytes, but {connection.broker} takes at most {limit}")
+            raise aion.GiveUp(f"the message has {size} bytes, but {connection.broker} accepts at most {limit}")
         return Message(topic, payload, settings["qos"], settings["retain"], id)
 
     def connect(self) -> Connection:

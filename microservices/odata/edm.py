@@ -40,7 +40,7 @@ class Schema:
         except ElementTree.ParseError:
             root = ElementTree.Element("none")
         if not root.tag.endswith("}Edmx"):
-            raise TryLater("the answer to $metadata is not that of an OData service; check 'url' and the credentials")
+            raise TryLater("the response to $metadata is not OData metadata; check 'url' and the credentials")
         self.is_v4 = root.get("Version", "").startswith("4")
         schemas = root.findall(".//{*}Schema")
         self._namespaces = {schema.get("Alias"): schema.get("Namespace") for schema in schemas}

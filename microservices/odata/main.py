@@ -32,7 +32,7 @@ def deliver(session: Session, settings: ODataSettings, work: aion.Work) -> None:
         kanban = work.kanban
         work.finish({**kanban.metadata, "entities": entities}, success=True, files=kanban.file_list, data_path=kanban.data_path)
     except aion.Refused as refusal:
-        hint = "the changes are made, so do not send it again" if "write" in settings else "narrow 'filter' or 'select'"
+        hint = "the changes were applied, so do not resend the kanban" if "write" in settings else "narrow 'filter' or 'select'"
         raise aion.GiveUp(f"the entities do not fit into a kanban ({refusal}); {hint}") from None
 
 
@@ -40,14 +40,14 @@ def settings_errors(settings: ODataSettings) -> list[str]:
     """Returns the errors in the settings that their schema can't detect."""
     errors = []
     if "key" in settings and ("filter" in settings or "every" in settings):
-        errors.append("'key' reads one entity for a kanban; remove it, or remove 'filter' and 'every'")
+        errors.append("'key' reads a single entity, so it can't be combined with 'filter' or 'every'; remove 'key' or those")
     if "every" in settings and template.PLACEHOLDER.search(settings.get("filter", "")):
-        errors.append("with 'every' there is no kanban for the placeholders of 'filter'; remove one of the two")
+        errors.append("'filter' can't have placeholders with 'every', because no kanban supplies values; remove either")
     if "timeZone" in settings and settings["timeZone"] not in zoneinfo.available_timezones():
-        errors.append(f"this device knows no time zone '{settings['timeZone']}'; write a name such as Asia/Tokyo, and install the package tzdata")
+        errors.append(f"unknown time zone '{settings['timeZone']}'; write a name such as Asia/Tokyo, and install the package tzdata")
     for entry in settings.get("write", ()):
         if "unique" in entry and (entry["operation"] != "create" or not entry["fields"].keys() >= set(entry["unique"])):
-            errors.append(f"'unique' of {entry['entitySet']} takes names of its 'fields', and only with the operation create")
+            errors.append(f"'unique' of {entry['entitySet']} must list names from 'fields', and requires the operation create")
     return errors
 
 

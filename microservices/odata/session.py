@@ -92,7 +92,7 @@ class Session:
                 break
             self._csrf_token = None
         if answer.status == 303:  # ambiguous: either the change succeeded, or this redirects to a login page
-            raise aion.GiveUp(f"{self.host} answers 303 See Other; check on the server whether it has made the change")
+            raise aion.GiveUp(f"{self.host} responded with 303 See Other; check on the server whether it has made the change")
         return answer
 
     def entities(self, entity_set: str, options: Mapping[str, str]) -> Iterator[dict[str, Any]]:
@@ -103,13 +103,13 @@ class Session:
             page: Any = self.parse_json(self.require_success(self.get(link)))
             entities = page.get("value" if self.schema.is_v4 else "results") if isinstance(page, dict) else page
             if not isinstance(entities, list):
-                raise TryLater(f"{self.host} answers without a list of entities; check 'url'")
+                raise TryLater(f"{self.host} did not return a list of entities; check 'url'")
             yield from entities
             next_link = isinstance(page, dict) and (page.get("@odata.nextLink") or page.get("@nextLink") or page.get("__next"))
             if not next_link:
                 return
             link = urljoin(urljoin(self._root, link), quote(next_link, safe="%/:?@!$&'()*+,;=[]"))
-        raise TryLater(f"the pages of {entity_set} on {self.host} never end")
+        raise TryLater(f"paging through {entity_set} on {self.host} does not end")
 
     def parse_json(self, answer: Response) -> Any:
         """Parses a response's JSON and removes the V2 wrapper."""
@@ -117,14 +117,14 @@ class Session:
             content = json.loads(answer.body, parse_constant=str, parse_float=numerals.float_or_text)
             return content if self.schema.is_v4 else content["d"]
         except (ValueError, LookupError, TypeError, RecursionError):
-            raise TryLater(f"{self.host} did not respond with OData's JSON; check 'url' and the credentials") from None
+            raise TryLater(f"{self.host} did not respond with OData JSON; check 'url' and the credentials") from None
 
     def require_success(self, answer: Response) -> Response:
         """Returns the response if its status is 2xx. Otherwise raises TryLater or GiveUp."""
         status = answer.status
         if 200 <= status < 300:
             return answer
-        message = f"{self.host} answers {status} {_reason(answer)}"
+        message = f"{self.host} responded with {status} {_reason(answer)}"
         if self._oauth and status in (401, 403):
             self._oauth.invalidate()
         if status == 401:
@@ -156,7 +156,7 @@ class Session:
         except _IO_ERRORS as error:
             raise TryLater(f"{self.host} can't be reached: {one_line(getattr(error, 'reason', error))}") from None
         if len(content) > MAX_RESPONSE_BYTES and not applied:
-            raise aion.GiveUp(f"an answer of {self.host} has more than {MAX_RESPONSE_BYTES} bytes; narrow 'filter' or 'select'")
+            raise aion.GiveUp(f"a response from {self.host} has more than {MAX_RESPONSE_BYTES} bytes; narrow 'filter' or 'select'")
         return Response(response.status, response.headers, content)
 
 

@@ -118,7 +118,7 @@ def test_a_text_stays_one_value_in_a_key(device, sap):
     device.start("odata", settings(sap, read="Items", key={"Order": "{order}", "Position": "10", "Id": GUID.upper()}))
     missing = device.put({"order": "../Orders"})
     device.put({"order": HOSTILE})
-    assert device.take_dead() == (missing, f"127.0.0.1:{sap.server_port} answers 404 Resource not found for this key")
+    assert device.take_dead() == (missing, f"127.0.0.1:{sap.server_port} responded with 404 Resource not found for this key")
     assert device.take()["metadata"]["entities"][0]["Weight"] == 1.5
 
 
@@ -147,7 +147,7 @@ def test_several_changes_are_made_together_or_not_at_all(device, sap):
     ]
     device.start("odata", settings(sap, write=write))
     bad = device.put({"name": HOSTILE, "position": 100})
-    assert device.take_dead() == (bad, f"127.0.0.1:{sap.server_port} answers 400 Position ist größer als 99")
+    assert device.take_dead() == (bad, f"127.0.0.1:{sap.server_port} responded with 400 Position ist größer als 99")
     assert (len(sap.orders), sap.orders[0]["Quantity"], sap.items) == (2, 1, [])
     for position in (10, 20):
         device.put({"name": HOSTILE, "position": position})
@@ -170,7 +170,7 @@ def test_a_kanban_waits_for_a_property_that_the_service_lacks(device, sap):
 def test_a_wrong_password_is_tried_once_and_loses_nothing(device, sap):
     device.start("odata", settings(sap, read="Orders", password="mistyped"))
     device.put({"n": 1})
-    device.await_log("answers 401 Unauthorized; check the credentials")
+    device.await_log("responded with 401 Unauthorized; check the credentials")
     device.stop()
     assert len(sap.requests) == 1 and "mistyped" not in device.log
     device.start("odata", settings(sap, read="Orders"))
@@ -226,7 +226,7 @@ def test_a_number_is_never_rounded():
     for given, wanted in ((12.300000190734863, "12.30"), (0.1 + 0.2, "0.30"), ("1.500", "1.50"), (7, "7.00")):
         assert sent(Amount=given) == {"Amount": wanted}
     for given in (12.345, "0.001", 1 / 3, "12.300000190734863"):
-        with pytest.raises(aion.GiveUp, match=f"{given} does not fit Amount, which has 2 digits after the point"):
+        with pytest.raises(aion.GiveUp, match=f"{given} does not fit Amount, which has 2 decimal places"):
             sent(Amount=given)
     assert sent(Short=21.3) == {"Short": "21.3"}
     for given in (16_777_217, 20.123456789, 1e39):

@@ -186,7 +186,7 @@ def _format_number(name: str, prop: Property, number: Decimal, was_float: bool) 
         return f"{number:f}"
     if (scaled := numerals.at_scale(number, prop.scale, was_float)) is None:
         raise aion.GiveUp(
-            f"{one_line(number)} does not fit {name}, which has {prop.scale} digits after the point; round it before, as with 'compute'"
+            f"{one_line(number)} does not fit {name}, which has {prop.scale} decimal places; round it first, for example with 'compute'"
         )
     return f"{scaled:f}"
 

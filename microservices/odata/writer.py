@@ -35,7 +35,7 @@ def _plan(session: Session, entry: WriteSettings, work: aion.Work) -> Change | d
     headers = session.json_headers()
     if operation == "create":
         if "unique" in entry and (existing := _find_existing(session, name, {field: fields[field] for field in entry["unique"]})):
-            work.log.info("%s has an entity with these values of 'unique' already", name)
+            work.log.info("skipped the create, because %s already has an entity with the same 'unique' values", name)
             return existing
         return Change("POST", name, headers, template.as_text(values.to_json(schema, structure, fields)).encode())
     if not fields.keys() >= set(structure.key):
@@ -71,7 +71,7 @@ def _find_existing(session: Session, name: str, unique_values: dict[str, object]
     for count, candidate in enumerate(session.entities(name, {"$filter": condition})):
         if count == MAX_CANDIDATES:
             raise TryLater(
-                f"{session.host} ignores $filter for {', '.join(unique_values)} of {name}; name properties in 'unique' by which it can filter"
+                f"{session.host} ignores $filter for {', '.join(unique_values)} of {name}; list only filterable properties in 'unique'"
             )
         entity = values.from_json(schema, structure, candidate)
         if normalized(entity) == expected:
@@ -104,10 +104,10 @@ def _send(session: Session, changes: list[Change]) -> list[Response]:
     except TryLater as failure:
         # Give up if some changes succeeded, because a retry would repeat them.
         if len(refused) < len(answers):
-            raise aion.GiveUp(f"{failure}, but only to a part of $batch; check on the server whether it has made the other changes") from None
+            raise aion.GiveUp(f"{failure}, for part of the $batch only; check on the server whether the other changes were applied") from None
         raise
     if len(answers) != len(changes):
-        raise aion.GiveUp(f"the answer of {session.host} to $batch can't be read; check on the server whether it has made the changes")
+        raise aion.GiveUp(f"the response of {session.host} to $batch can't be read; check on the server whether it has made the changes")
     return answers
 
 

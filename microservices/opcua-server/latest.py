@@ -151,7 +151,7 @@ class LatestValueNodes:
             fields["machine.time"] = {"machine.time": (time, TYPES.DateTime)}
         new_names = [template.as_text(name) for field, parts in fields.items() for name in parts if name not in existing.get(field, ())]
         if new_names and self._variable_count + len(new_names) > MAX_VARIABLES:
-            raise aion.GiveUp(f"the server would have more than {MAX_VARIABLES} variables; to forget old ones, delete {self._file} and restart it")
+            raise aion.GiveUp(f"the server would exceed {MAX_VARIABLES} variables; to remove old ones, delete {self._file} and restart the service")
         feed = self._feeds[folder, work.sender, machine_of(work)]
         good_status = STATUS.UncertainLastUsableValue if self._is_source_silent(feed, machine_of(work)) else STATUS.Good
         # `discovered` collects the new names and types to persist. `faults` names the fields with a bad quality.

@@ -35,7 +35,7 @@ def main() -> None:
     except OSError as error:
         raise SystemExit(f"the OPC UA server can't start on {settings['address']}, port {settings['listen']}: {one_line(error)}") from None
     threading.Thread(target=loop.run_until_complete, args=(expire_values(latest),), daemon=True).start()
-    log.info("listens on %s, port %d", settings["address"], settings["listen"])
+    log.info("listening on %s, port %d", settings["address"], settings["listen"])
     service.run(deliver=lambda work: asyncio.run_coroutine_threadsafe(latest.update(work), loop).result())
 
 

@@ -101,7 +101,7 @@ def _parse_identity(pem: bytes) -> tuple[x509.Certificate, rsa.RSAPrivateKey, st
             return certificate, key, names.get_values_for_type(x509.UniformResourceIdentifier)[0]
     except (TypeError, ValueError, IndexError, x509.ExtensionNotFound):
         pass
-    raise SystemExit("'certificate' and 'privateKey' are not a certificate with a URI in its subjectAltName, and its unencrypted RSA key, in PEM")
+    raise SystemExit("'certificate' and 'privateKey' must be a PEM certificate with a URI in its subjectAltName and the matching unencrypted RSA key")
 
 
 def _self_signed_pem(here: aion.Environment) -> bytes:

@@ -90,7 +90,7 @@ def print_variables(client: Client, address: str, skip: int) -> None:
     print_read_setting(addresses, {name: decoder.sample(name, data).value for name, data in zip(names, answers, strict=True)})
     if unvisited:
         sys.stdout.flush()
-        print(f"There is more. Continue with --skip {skip + len(found)}, or end the command with one of these folders:", file=sys.stderr)
+        print(f"There are more variables. Continue with --skip {skip + len(found)}, or end the command with one of these folders:", file=sys.stderr)
     for path, id in unvisited:
         line = f"  {shlex.quote(address_of(id, uris))}  # {'/'.join(path)}"
         print("".join(char if char.isprintable() else "?" for char in line), file=sys.stderr)
@@ -104,16 +104,16 @@ def _read_file(file: str) -> str:
 
 
 def main() -> None:
-    description = "Browses an OPC UA server, and prints a line for 'read' for each variable. With --username, it asks for the password."
+    description = "Browses an OPC UA server, and prints an entry for the 'read' setting for each variable. --username prompts for the password."
     parser = argument_parser(__file__, description, ("url", "username", "policy", "mode"))
     for name in FILE_SETTINGS:
-        parser.add_argument(f"--{name}", type=_read_file, metavar="FILE", help=f"a file in PEM for the setting '{name}'")
-    parser.add_argument("node", nargs="?", default="i=85", help="where it begins (default i=85, the folder Objects)")
-    parser.add_argument("--skip", type=int, default=0, metavar="N", help="leaves out the first N variables")
+        parser.add_argument(f"--{name}", type=_read_file, metavar="FILE", help=f"a PEM file for the setting '{name}'")
+    parser.add_argument("node", nargs="?", default="i=85", help="the node to start browsing from (default i=85, the folder Objects)")
+    parser.add_argument("--skip", type=int, default=0, metavar="N", help="skips the first N variables")
     args = vars(parser.parse_args())
     address, skip, settings = args.pop("node"), max(args.pop("skip"), 0), cast(OpcUaSettings, args)
     if "url" not in args or len({name in args for name in FILE_SETTINGS}) > 1:
-        parser.error(f"it needs --url, and all or none of --{', --'.join(FILE_SETTINGS)}")
+        parser.error(f"--url is required; also give either all or none of --{', --'.join(FILE_SETTINGS)}")
     if not accepts(schema_of(__file__)["read"]["additionalProperties"], address):
         parser.error(f"'{address}' is not a node id, such as 'ns=2;s=Press'")
     if "username" in settings:

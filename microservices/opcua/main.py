@@ -104,7 +104,7 @@ class OpcUaConnection:
         if variant_type.name not in STRUCT_CODES:
             raise ValueRefusedError(f"AION can't write the type {variant_type.name}")
         if isinstance(rank.Value.Value, int) and rank.Value.Value >= 0:
-            raise ValueRefusedError("it is an array, which one value would replace")
+            raise ValueRefusedError("the node is an array, and writing a single value would replace the whole array")
         # Omit the status and timestamp, which open62541 and many PLCs reject.
         data = ua.DataValue(ua.Variant(fit_to_type(value, STRUCT_CODES[variant_type.name]), variant_type), StatusCode=None)
         return lambda: _check_status(call(self._client.write_values([node], [data], raise_on_partial_error=False))[0])

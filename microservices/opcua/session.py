@@ -89,7 +89,7 @@ def _certificates(settings: OpcUaSettings, name: Literal["certificate", "serverC
     try:
         return x509.load_pem_x509_certificates(settings[name].encode())
     except ValueError:
-        raise SystemExit(f"the setting '{name}' is not a certificate in PEM; write ${{secret:name}}, and put the file into that secret") from None
+        raise SystemExit(f"the setting '{name}' is not a PEM certificate; write ${{secret:name}}, and put the file into that secret") from None
 
 
 class _Client(Client):

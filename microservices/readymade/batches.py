@@ -142,7 +142,7 @@ class BatchDispatcher:
     def _deliver_or_bisect(self, batch: Batch) -> None:
         if self._stopping.is_set():
             while batch:
-                batch._fail_first(TryLater("the process stops"))  # the client requeues them
+                batch._fail_first(TryLater("the process is stopping"))  # the client requeues them
             return
         try:
             self._backoff.retry(lambda: self._attempt(batch))

@@ -88,7 +88,7 @@ class CommandLog:
 
 
 def _in_doubt_error(subject: str) -> aion.GiveUp:
-    return aion.GiveUp(f"it was delivered before, and may have been written; check {subject} before you resend it")
+    return aion.GiveUp(f"this command was redelivered and may already have been executed; check {subject} before you resend it")
 
 
 @contextlib.contextmanager
@@ -96,4 +96,4 @@ def _give_up_on_disk_error(subject: str) -> Iterator[None]:
     try:
         yield
     except OSError as error:
-        raise aion.GiveUp(f"it was not passed to {subject}, because it can't be recorded: {error}; fix the disk, and resend it") from None
+        raise aion.GiveUp(f"the command was not sent to {subject}, because recording it failed: {error}; fix the disk, and resend it") from None

@@ -102,7 +102,7 @@ class CsvFile:
         # After an unclosed quote, report its line and continue below it.
         while skipped := (yield from self._records_after(skipped, delimiter)):
             line = self._lines_before + skipped
-            self._report_malformed(line, f"a quote in line {line} is not closed within {MAX_ROW_CHARS} characters; write a quote in a value twice")
+            self._report_malformed(line, f"a quote in line {line} is not closed within {MAX_ROW_CHARS} characters; double any quote inside a value")
 
     def _records_after(self, skipped: int, delimiter: str) -> Generator[Record, None, int]:
         """Yields the rows after `skipped` lines. Returns the line of an unclosed quote, or 0 at the end of the file."""
@@ -244,7 +244,7 @@ def _without_excel_quoting(cell: str) -> str:
 def _column_names(cells: list[str]) -> list[str]:
     names = [" ".join(cell.split()) or f"column{position}" for position, cell in enumerate(cells, 1)]
     if len(names) > MAX_COLUMNS:
-        raise UnreadableFileError(f"it has more than {MAX_COLUMNS} columns")
+        raise UnreadableFileError(f"the file has more than {MAX_COLUMNS} columns")
     if duplicates := [name for name, count in Counter(names).items() if count > 1]:
-        raise UnreadableFileError(f"two columns have the name '{duplicates[0]}'; name all of them with 'columns' and 'headerLine'")
+        raise UnreadableFileError(f"two columns have the name '{duplicates[0]}'; rename the columns with 'columns' and 'headerLine'")
     return names

@@ -104,8 +104,8 @@ def _decimal_marks(columns: list[_Column], decimal: str, delimiter: str) -> dict
     for column in columns:
         if len(column.proof) > 1 or (decimal and column.proof.keys() - {decimal}):
             found = " and ".join(column.proof.values())
-            conflict = "" if len(column.proof) > 1 else ", against 'decimal'"
-            raise UnreadableFileError(f"the column '{column.name}' has {found}{conflict}; use one decimal mark, or name the column in 'texts'")
+            conflict = "" if len(column.proof) > 1 else ", which contradicts 'decimal'"
+            raise UnreadableFileError(f"the column '{column.name}' has {found}{conflict}; use one decimal mark, or list the column in 'texts'")
         candidates = {decimal} if decimal else set(column.proof) or proven
         # If the delimiter is a comma and the cell has none, assume a decimal point: files with decimal commas use a different delimiter.
         if len(candidates) != 1 and column.ambiguous_cell and (delimiter != COMMA or COMMA in column.ambiguous_cell):

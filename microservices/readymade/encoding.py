@@ -28,7 +28,7 @@ def encoding_of(file: Path, configured: str = "") -> str:
         start = content.read(CHUNK_SIZE)
     # The signatures of a ZIP archive, such as .xlsx, and of an old .xls workbook.
     if start.startswith((b"PK\x03\x04", b"\xd0\xcf\x11\xe0")):
-        raise UnreadableFileError("it is a workbook or an archive, not a text; save it as CSV")
+        raise UnreadableFileError("it is a workbook or an archive, not a text file; save it as CSV")
     declared = "utf-8" if start.startswith(codecs.BOM_UTF8) else next((name for mark, name in _BOMS.items() if start.startswith(mark)), configured)
     # In UTF-16, ASCII characters put zeros at only even or only odd offsets. The zero padding of fixed-width fields occurs at both.
     even_zeros, odd_zeros = start[::2].count(0), start[1::2].count(0)
@@ -36,7 +36,7 @@ def encoding_of(file: Path, configured: str = "") -> str:
         declared = "utf-16-le" if odd_zeros > even_zeros else "utf-16-be"
     if declared:
         if not _can_decode(file, codec_of(declared)):
-            raise UnreadableFileError(f"it has bytes that are not {declared}; save it again, or correct 'encoding'")
+            raise UnreadableFileError(f"it has bytes that are not valid {declared}; save it again, or correct 'encoding'")
         return codec_of(declared)
     if _can_decode(file, "utf-8"):
         return "utf-8"

@@ -42,4 +42,4 @@ def parse_time(name: str, value: object) -> datetime:
             return parsed
         if isinstance(value, int | float) and not isinstance(value, bool):
             return EPOCH + value * MILLISECOND
-    raise aion.GiveUp(f"its field '{name}' has {format_for_message(value)}, which is neither a time with an offset nor milliseconds since 1970")
+    raise aion.GiveUp(f"the field '{name}' has {format_for_message(value)}, which is neither a time with an offset nor milliseconds since 1970")

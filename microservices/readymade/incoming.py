@@ -96,7 +96,7 @@ def parse_json(text: bytes | str) -> Any:
     try:
         return json.loads(text, parse_constant=str, parse_float=_parse_float, object_pairs_hook=_parse_object)
     except RecursionError:
-        raise ValueError("it is nested too deeply") from None
+        raise ValueError("the data is nested too deeply") from None
 
 
 def _parse_float(digits: str) -> float | str:

@@ -136,7 +136,7 @@ class PaddedText:
     def encode(self, value: object) -> bytes:
         text = fit_to_type(value, "s")
         if len(text) > self.capacity or not all("\0" < character <= "\xff" for character in text):
-            raise ValueRefusedError(f"it takes at most {self.capacity} characters of Latin-1")
+            raise ValueRefusedError(f"the address holds at most {self.capacity} Latin-1 characters")
         return self._swapped(text.encode("latin-1").ljust(self.size, b"\0"))
 
     def _swapped(self, data: bytes) -> bytes:

@@ -54,7 +54,7 @@ def exit_on_failure(subject: str) -> Iterator[None]:
         # 130 is a shell's exit status after Ctrl-C.
         raise SystemExit(130) from None
     except ValueRefusedError as refusal:
-        raise SystemExit(f"{subject} gives no value there: {refusal}") from None
+        raise SystemExit(f"{subject} returned no value for that address: {refusal}") from None
     except Exception as error:  # noqa: BLE001  The libraries have no common class of errors.
         raise SystemExit(failure_message(subject, error)) from None
 

@@ -132,7 +132,7 @@ def _event_loop(service: Service) -> Callable[[Sequence[Callable[[], None]]], No
     try:
         from readymade.event_loop import EventLoop
     except ImportError as error:  # greenlet may be missing after an upgrade without internet
-        log.info("each machine is read on its own thread, which takes more processor time: %s", error)
+        log.info("falling back to one thread per machine, which uses more CPU: %s", error)
         return None
     return EventLoop(service.stopping).run
 
@@ -150,7 +150,7 @@ def _watch_lists(service: Service) -> None:
     while not service.stopping.wait(CHECK_INTERVAL_SECONDS):
         changed |= {watched.path.name for watched in WatchedList.instances if watched.has_changed()}
         if changed and not _list_error():
-            log.info("the microservice restarts with the changes in %s", ", ".join(changed))
+            log.info("restarting the microservice to apply the changes in %s", ", ".join(changed))
             service.restart()
 
 

@@ -48,7 +48,7 @@ def _machine_list(path: Path, schema: Mapping[str, Any]) -> dict[str, Entry]:
 
 def _check_count(entries: dict[str, Entry]) -> dict[str, Entry]:
     if not 0 < len(entries) <= MAX_MACHINES:
-        raise SystemExit(f"'machines' has {len(entries)} machines; give a microservice 1 to {MAX_MACHINES}")
+        raise SystemExit(f"'machines' has {len(entries)} machines; one microservice supports 1 to {MAX_MACHINES}")
     return entries
 
 
@@ -62,12 +62,12 @@ def _entries(path: Path, schema: Mapping[str, Any]) -> tuple[dict[str, Entry], l
     for line, row in rows_below_header(path, {key: column_schema["headers"] for key, column_schema in column_schemas.items()}, [address_key]):
         try:
             if not row[address_key]:
-                raise ValueRefusedError(f"it has no {address_key}")
+                raise ValueRefusedError(f"the machine has no {address_key}")
             entry = {key: _parse_cell(row, key, column_schemas[key]) for key in row if row[key] or key == "name"}
             name = str(entry.pop("name"))
             for label, identity in (("name", name), ("address", tuple(entry.items()))):
                 if identity in first_lines:
-                    raise ValueRefusedError(f"line {first_lines[identity]} has that {label} already")
+                    raise ValueRefusedError(f"line {first_lines[identity]} already has the same {label}")
             first_lines[name] = first_lines[tuple(entry.items())] = line
             entries[name] = entry
         except ValueRefusedError as refusal:

@@ -277,5 +277,5 @@ def _log_faults(state: _UnitPollState, reading: Reading) -> None:
             state.muted_until[name, reason] = now + MAX_RETRY_AFTER_SECONDS
             names.setdefault((reason, isinstance(reading.values[name], Unreadable)), []).append(f"'{name}' ({state.unit.read[name]})")
     for (reason, is_missing), tags in names.items():
-        message = "%s returns no value for %s: %s; the kanban have null in that field" if is_missing else "%s returns an uncertain value for %s: %s"
+        message = "%s returns no value for %s: %s; that field is sent as null" if is_missing else "%s returns an uncertain value for %s: %s"
         log.warning(message, state.unit.subject, one_line(", ".join(tags)), reason)

@@ -53,7 +53,7 @@ class MachineWriter:
         values = {name: metadata[name] for name in unit.write if name in metadata}
         start = template.flow_start(work)
         if superseded := [name for name, value in values.items() if (newer := self._newer_write(unit, name, start)) and newer.value != value]:
-            raise aion.GiveUp(f"nothing was written to {unit.subject}: a flow that began later has already written '{superseded[0]}'; send a new one")
+            raise aion.GiveUp(f"nothing was written to {unit.subject}: a newer flow has already written '{superseded[0]}'; send a new command")
         if unit.name and (outage := unit.outage):
             # A named unit may share its connection, so waiting for it here would delay others. Ask the polling loop to retry it soon.
             unit.retry_soon()
@@ -72,7 +72,7 @@ class MachineWriter:
         deadline = max(self._deadline, time.monotonic() + tcp.MIN_DELIVERY_SECONDS)
         written: list[str] = []
         for name, write in writes.items():
-            progress = f"written before it: {', '.join(written) or 'nothing'}"
+            progress = f"already written: {', '.join(written) or 'nothing'}"
             if time.monotonic() > deadline:
                 raise aion.GiveUp(f"'{name}' was not written to {unit.subject} within {self._max_age} s ('maxAge'); {progress}")
             try:
@@ -98,7 +98,7 @@ class MachineWriter:
         if work is not self._current_work:
             self._current_work, self._deadline = work, template.deadline(work, self._max_age)
         if time.monotonic() > self._deadline:
-            raise aion.GiveUp(f"nothing was written to {unit.subject}: its flow began more than {self._max_age} s ago ('maxAge'); send a new one")
+            raise aion.GiveUp(f"nothing was written to {unit.subject}: the flow started over {self._max_age} s ago ('maxAge'); send a new command")
 
 
 def target_unit(units: Sequence[Unit], metadata: Mapping[str, object], service: str = "") -> Unit:
@@ -109,7 +109,7 @@ def target_unit(units: Sequence[Unit], metadata: Mapping[str, object], service: 
     candidates = [unit for unit in units if not metadata.keys().isdisjoint(unit.write)]
     if not candidates:
         allowed = dict.fromkeys(name for unit in units for name in unit.write)
-        raise aion.GiveUp(f"its metadata has no field that 'write' allows: {one_line(', '.join(allowed))}")
+        raise aion.GiveUp(f"the kanban's metadata has no field that 'write' allows: {one_line(', '.join(allowed))}")
     machine, field = metadata.get("machine"), candidates[0].name_field
     target_name = machine.get(field) if isinstance(machine, Mapping) and candidates[0].name else None
     if target_name is None and isinstance(machine, Mapping):  # screens and alarms put a unit's full id, "service/unit", into `machine.name`
@@ -118,7 +118,7 @@ def target_unit(units: Sequence[Unit], metadata: Mapping[str, object], service: 
     # With `machines`, always require a name, even for a single machine, because the list may grow.
     if len(matches) != 1 or (target_name is None and field == "name"):
         names = one_line(", ".join(unit.name for unit in candidates))
-        raise aion.GiveUp(f"nothing was written: its 'machine.{field}' must name one of these {'units' if field == 'unit' else 'machines'}: {names}")
+        raise aion.GiveUp(f"nothing was written: 'machine.{field}' must name one of these {'units' if field == 'unit' else 'machines'}: {names}")
     return matches[0]
 
 

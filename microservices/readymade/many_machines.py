@@ -50,13 +50,13 @@ class ParallelWriter:
     def _attempt(self, write: tuple[Unit, aion.Work]) -> None:
         unit, work = write
         if self._service.stopping.is_set():
-            raise RuntimeError("the process stops")  # the client requeues the kanban
+            raise RuntimeError("the process is stopping")  # the client requeues the kanban
         try:
             self._writers[unit].write(work)
         except TryLater as failure:
             # Stop retrying, so that kanban for unreachable machines do not fill the prefetch and block all others.
             if self._in_flight > MAX_CONCURRENT_WRITES // 2:
-                raise aion.GiveUp(f"nothing was written, and too many kanban wait for machines: {failure}") from None
+                raise aion.GiveUp(f"nothing was written, with no retry because too many kanban are waiting for machines: {failure}") from None
             raise
 
 

@@ -34,22 +34,22 @@ def inputs(work: aion.Work, payload: str | None) -> Iterator[tuple[bytes, tuple[
     kanban, names = work.kanban, list(work.payloads)
     if payload is None and len(names) > 1 and SNAPSHOT_PAYLOAD in names:
         names.remove(SNAPSHOT_PAYLOAD)
-    summary = f"it has the payloads {', '.join(names)}" if names else "it has no payload"
+    summary = f"the kanban has the payloads {', '.join(names)}" if names else "the kanban has no payload"
     if payload is None and kanban.file_list:
         for name in kanban.file_list:
             yield read_file(Path(kanban.data_path, name)), (str(Path(kanban.data_path, name)),)
     elif payload in names or (payload is None and len(names) == 1):
         yield work.payload(payload or names[0]), tuple(kanban.file_list)
     elif payload or names:
-        raise aion.GiveUp(f"{summary}; set 'payload' to the name of the one for the model")
+        raise aion.GiveUp(f"{summary}; set 'payload' to the name of the model's input payload")
     elif "bodyBase64" in kanban.metadata:
         try:
             data = base64.b64decode(kanban.metadata["bodyBase64"])
         except (ValueError, TypeError):
-            raise aion.GiveUp("its field 'bodyBase64' is not Base64") from None
+            raise aion.GiveUp("the field 'bodyBase64' is not Base64") from None
         yield data, ()
     else:
-        raise aion.GiveUp("it has nothing for the model: no file, no payload and no field 'bodyBase64'")
+        raise aion.GiveUp("the kanban has no input for the model: no file, no payload and no field 'bodyBase64'")
 
 
 def read_file(file: Path) -> bytes:
@@ -68,7 +68,7 @@ def picture(data: bytes) -> Image.Image:
         image: Image.Image = _open_picture(data)
         ImageOps.exif_transpose(image, in_place=True)
         if max(image.size) > MAX_ASPECT_RATIO * min(image.size):
-            raise aion.GiveUp(f"its picture of {image.width} x {image.height} pixels is too narrow for a model")
+            raise aion.GiveUp(f"the picture of {image.width} x {image.height} pixels is too narrow for a model")
         if image.mode.startswith(("I", "F")):  # Pillow would clip the values instead of scaling them.
             image = _to_8_bits(np.asarray(image))
         elif low := _low_bytes(data):
@@ -81,9 +81,9 @@ def picture(data: bytes) -> Image.Image:
             image = Image.alpha_composite(Image.new("RGBA", image.size, "white"), image.convert("RGBA"))
         return image if image.mode == "RGB" else image.convert("RGB")
     except Image.UnidentifiedImageError:
-        raise aion.GiveUp(f"its input is not a picture in {', '.join(PICTURE_FORMATS)}, or has floats in colour") from None
+        raise aion.GiveUp(f"the input is not a picture in {', '.join(PICTURE_FORMATS)}, or is a floating-point colour picture") from None
     except (OSError, ValueError, SyntaxError, Image.DecompressionBombError) as error:
-        raise aion.GiveUp(f"its picture can't be read: {one_line(error)}") from None
+        raise aion.GiveUp(f"the picture can't be read: {one_line(error)}") from None
 
 
 def _open_picture(data: bytes) -> ImageFile.ImageFile:
@@ -116,6 +116,6 @@ def _to_8_bits(values: np.ndarray) -> Image.Image:
     nominal_max = highest / (1 + OVERSHOOT) if is_float else highest
     bits = next((bits for bits in BIT_DEPTHS if nominal_max < 2**bits), None)
     if bits is None or lowest * scale < -OVERSHOOT * 2**bits:
-        raise aion.GiveUp(f"its picture has values from {lowest:g} to {highest:g}; save it with values from 0 to 1, 255 or 65535")
+        raise aion.GiveUp(f"the picture has pixel values from {lowest:g} to {highest:g}; save it with values from 0 to 1, 255 or 65535")
     integers = np.rint(values * scale).astype(np.int32) if is_float else values
     return Image.fromarray((integers >> (bits - 8)).clip(0, 255).astype(np.uint8))

@@ -37,7 +37,7 @@ HINTS = {
     132: "write 'version: 3.1.1'",
     133: "choose another 'clientId'",
     134: "check 'username' and 'password'",
-    135: "check 'username', 'password' and the rights on the broker",
+    135: "check 'username', 'password' and the permissions on the broker",
     142: "another client has the same 'clientId'",
 }
 Key = TypeVar("Key")
@@ -276,7 +276,7 @@ class Connection:
             try:
                 response = self._response_queue.get(timeout=0 if self.ended.is_set() else TIMEOUT_SECONDS)
             except queue.Empty:
-                self._end("" if self.ended.is_set() else f"no answer for {TIMEOUT_SECONDS:.0f} s")
+                self._end("" if self.ended.is_set() else f"no response for {TIMEOUT_SECONDS:.0f} s")
                 response = None
             if response is None:
                 raise self.loss_error()

@@ -48,7 +48,7 @@ class TokenCache:
             if not isinstance(token := answer.get("access_token"), str) or not re.fullmatch("[ -~]+", token):
                 # Strip Microsoft's trace ids and timestamp, which would make every failure a new log message.
                 detail = str(answer.get("error_description") or answer.get("error") or "without a token").partition("Trace ID")[0]
-                raise TryLater(f"{self._host} answers {status} {one_line(detail)}; check 'oauth'")
+                raise TryLater(f"{self._host} responded with {status} {one_line(detail)}; check 'oauth'")
             ttl = str(answer.get("expires_in"))
             self._token, self._renew_at = token, time.monotonic() + (int(ttl) if ttl.isdecimal() else DEFAULT_TTL_SECONDS) / 2
         return self._token

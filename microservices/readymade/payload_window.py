@@ -20,7 +20,7 @@ FREE_TIMEOUT_SECONDS = 10.0  # after this time a payload no longer occupies the 
 PAYLOAD_KEEP_SECONDS = "300"  # the payloads' lifetime; with the usual 24 h, unhandled frames would push everything else out of the cache
 MAX_SPARES = 8  # payloads kept for an absent reader; more would be stale when it returns
 FREED_BY_ALL = payloads.MAX_READERS  # a sentinel reader count, which means that all readers have freed the payload
-STUCK_MESSAGE = "the payload '%s' is still there after %d s, so %s; check that the next services run, and that the last one does not pass it on"
+STUCK_MESSAGE = "the payload '%s' is unreleased after %d s, so %s; check that the next services run and the last one does not forward it"
 
 
 def reader_count(key: str = "default") -> int:
@@ -112,7 +112,7 @@ class PayloadWindow:
             self._active_readers = freed_count or self._active_readers
             while freed_count and self._spares:  # The absent reader's markers on the spare payloads would look as if it had returned.
                 self._sent.discard(self._spares.pop()[1])
-            self._stuck_log.warning(STUCK_MESSAGE, self._name, FREE_TIMEOUT_SECONDS, "a reader is skipped" if freed_count else "fewer are sent")
+            self._stuck_log.warning(STUCK_MESSAGE, self._name, FREE_TIMEOUT_SECONDS, "a reader is skipped" if freed_count else "sending slows down")
         if self._active_readers <= freed_count < FREED_BY_ALL:
             self._spares.append((now, reference))
             if len(self._spares) > MAX_SPARES:

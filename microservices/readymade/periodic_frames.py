@@ -92,7 +92,7 @@ class FrameSkipper:
 
     def _count_skipped(self, frames: int) -> None:
         self._skipped += frames
-        self._warnings.warning("is slower than its camera, and has skipped %d periodic frames since its start", self._skipped)
+        self._warnings.warning("this service is slower than its camera, and has skipped %d periodic frames since it started", self._skipped)
 
 
 class FrameRate:
@@ -113,14 +113,14 @@ class FrameRate:
         self._captured, self._sent, self._dropped = self._captured + 1, self._sent + was_sent, self._dropped + (not was_sent)
         if (seconds := now - self._period_start) >= PERIOD_SECONDS:
             if self._sent < self._captured:
-                self._warnings.warning("has skipped %d frames since its start, because the next services were busy", self._dropped)
+                self._warnings.warning("skipped %d frames since startup, because the next services were busy", self._dropped)
             # Don't report a busy connector that is the only reader. It sets the camera's pace by design, and delays no other reader.
             is_slowed = (
                 self._sent < min(self._captured / 2, ENOUGH_FPS * seconds) and now - last_freed_at < 3 * PERIOD_SECONDS and not self._is_reader_busy()
             )
             hint = "'aionctl top' shows where kanban wait. Speed that service up, or raise 'every'"
             # QueueHealth in status-kanban replaces "a later service" with the reader's name. LiveBoard makes this text a warning.
-            self.fault = f"a later service is too slow, so only {self._sent} of {self._captured} frames were sent; {hint}" if is_slowed else ""
+            self.fault = f"a downstream service is too slow, so only {self._sent} of {self._captured} frames were sent; {hint}" if is_slowed else ""
             self._period_start, self._captured, self._sent = now, 0, 0
 
     def _is_reader_busy(self) -> bool:

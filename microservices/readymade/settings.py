@@ -21,7 +21,7 @@ def load(program: str, settings_type: type[Typed]) -> Typed:
     if os.environ.get("AION_TRIAL") and "reaches-world" in schema.get("traits", ["reaches-world"]):
         raise SystemExit("this connector contacts other systems, so it does not run in a dry run (AION_TRIAL is set)")
     if differing := settings_type.__annotations__.keys() ^ schema["properties"].keys():
-        raise SystemExit(f"only one of settings.json and the class {settings_type.__name__} has {', '.join(sorted(differing))}; add it to the other")
+        raise SystemExit(f"settings.json and the class {settings_type.__name__} differ in {', '.join(sorted(differing))}; define each in both")
     if SETTINGS_VARIABLE not in os.environ:
         raise SystemExit(f"the variable {SETTINGS_VARIABLE} is not set; AION sets it from 'readyMade' in services.yml")
     return cast(Typed, _with_defaults(json.loads(os.environ[SETTINGS_VARIABLE]), schema, ""))

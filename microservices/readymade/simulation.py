@@ -25,7 +25,7 @@ def simulate(protocol: str, default_port: int, serve: Callable[[int], None]) -> 
     try:
         socket.create_server(("127.0.0.1", port)).close()
     except (OSError, OverflowError) as error:
-        raise SystemExit(f"the simulator can't listen on port {port}: {error}; name another port after its name") from None
-    print(f"A simulated press speaks {protocol} on 127.0.0.1:{port}. Ctrl-C ends it.", flush=True)
+        raise SystemExit(f"the simulator can't listen on port {port}: {error}; pass another port: run --simulate NAME PORT") from None
+    print(f"A simulated press speaks {protocol} on 127.0.0.1:{port}. Press Ctrl-C to stop it.", flush=True)
     with contextlib.suppress(KeyboardInterrupt):
         serve(port)

@@ -75,9 +75,9 @@ def _tag_list(path: Path, schema: Mapping[str, Any], dialect: Callable[[Sequence
 def log_skipped_rows(subject: str, errors: Sequence[str]) -> None:
     """Logs the first skipped rows of a list, and the number of further ones."""
     for error in errors[:MAX_LOGGED_ROWS]:
-        log.warning("%s leaves out %s", subject, one_line(error))
+        log.warning("%s: skipped %s", subject, one_line(error))
     if len(errors) > MAX_LOGGED_ROWS:
-        log.warning("%s leaves out %d further lines", subject, len(errors) - MAX_LOGGED_ROWS)
+        log.warning("%s: skipped %d more lines", subject, len(errors) - MAX_LOGGED_ROWS)
 
 
 def scale_formatter(rows: Sequence[Row]) -> Callable[[Row], str]:
@@ -87,7 +87,7 @@ def scale_formatter(rows: Sequence[Row]) -> Callable[[Row], str]:
     """
     if any(re.search("[1-9]", row.get("offset", "")) and ("address" in row or "hex" in row) for row in rows):
         raise UnreadableFileError(
-            "its column Offset may belong to the address or to the value; call it Value offset if it is added to the value, or remove it"
+            "its column Offset may belong to the address or to the value; rename it to 'Value offset' if it is added to the value, or remove it"
         )
     cells = [row.get(column, "") for row in rows for column in ("factor", "divisor", "scale", "valueOffset", *RANGE_COLUMNS)]
     # A cell such as 0,5 proves the list's decimal mark. Without such proof, 1,000 is ambiguous and is rejected.
@@ -109,7 +109,7 @@ def scale_formatter(rows: Sequence[Row]) -> Callable[[Row], str]:
         divisor, offset = number(row, "divisor", 1), number(row, "valueOffset", 0)
         if abs(scale) > 1:
             raise UnreadableFileError(
-                f"a scale or gain of {scale} multiplies with some vendors and divides with others; call that column Factor or Divisor"
+                f"a scale or gain of {scale} is ambiguous: some vendors multiply, others divide; rename the column to Factor or Divisor"
             )
         if not divisor:
             raise ValueRefusedError("its divisor is 0")
@@ -146,7 +146,7 @@ def rows_below_header(path: Path, headers: Mapping[str, str], address_columns: S
     except UnreadableFileError as error:  # replace the hint, which refers to settings of the `folder` connector
         raise UnreadableFileError(f"{str(error).partition('; ')[0]}; save it as CSV in UTF-8") from None
     if not positions:
-        raise UnreadableFileError(f"no line has the headers Name and {address_columns[0].title()}; give these to its columns")
+        raise UnreadableFileError(f"no line has the headers Name and {address_columns[0].title()}; add a header line with these column names")
 
 
 def _rows(path: Path, headers: Mapping[str, str]) -> dict[int, Row]:
@@ -211,7 +211,7 @@ def _addresses(rows: Mapping[int, Row], address_of: AddressOf, address_schema: M
             if not row["name"] or len(name) > MAX_NAME_CHARS + len(row.get("scope", "")):
                 raise ValueRefusedError(f"a name needs 1 to {MAX_NAME_CHARS} characters")
             if (first := first_lines.setdefault(name, line)) != line:
-                raise ValueRefusedError(f"line {first} has that name already; rename one")
+                raise ValueRefusedError(f"line {first} already has the same name; rename one of the tags")
             if not accepts(address_schema, re.sub(r"(\.\d{9})\d+", r"\1", address)):  # a computed factor has more decimals than a typed one
                 raise ValueRefusedError(f"'{address}' is not {address_schema['title']}")
             addresses[name] = address
@@ -219,7 +219,7 @@ def _addresses(rows: Mapping[int, Row], address_of: AddressOf, address_schema: M
                 is_plain = DEADBAND_PATTERN.fullmatch(cell)
                 addresses.deadbands[name] = Decimal(cell.replace(",", ".") if is_plain else 0)
                 if not is_plain:
-                    errors.append(f"the deadband of line {line}, '{name}': {format_for_message(cell)} is not a plain number, so each change counts")
+                    errors.append(f"the deadband of line {line}, '{name}': {format_for_message(cell)} is not a plain number, so every change is sent")
         except ValueRefusedError as refusal:
             errors.append(f"line {line}, '{row['name'][:MAX_NAME_CHARS]}': {refusal}")
     return addresses, errors

@@ -35,7 +35,7 @@ def value(template: str, work: aion.Work) -> Any:
         return fill(template, work)
     field = _look_up(placeholder, work)
     if (field is None or field is work.kanban.metadata) and (file := incoming.message_file(work.kanban)):
-        raise aion.GiveUp(f"its message was too large for a kanban, so its fields are not in the metadata but in {file}")
+        raise aion.GiveUp(f"the message was too large for a kanban, so its fields are not in the metadata but in {file}")
     return field
 
 
@@ -64,7 +64,7 @@ def lone_surrogate_error(text: str) -> str:
     if not (surrogate := _SURROGATE.search(text)):
         return ""
     excerpt = text[max(surrogate.start() - 20, 0) : surrogate.end()]
-    return f"the text {excerpt!r} has half of a character, such as an emoji that was cut; its sender must cut between characters"
+    return f"the text {excerpt!r} contains half a character, such as a split emoji; the sender must not split characters"
 
 
 def header_id(work: aion.Work) -> str:

@@ -106,7 +106,7 @@ def test_what_is_ambiguous_is_refused_and_a_setting_settles_it(read, content, ca
         (PLAIN + '"121,1,2\n122,1,2\n', "a quote in line 4 is not closed"),
         (PLAIN + "x" * 80_001, "line 4 has more than 80000 characters"),
         (b"PK\x03\x04", "it is a workbook"),
-        (PLAIN.encode("utf-16")[:-1], "bytes that are not utf-16"),
+        (PLAIN.encode("utf-16")[:-1], "bytes that are not valid utf-16"),
     ],
     ids=range(8),
 )

@@ -69,5 +69,5 @@ def test_another_authority_and_another_name_are_refused(pem, ca, host):
 
 @pytest.mark.parametrize("ca", ["", "/etc/ca.pem", "認証局"])
 def test_an_authority_that_is_no_certificate_ends_it_with_a_sentence(ca):
-    with pytest.raises(SystemExit, match="'ca' is not a certificate"):
+    with pytest.raises(SystemExit, match="'ca' is not a PEM certificate"):
         tls.client_context({"ca": ca})

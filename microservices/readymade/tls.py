@@ -12,7 +12,7 @@ def client_context(settings: Mapping[str, Any]) -> ssl.SSLContext:
     try:
         context = ssl.create_default_context(cadata=_pem(settings["ca"]) if "ca" in settings else None)
     except (ssl.SSLError, ValueError):
-        raise SystemExit("the setting 'ca' is not a certificate in PEM; write ${secret:name}, and put the file into that secret") from None
+        raise SystemExit("the setting 'ca' is not a PEM certificate; write ${secret:name}, and put the file into that secret") from None
     # Python 3.13 changed the defaults of both flags. Strict mode rejects a CA without `keyUsage`, such as `openssl req -x509` creates.
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT
     context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # `ca` may be an intermediate authority, or the server's own certificate

@@ -150,9 +150,9 @@ def fit_to_type(value: object, code: str) -> Any:
         converted = float(given) if code in "fd" else int(given)
         stored = struct.unpack(f">{code}", struct.pack(f">{code}", converted))[0]
     except (struct.error, OverflowError):
-        raise ValueRefusedError(f"{format_for_message(value)} does not fit its type") from None
+        raise ValueRefusedError(f"{format_for_message(value)} does not fit its data type") from None
     if isinstance(given, int) and stored != given:
-        raise ValueRefusedError(f"{format_for_message(value)} has more digits than its type, which would hold {stored:.0f}")
+        raise ValueRefusedError(f"{format_for_message(value)} is too precise for the data type, and would be stored as {stored:.0f}")
     return converted
 
 

@@ -23,7 +23,7 @@ def translate(address: str, row_type: str) -> str | None:
     if name == "STRING" and not count:
         return f"{area}B{byte} STRING[{dot_suffix or DEFAULT_CAPACITY}]"
     if name not in SIZES:
-        raise ValueRefusedError(f"AION does not read the type of '{address}'")
+        raise ValueRefusedError(f"AION does not support the data type of '{address}'")
     size, is_string = SIZES[name], row_type.startswith("STRING")
     if is_string and dot_suffix and not count and name in ("BYTE", "CHAR"):
         return f"{area}B{byte} CHAR[{dot_suffix}]"

@@ -26,12 +26,12 @@ def candidates(area: str, start: str) -> dict[str, str]:
 
 
 def main() -> None:
-    parser = argument_parser(__file__, "Reads one address of an S7, and prints a line for 'read' in each type that its bytes can have.", SETTING_KEYS)
-    parser.add_argument("address", help="without a type, such as DB1.DBD4 or MW10")
+    parser = argument_parser(__file__, "Reads one address of an S7, and prints a 'read' entry for each possible data type.", SETTING_KEYS)
+    parser.add_argument("address", help="the address without a data type, such as DB1.DBD4 or MW10")
     args = vars(parser.parse_args())
     address, settings = args.pop("address"), cast(S7Settings, args)
     if "host" not in settings or ("localTsap" in settings) != ("remoteTsap" in settings):
-        parser.error("it needs --host, and both TSAPs or none")
+        parser.error("--host is required; also give either both TSAPs or neither")
     address_schema, match = schema_of(__file__)["read"]["additionalProperties"], _UNTYPED_ADDRESS.fullmatch(address)
     if not match or not accepts(address_schema, address):
         parser.error(f"'{address}' is not an address without a type, such as DB1.DBD4 or MW10")

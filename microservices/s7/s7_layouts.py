@@ -59,7 +59,7 @@ class CountedText:
         except UnicodeEncodeError:
             characters = None
         if characters is None or len(characters) > self.capacity * self.width:
-            raise ValueRefusedError(f"it takes at most {self.capacity} characters of {'Latin-1' if self.width == 1 else 'UTF-16'}")
+            raise ValueRefusedError(f"the address holds at most {self.capacity} characters of {'Latin-1' if self.width == 1 else 'UTF-16'}")
         return self.capacity.to_bytes(self.width) + (len(characters) // self.width).to_bytes(self.width) + characters
 
     def bytes_to_preserve(self, header: bytes, encoded: bytes) -> int:
@@ -121,7 +121,7 @@ class DateAndTime:
     def encode(self, value: object) -> bytes:
         timestamp, nanos = _parse_timestamp(value, range(1990, 2090))
         if nanos % 10**6:
-            raise ValueRefusedError(f"{format_for_message(value)} is finer than the milliseconds of a DATE_AND_TIME")
+            raise ValueRefusedError(f"{format_for_message(value)} is more precise than DATE_AND_TIME, which stores milliseconds")
         return bytes.fromhex(f"{timestamp:%y%m%d%H%M%S}{nanos // 10**6:03}{_weekday(timestamp)}")
 
 

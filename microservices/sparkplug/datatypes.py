@@ -37,7 +37,7 @@ def fit_to_type(type: str, field: Any) -> Value:
         if not (is_number and abs(field) <= FLOAT_LIMITS[type]):
             raise ValueError(f"a number that fits a {type}")
         if isinstance(field, int) and field != (struct.unpack("f", struct.pack("f", field))[0] if type == "Float" else float(field)):
-            raise ValueError(f"a number whose digits a {type} keeps; choose the type Int64 or String")
+            raise ValueError(f"a number that a {type} can store exactly; choose the type Int64 or String")
         return float(field)
     allowed = INTEGER_RANGES[type]
     if not (is_number and allowed.start <= field < allowed.stop and field == int(field)):

@@ -140,7 +140,7 @@ class EdgeNode(MqttBridge):
         machine = machine_of(work)  # a machine's identity may be `source/unit`, but a device id allows no slash
         device = template.fill(self._settings["device"], work, lambda text: machine.text(".") if machine and text == machine.text() else text)
         if not (0 < len(device) <= MAX_DEVICE_ID_CHARS and device.isprintable()) or set(device) & set("/+#"):
-            raise aion.GiveUp(f"'{one_line(device or ' ')}' is not the id of a device: 1 to {MAX_DEVICE_ID_CHARS} printable characters without / + #")
+            raise aion.GiveUp(f"'{one_line(device or ' ')}' is not a device id: use 1 to {MAX_DEVICE_ID_CHARS} printable characters without / + #")
         return device
 
     def connect(self) -> Connection:
@@ -158,13 +158,13 @@ class EdgeNode(MqttBridge):
         for topic_filter in filter(None, (topic(settings, "CMD"), topic(settings, "CMD", "+") if "device" in settings else "", self._state_topic)):
             if connection.subscribe(topic_filter, 1).is_failure:
                 connection.close()
-                raise TryLater(f"{connection.broker} refuses the subscription to '{topic_filter}'; check the rights on the broker")
+                raise TryLater(f"{connection.broker} refuses the subscription to '{topic_filter}'; check the permissions on the broker")
         connection.round_trip()  # ensures that the primary host's retained state has arrived
         return connection
 
     def subscribe(self, connection: Connection) -> None:
         if self._state_topic and not self._session.is_host_online:
-            log.info("the edge node waits for the primary host to say in %s that it is online", self._state_topic)
+            log.info("the edge node is waiting for the primary host to report online on the topic %s", self._state_topic)
 
     def run_deferred(self, connection: Connection) -> None:
         with self._publish_lock:
@@ -183,7 +183,7 @@ class EdgeNode(MqttBridge):
             else:
                 self._on_command(connection, message)
         except (ValueError, RecursionError) as error:
-            log.warning("a message in %s is ignored: %s", one_line(message.topic), one_line(error))
+            log.warning("ignored a message on the topic %s: %s", one_line(message.topic), one_line(error))
 
     def _on_host_state(self, payload: bytes) -> None:
         match json.loads(payload) if payload.lstrip().startswith(b"{") else None:
@@ -201,7 +201,7 @@ class EdgeNode(MqttBridge):
         try:
             metrics = decode(bytes(message.payload))
         except ValueError as error:
-            raise ValueError(f"it is not a Sparkplug B payload, as {error}") from None
+            raise ValueError(f"it is not a Sparkplug B payload, because {error}") from None
         # The topic is NAMESPACE/group/verb/node/device. A command for the node has no device, which gives NODE, the empty string.
         device = "".join(message.topic.split("/")[4:])
         if device == NODE and any(metric.name == REBIRTH and metric.value == 1 for metric in metrics):
@@ -209,7 +209,7 @@ class EdgeNode(MqttBridge):
         if not (metrics := [metric for metric in metrics if device != NODE or metric.name != REBIRTH]):
             return
         if not self._values.get(device):
-            raise ValueError("the device is not online" if device else "the metrics belong to the devices")
+            raise ValueError("the device is not online" if device else "the metrics belong to the devices, not to the edge node")
         origin = {"sparkplug": {"device": device} if device else {}}
         self.begin_flow(json.dumps(self._metrics.of_command(metrics)).encode(), origin, "command")
 

@@ -23,7 +23,7 @@ class MetricMapping:
         self._fields = {declaration["name"]: declaration.get("field", declaration["name"]) for declaration in declared}
         names = Counter(name.lower() for name in ["bdSeq", REBIRTH, *(declaration["name"] for declaration in declared)])
         if duplicates := [name for name, count in names.items() if count > 1]:
-            raise SystemExit(f"these names in 'metrics' occur twice, or are Sparkplug's own: {', '.join(duplicates)}")
+            raise SystemExit(f"these names in 'metrics' occur twice, or are reserved by Sparkplug: {', '.join(duplicates)}")
 
     def without_values(self, timestamp: int) -> dict[str, Metric]:
         """Returns all metrics with null values, as in a birth message before the first kanban."""
@@ -49,11 +49,11 @@ class MetricMapping:
             try:
                 metrics.append(Metric(name, declaration["type"], fit_to_type(declaration["type"], field), timestamp))
             except ValueError as expected:
-                errors.append(f"its field '{self._fields[name]}' is not {expected}")
+                errors.append(f"the field '{self._fields[name]}' is not {expected}")
         if errors:
             raise aion.GiveUp("; ".join(errors))
         if not metrics and not template.value("{machine.partial?}", work):
-            raise aion.GiveUp(f"the metadata has no field of 'metrics': {one_line(', '.join(self._fields.values()))}")
+            raise aion.GiveUp(f"the metadata has no field that is listed in 'metrics': {one_line(', '.join(self._fields.values()))}")
         return metrics
 
     def of_command(self, command_metrics: list[CommandMetric]) -> dict[str, Value]:

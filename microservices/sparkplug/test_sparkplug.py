@@ -200,8 +200,8 @@ def test_each_type_arrives_and_what_does_not_fit_goes_to_dead(device, host, star
     data = host.expect("NDATA", plain | {"Int8": 2**32 - 128, "Int16": 300, "Int32": 2**32 - 1, "Int64": 2**64 - 2, "DateTime": 1000})
     assert data.metrics["UInt32"].HasField("int") and data.metrics["DateTime"].HasField("long") and data.metrics["Float"].HasField("float")
     dead = dict(device.take_dead() for _ in range(2))
-    assert dead[bad].count("its field") == 7 and "'Int8' is not a whole number from -128 to 127" in dead[bad]
-    assert "no field of 'metrics'" in dead[strange]
+    assert dead[bad].count("the field") == 7 and "'Int8' is not a whole number from -128 to 127" in dead[bad]
+    assert "no field that is listed in 'metrics'" in dead[strange]
 
 
 def test_only_whole_commands_for_writable_metrics_begin_a_flow(device, host, start):
@@ -216,7 +216,7 @@ def test_only_whole_commands_for_writable_metrics_begin_a_flow(device, host, sta
     host.command({"name": "Speed", "int": 2**16 - 6})
     assert device.take()["metadata"] == {"speed": -5, "Note": "slow", "sparkplug": {}}
     assert device.take()["metadata"]["speed"] == -6
-    assert device.log.count("is ignored") == 5 and "'n' is not a metric with 'writable: yes'" in device.log
+    assert device.log.count("ignored a message") == 5 and "'n' is not a metric with 'writable: yes'" in device.log
 
 
 def test_a_device_is_born_with_its_first_kanban_and_dies_by_the_key_offline(device, host, start):
@@ -280,7 +280,7 @@ def test_kanban_wait_while_the_primary_host_is_offline(device, host, start):
 
     host.state(False, since - 1)  # the late will of an earlier session
     host.publish("STATE/scada", "OFFLINE")
-    device.await_log("is ignored")
+    device.await_log("ignored a message")
     device.await_handled(device.put({"n": 2}))
     host.expect("NDATA", {"n": 2})
 

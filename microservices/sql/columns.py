@@ -92,12 +92,12 @@ def fit_value(value: object, column: Column) -> object:
         # The leading zeros of 007 are significant, so it does not fit a numeric column.
         number = None if re.fullmatch(r"0\d+", text.strip()) else _fit_number(Decimal(text), isinstance(value, float), column)
         if number is None:
-            raise LossyValueError(f"{one_line(text)} does not fit the column '{column.name}' ({column.type}), which would change it")
+            raise LossyValueError(f"{one_line(text)} does not fit the column '{column.name}' ({column.type}), which would alter the value")
         return number
     if kind in (Kind.TIME, Kind.DAY) and (moment := parse_with_zone(text)):
         return moment.date() if kind is Kind.DAY else moment.astimezone(UTC).replace(tzinfo=None)
     if kind in (Kind.TIME, Kind.CLOCK) and _ZONE.search(text):
-        raise LossyValueError(f"{one_line(text)} does not fit the column '{column.name}' ({column.type}), which would drop its zone")
+        raise LossyValueError(f"{one_line(text)} does not fit the column '{column.name}' ({column.type}), which would drop the time zone")
     return text
 
 

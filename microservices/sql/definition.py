@@ -43,7 +43,7 @@ class TableDefinition:
                 database.run(statement)
             layout = self._read_layout()
         if layout is None:
-            raise DatabaseError(Fault.OTHER, "its user can't see the table's columns")
+            raise DatabaseError(Fault.OTHER, "the database user can't see the table's columns")
         return layout
 
     def _read_layout(self) -> TableLayout | None:

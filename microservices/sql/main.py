@@ -38,9 +38,9 @@ def main() -> None:
     # The columns that the setting `perTag` fills by itself.
     tag_columns = list(per_tag.SAMPLE_ROW) if settings.get("perTag") else []
     if clashing := [name for name in settings.get("columns", ()) if name.lower() in tag_columns]:
-        raise SystemExit(f"'perTag' fills the columns {', '.join(tag_columns)} by itself; remove {', '.join(clashing)} from 'columns'")
+        raise SystemExit(f"'perTag' fills the columns {', '.join(tag_columns)} automatically; remove {', '.join(clashing)} from 'columns'")
     if unknown := [name for name in settings.get("key", ()) if name not in [*settings["columns"], *tag_columns]]:
-        raise SystemExit(f"'key' takes names of 'columns', which has no {', '.join(unknown)}")
+        raise SystemExit(f"'key' lists names that are not in 'columns': {', '.join(unknown)}")
     database = database_of(settings, service.here.data_path)
     if "query" in settings:
         service.run(deliver=Lookup(Query(database, settings["query"]), service.here.data_path).run)

@@ -91,7 +91,7 @@ class Mariadb(DatabaseServer):
 
     def _run(self, statement: str, values: Sequence[object], read: RowReader) -> list[str]:
         if math.inf in values or -math.inf in values:
-            raise DatabaseError(Fault.VALUES, "MariaDB and MySQL have no number for Infinity")
+            raise DatabaseError(Fault.VALUES, "MariaDB and MySQL can't store Infinity")
         cursor = self._connection.cursor(pymysql.cursors.SSCursor)  # the default cursor reads the whole result into memory
         cursor.execute(statement, tuple(values))
         names = [column[0] for column in cursor.description or ()]

@@ -60,7 +60,7 @@ class Query:
     def _replace_placeholder(self, part: re.Match[str]) -> str:
         """Replaces a placeholder with a parameter marker and records it. Leaves quoted text and comments unchanged."""
         if part["quoted"] and (inner := _IN_QUOTES.search(part["quoted"])):
-            raise SystemExit(f"{inner[0]} is in quotes in 'query'; write it without them, and join it to a text with || or CONCAT")
+            raise SystemExit(f"{inner[0]} is in quotes in 'query'; remove the quotes, and join it to other text with || or CONCAT")
         if not part["value"]:
             return part[0]
         # Undo the escaping of % that `Database.escape` has applied to the placeholder too.

@@ -99,7 +99,7 @@ class TableWriter:
         row = {column: template.value(text, work) for column, text in self._templates.items()}
         for column in self._key:
             if column in row and columns.kind_for(row[column]) is Kind.UNTYPED:
-                raise aion.GiveUp(f"its row for '{self._name}' has no value for '{column}', which is a part of 'key'")
+                raise aion.GiveUp(f"the row for '{self._name}' has no value for '{column}', which is a part of 'key'")
         return _KanbanRows(row, per_tag.cells(template.value("{$metadata}", work), self._non_tag_fields) if self._tag_sample else [()])
 
     def _read_layout(self, rows: Sequence[Row]) -> None:
@@ -201,7 +201,7 @@ class TableWriter:
         return [work for work in works if work.id in stored_ids]
 
     def _refusal(self, cause: Exception) -> aion.GiveUp:
-        return aion.GiveUp(f"{self._database.name} refuses its row for '{self._name}': {cause}")
+        return aion.GiveUp(f"{self._database.name} rejected the row for '{self._name}': {cause}")
 
 
 def _chunks(values: list[object], width: int) -> Iterator[list[object]]:

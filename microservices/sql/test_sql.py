@@ -70,7 +70,7 @@ def test_it_creates_the_table_text_stays_text_and_a_wrong_value_goes_to_dead(dev
     assert [row[:5] for row in rows] == [(first, 20, text, True, '{"a":[1]}'), (last, 20.5, None, True, '{"a":[1]}')]
     assert rows[0][5] == rows[0][6] and ":40.123" in str(rows[0][5]) and str(rows[0][5]).startswith("2001-09-0")
     id, reason = device.take_dead()
-    assert id == wrong and "refuses its row" in reason
+    assert id == wrong and "rejected the row" in reason
 
 
 def test_a_column_that_begins_with_null_gets_the_type_of_its_first_value(device, database):
@@ -355,7 +355,7 @@ def test_several_microservices_fill_their_columns_of_one_row(database, opened):
     assert write(gauge, {"serial": "001", "mm": 9}) + write(gauge, {"serial": "002", "mm": 9.9, "fault": 7}) == ["", ""]
     assert write(press, {"serial": "002", "kn": 13}) + write(packer, {"serial": "001", "box": "007"}) == ["", ""]
     assert database.run("SELECT serial, kn, mm, fault, box FROM $TABLE ORDER BY 1") == [("001", 12.5, 9, None, "007"), ("002", 13, 9.9, 7, None)]
-    assert "refuses its row" in write(gauge, {"serial": "001", "mm": "wide"})[0]
+    assert "rejected the row" in write(gauge, {"serial": "001", "mm": "wide"})[0]
 
 
 def test_a_key_needs_its_unique_index_and_replaces_no_other_row(database, opened):
@@ -589,7 +589,7 @@ def test_a_rows_own_error_refuses_only_that_row(database, opened, statements):
     for statement in statements:
         database.run(statement)
     table = opened(columns={"n": "{n}"})
-    assert "refuses its row" in write(table, {"n": "bad"})[0] and write(table, {"n": "1"}) == [""]
+    assert "rejected the row" in write(table, {"n": "bad"})[0] and write(table, {"n": "1"}) == [""]
 
 
 @pytest.mark.parametrize("database", ["postgresql"], indirect=True)
@@ -625,7 +625,7 @@ def test_the_attempt_after_a_failed_copy_inserts_however_late_it_is(database, op
 def test_infinity_is_stored_or_refused_in_plain_words(database, opened):
     [reason] = write(opened(columns={"n": "{n}"}), {"n": "-Infinity"})
     if database.kind == "mariadb":
-        assert "no number for Infinity" in reason
+        assert "can't store Infinity" in reason
     else:
         assert database.run("SELECT n FROM $TABLE") == [(float("-inf"),)]
 

@@ -119,7 +119,7 @@ class Contract:
         if counterpart.sends_json:
             sent |= put_all(device, [halved])
         else:
-            bad[device.put(halved)] = "'99 Kim \\ud83d' has half of a character"
+            bad[device.put(halved)] = "'99 Kim \\ud83d' contains half a character"
         sent |= put_all(device, readings[4:])
         device.start(counterpart.name, counterpart.settings)
         assert_delivered(counterpart, sent)

@@ -77,7 +77,7 @@ class MachineContract:
         device.put({"whole": 2, "fraction": 1.5}, older[1])
         start(device, machine, reads=False)
         id, reason = device.take_dead()
-        assert id == older[1] and "began later" in reason and machine.stored() == {"text": "", "whole": 3, "fraction": 0.5}
+        assert id == older[1] and "a newer flow" in reason and machine.stored() == {"text": "", "whole": 3, "fraction": 0.5}
 
     def test_an_outage_is_one_sentence_and_one_kanban_and_a_write_outlasts_it(self, device, machine, monkeypatch):
         monkeypatch.setenv("AION_SEND_OFFLINE", "true")
@@ -123,7 +123,7 @@ class MachineContract:
         start(device, machine._replace(settings=settings | {"machines": str(tmp_path / "plant.csv")}))
         assert device.take_where(lambda values: "offline" in values["machine"])["machine"]["name"] == "away"
         device.await_handled(passing)
-        assert device.take_dead() == (unnamed, "nothing was written: its 'machine.name' must name one of these machines: away, Süd/1")
+        assert device.take_dead() == (unnamed, "nothing was written: 'machine.name' must name one of these machines: away, Süd/1")
         device.put({"whole": 8, "machine": {"name": "Süd/1"}})
         assert device.take_where(lambda values: values["whole"] == 8)["machine"]["name"] == "Süd/1"
         device.await_outage_report("away")

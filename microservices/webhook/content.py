@@ -49,7 +49,7 @@ def decompress(body: bytes, headers: Message) -> bytes:
     try:
         body = gzip.GzipFile(fileobj=io.BytesIO(body)).read(MAX_BODY_BYTES + 1)
     except (OSError, EOFError, zlib.error) as error:
-        raise RejectedRequestError(f"the body is not gzip, as its Content-Encoding says: {one_line(error)}") from None
+        raise RejectedRequestError(f"the body is not valid gzip, although Content-Encoding is gzip: {one_line(error)}") from None
     if len(body) > MAX_BODY_BYTES:
         raise RejectedRequestError(f"the unpacked body may have at most {MAX_BODY_BYTES} bytes", HTTPStatus.REQUEST_ENTITY_TOO_LARGE)
     return body
@@ -95,7 +95,7 @@ def decode_text(data: bytes, charset: str | None, subject: str) -> str:
             raise LookupError
         return data.decode(SUPERSETS.get(codec, codec))
     except UnicodeDecodeError:
-        raise RejectedRequestError(f"{subject} is not in {charset or 'UTF-8'}; name its charset, or its type, in Content-Type") from None
+        raise RejectedRequestError(f"{subject} is not in {charset or 'UTF-8'}; specify the charset or the media type in Content-Type") from None
     except (LookupError, ValueError):
         raise RejectedRequestError(f"the charset '{one_line(charset)}' is unknown; use UTF-8", HTTPStatus.UNSUPPORTED_MEDIA_TYPE) from None
 
@@ -162,7 +162,7 @@ def _parts(body: bytes, headers: Message) -> list[tuple[bytes, bytes]]:
     if len(parts) > MAX_FIELDS:
         raise RejectedRequestError(f"the form may have at most {MAX_FIELDS} fields", HTTPStatus.REQUEST_ENTITY_TOO_LARGE)
     if any(not (separator or head.endswith(b"\r\n")) or len(head) > MAX_PART_HEADER_BYTES for head, separator, _ in parts):
-        raise RejectedRequestError("the headers of a part of the form have no end")
+        raise RejectedRequestError("the headers of a form part are not terminated")
     return [(head, data) for head, _, data in parts]
 
 

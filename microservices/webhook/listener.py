@@ -51,7 +51,7 @@ class Listener(socketserver.ThreadingTCPServer):
     def serve(self) -> None:
         """Serves until the process stops, and then finishes the requests in progress."""
         Backoff("listening", self.service.stopping).retry(self._listen)
-        log.info("listens on %s, port %d", *self._address)
+        log.info("listening on %s, port %d", *self._address)
         while not self.service.stopping.is_set():
             self.handle_request()
         self.socket.close()
@@ -152,7 +152,7 @@ class RequestHandler(BaseHTTPRequestHandler):
                 raise RejectedRequestError("send the header Content-Length", HTTPStatus.LENGTH_REQUIRED)
             return self._read(",".join(lengths) or "0", 10, MAX_BODY_BYTES)
         if transfer != "chunked":
-            raise RejectedRequestError("the only Transfer-Encoding is chunked; name gzip in Content-Encoding", HTTPStatus.NOT_IMPLEMENTED)
+            raise RejectedRequestError("Transfer-Encoding must be chunked; specify gzip in Content-Encoding", HTTPStatus.NOT_IMPLEMENTED)
         body = bytearray()
         while chunk := self._read(self.rfile.readline(MAX_CHUNK_LINE_BYTES).partition(b";")[0], 16, MAX_BODY_BYTES - len(body)):
             body += chunk
@@ -168,7 +168,7 @@ class RequestHandler(BaseHTTPRequestHandler):
             raise RejectedRequestError(f"the body may have at most {MAX_BODY_BYTES} bytes", HTTPStatus.REQUEST_ENTITY_TOO_LARGE)
         data = self.rfile.read(max(size, 0))
         if len(data) != size:
-            raise RejectedRequestError("the body does not have the length that the request names")
+            raise RejectedRequestError("the body does not have the length that the request declares")
         return data
 
     def _respond(self, status: HTTPStatus, body: dict[str, str]) -> None:

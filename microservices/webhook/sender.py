@@ -18,7 +18,7 @@ GUID = re.compile(r"\{[0-9A-Fa-f]{8}(?:-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12}\}")  
 def url_part(text: str) -> str:
     """Percent-encodes a value, so that it stays one segment of the path or one value of the query."""
     if text in (".", ".."):
-        raise aion.GiveUp(f"a field for the URL is '{text}', which would name another path")
+        raise aion.GiveUp(f"a URL placeholder has the value '{text}', which would change the path")
     return quote(text, safe="")
 
 

@@ -99,7 +99,7 @@ def test_a_field_stays_in_its_place_and_what_is_refused_goes_to_dead(device, sit
     assert (request.headers["Authorization"], request.headers["X-Plant"], request.headers["X-Evil"]) == ("Bearer sesame", guid, None)
     assert request.headers["X-To"] == '<a/b?c&d=e#"%0D%0A>'
     dead = dict(device.take_dead() for _ in range(3))
-    assert "422 Unprocessable" in dead[invalid] and '"said"' in dead[invalid] and "404" in dead[unknown] and "another path" in dead[climbing]
+    assert "422 Unprocessable" in dead[invalid] and '"said"' in dead[invalid] and "404" in dead[unknown] and "change the path" in dead[climbing]
 
 
 def test_an_answer_is_read_as_its_headers_say_and_a_bad_one_repeats_no_request(device, site):
@@ -109,7 +109,7 @@ def test_an_answer_is_read_as_its_headers_say_and_a_bad_one_repeats_no_request(d
     sent = [device.put({"n": n}) for n in range(3)]
     assert device.take()["metadata"] == {"part": "部品", "webhook": {"status": 200}}
     dead = dict(device.take_dead() for _ in range(2))
-    assert "accepted the request" in dead[sent[0]] and "is not gzip" in dead[sent[1]] and len(site.requests) == 3
+    assert "accepted the request" in dead[sent[0]] and "is not valid gzip" in dead[sent[1]] and len(site.requests) == 3
 
 
 @pytest.mark.parametrize("fields", [None, {"all": "{$metadata}"}, {"press": "{press?}"}])
@@ -140,7 +140,7 @@ def listening(device, context=None, **settings):
     """Starts it, and returns a function that calls it."""
     port = free_port()
     device.start("webhook", {"listen": port, **settings})
-    device.await_log("listens on")
+    device.await_log("listening on")
 
     def post(body, path="/", **headers):
         kind, options = (http.client.HTTPSConnection, {"context": context}) if context else (http.client.HTTPConnection, {})
@@ -174,7 +174,7 @@ def test_each_accepted_request_is_in_rabbitmq(device):
 def test_what_curl_sends_arrives_whole(device, tmp_path):
     port, picture = free_port(), bytes(range(256)) * 9 + b"\r\n--\r\n"
     device.start("webhook", {"listen": port})
-    device.await_log("listens on")
+    device.await_log("listening on")
     (tmp_path / "写真.jpg").write_bytes(picture)
 
     def curl(path, *arguments, body=None):

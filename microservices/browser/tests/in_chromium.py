@@ -126,7 +126,7 @@ def test_a_page_of_another_origin_sends_a_tone_with_its_pitch(device, phone, own
         <script>AionCamera.send({{onStatus: (sentence) => (document.querySelector("p").textContent = sentence)}})</script>""")
     visit(phone, f"http://127.0.0.1:{own_page.port}/", "'origins'")
     visit(phone, f"http://localhost:{own_page.port}/", "is sending")
-    device.await_log("sends by WebRTC")
+    device.await_log("sending over WebRTC")
     device.channel.queue_purge("sounds")
     # A busy machine leaves gaps in some.
     until(lambda: abs(next_pitch(device) - TONE) <= 4, "the tone")
@@ -148,12 +148,12 @@ def test_frames_and_sound_are_the_same_with_udp_blocked_open_and_blocked_again(d
         firewall.blocks = True
         page = visit(phone, f"http://127.0.0.1:{port}/?token=sesame", "is sending")
         by_socket = arrives()
-        assert by_socket[2] == 320 and "by WebRTC" not in device.log
+        assert by_socket[2] == 320 and "over WebRTC" not in device.log
         firewall.blocks = False
-        until(lambda: next_frame(device) and "sends by WebRTC" in device.log, "WebRTC")
+        until(lambda: next_frame(device) and "sending over WebRTC" in device.log, "WebRTC")
         assert arrives() == by_socket
-        stops, firewall.blocks = device.log.count("WebSocket takes over"), True
-        until(lambda: device.log.count("WebSocket takes over") > stops or stops, "the WebSocket")
+        stops, firewall.blocks = device.log.count("falling back to"), True
+        until(lambda: device.log.count("falling back to") > stops or stops, "the WebSocket")
         assert arrives() == by_socket
         says(page, "is sending")
     assert device.log.count("the browser at 127.0.0.1 sends") == 1 and "Traceback" not in device.log
