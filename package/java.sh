@@ -21,7 +21,7 @@ find_jmods() {
   jmods=$tools/jmods-$processor-$jdk_version
   [ ! -f "$jmods/java.base.jmod" ] || return 0
   url=${AION_JMODS_URL:-https://github.com/adoptium/temurin25-binaries/releases/download/jdk-${jdk_version/+/%2B}/OpenJDK25U-jmods_${architecture}_linux_hotspot_${jdk_version/+/_}.tar.gz}
-  fetch_jmods "$url" || fail "A Java for $platform is linked from the modules of a JDK 25 for it. They can't be downloaded from $url." "Do one of the following:" \
+  fetch_jmods "$url" || fail "Could not download the JDK 25 modules for $platform from $url. They are needed to build the Java runtime." "Do one of the following:" \
       "  make package on a machine with that processor" \
       "  make package PLATFORM=$platform JMODS=folder    with the *.jmod files of a JDK 25 for linux/$processor" \
       "    (Debian 13: apt-get download openjdk-25-jdk-headless:$processor, and dpkg-deb -x; such a package needs Debian 13 as well)"
@@ -34,7 +34,7 @@ find_jlink() {
   ! grep -q "^JAVA_VERSION=\"${jdk_version%%.*}\b" "$jdk/release" || return 0
   jdk=$tools/jdk
   grep -qs "^JAVA_VERSION=\"${jdk_version%%.*}\b" "$jdk/release" || fetch "JDK $jdk_version" "$jdk_url" sha256sum "$jdk_hash" "$jdk" ||
-    fail "A Java for $platform is linked by a JDK ${jdk_version%%.*}, and there is none here." "JAVA_HOME=folder make package ... names one."
+    fail "Building the Java runtime for $platform needs a JDK ${jdk_version%%.*}, but none was found." "Specify one with: JAVA_HOME=folder make package ..."
 }
 
 # Downloads the modules, and verifies them against the hash that Adoptium publishes next to the file.

@@ -34,7 +34,7 @@ test("leads from the sentence to the late cycles of the worst instance, and to t
   await expect(box(page, "control")).toContainText("99.1 % on time");
   await answer(page).getByRole("link", { name: "control is on time in 99.1 % of its cycles." }).click();
   await expect(page.getByRole("heading", { name: /The longest delay: 12 ms/ })).toContainText("No free core");
-  await expect(page.getByRole("row")).toHaveText([/No free core.*ffmpeg.*405.*75 %/, /A collector's pause.*135.*25 %/]);
+  await expect(page.getByRole("row")).toHaveText([/No free core.*ffmpeg.*405.*75 %/, /Garbage collection.*135.*25 %/]);
   await expect(page.getByRole("region", { name: "control" })).toContainText("Give it a core of its own");
 
   await page.getByRole("combobox", { name: "control" }).selectOption("1");

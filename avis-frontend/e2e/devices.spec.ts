@@ -34,12 +34,12 @@ test("invites a device, says what it may do, and removes it", async ({ page }) =
     await invite.getByRole("button", { name: "Make a code" }).click();
     await second.join((await invite.locator(".invitation").textContent()) ?? "", ["label-printer"]);
     const other = device(page, "packing-line");
-    await expect(other).toContainText("It may send to recorder.");
+    await expect(other).toContainText("This device may send kanban to recorder.");
     await expect(other).toContainText("connected");
     await other.getByRole("button", { name: "Change" }).click();
     await other.getByLabel("camera").check();
     await other.getByRole("button", { name: "Save" }).click();
-    await expect(other).toContainText("It may send to camera, recorder.");
+    await expect(other).toContainText("This device may send kanban to camera, recorder.");
     await other.getByRole("button", { name: "Change" }).click();
     await other.getByRole("button", { name: "Remove" }).click();
     await other.getByRole("button", { name: "Remove" }).click();

@@ -37,7 +37,7 @@ test("keeps a file and releases it, without a mouse", async ({ page }) => {
   await page.keyboard.press("Enter");
   const kept = section(page, "Kept by hand").getByRole("listitem").filter({ hasText: "accident.mp4" });
   await expect(kept).toBeVisible();
-  await expect(page.getByText("Data/disk-test_1/accident.mp4 stays.")).toBeVisible();
+  await expect(page.getByText("Data/disk-test_1/accident.mp4 is protected from deletion.")).toBeVisible();
   await kept.getByRole("button", { name: "Release" }).focus();
   await page.keyboard.press("Enter");
   await expect(kept).toHaveCount(0);
@@ -70,7 +70,7 @@ test("deletes what the rules name, once somebody has said yes", async ({ page })
   await goes.getByRole("button", { name: "Delete now" }).click();
   await goes.getByRole("button", { name: "Delete now" }).click();
   await expect(page.getByText("Deleted 2 files, 10 kB.")).toBeVisible();
-  await expect(section(page, "Deleted lately")).toContainText("by hand");
+  await expect(section(page, "Recently deleted")).toContainText("by hand");
 });
 
 test("looks anew at what would go, and says when it did", async ({ page }) => {
@@ -100,7 +100,7 @@ test("warns on the pipeline before the disk is full", async ({ page }) => {
 test("says what it does not know, and since when there is no news", async ({ page }) => {
   await page.route("**/api/sweeps**", (route) => route.fulfill({ status: 503, json: { detail: "data-sweeper does not answer" } }));
   await page.goto("./#disk");
-  await expect(answer(page)).toContainText("The data-sweeper does not answer.");
+  await expect(answer(page)).toContainText("The data-sweeper is not responding.");
   await page.unroute("**/api/sweeps**");
   await expect(answer(page)).toContainText("full");
   await page.route("**/api/sweeps/disk", (route) => route.abort());

@@ -85,7 +85,7 @@ test("shows a difference as a graph", async ({ page }) => {
   const graph = page.getByRole("region", { name: "The pipeline after the change" });
   await expect(graph).toContainText("text-message+new");
   await expect(graph).toContainText("alert-report−gone");
-  await expect(changed(page, "alert-report")).toContainText("It stops when its queue has been empty for 10 s.");
+  await expect(changed(page, "alert-report")).toContainText("The service stops when its queue has been empty for 10 s.");
   await expect(changed(page, "load-watch")).toContainText("+ alert → text-message");
   await field(page).press("Control+Home");
   await picture(page, "file");
@@ -171,10 +171,10 @@ test("opens the file that lies there, also with errors", async ({ page }) => {
   await page.goto("./#file");
   await expect(answer(page)).toContainText("This file is in effect.");
   writeFileSync(onDevice, original.replace("startup: yes", "start-up: yes"));
-  await expect(answer(page)).toContainText("The file on the device has errors. The last valid one stays in effect.");
+  await expect(answer(page)).toContainText("The file on the device has errors. The last valid file stays in effect.");
   await expect(page.getByRole("button", { name: /^Line \d+: .*startup/ })).toBeVisible();
   await page.context().setOffline(true);
-  await expect(answer(page)).toContainText(/AION does not answer|No updates since/);
+  await expect(answer(page)).toContainText(/AION is not responding|No updates since/);
 });
 
 inEveryLook("is accessible", async (page) => {

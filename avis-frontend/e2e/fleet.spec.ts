@@ -32,13 +32,13 @@ async function master(page: Page, workers = TROUBLED) {
 test("shows the worst of sixty workers first, each with the age of its news", async ({ page }) => {
   await master(page);
   await page.goto("./");
-  await answer(page).getByRole("link", { name: "press-17 fails on kanban, gate-04 accepts no kanban." }).click();
+  await answer(page).getByRole("link", { name: "press-17 fails to handle kanban, gate-04 accepts no kanban." }).click();
   await expect(answer(page)).toContainText("2 are unreachable, 56 are healthy.");
   await expect(boxes(page)).toHaveText([
-    /214 failed.*press-17.*surface-inspection fails on kanban.*got 640 x 640, want 320.*2 s ago/,
-    /1,204 wait.*gate-04.*disk alarm.*5 s ago/,
-    /18,220 wait.*shop-03.*12 h ago/,
-    /38 wait.*press-22.*4 min ago/,
+    /214 failed.*press-17.*surface-inspection failed to handle some kanban.*got 640 x 640, want 320.*2 s ago/,
+    /1,204 waiting.*gate-04.*disk alarm.*5 s ago/,
+    /18,220 waiting.*shop-03.*12 h ago/,
+    /38 waiting.*press-22.*4 min ago/,
   ]);
   await expect(page.locator(".cells a")).toHaveCount(60);
   await expect(page.locator(".cells small:not(:empty)")).toHaveText(["20 s", "4 min", "12 h"]);
@@ -74,7 +74,7 @@ test("says why a worker that is away shows nothing", async ({ page }) => {
   await master(page);
   await page.route("**/api/workers/shop-03/**", (route) => route.fulfill({ status: 503, json: { detail: "shop-03 is not connected" } }));
   await page.goto("./?worker=shop-03");
-  await expect(answer(page)).toContainText("shop-03 does not answer.");
+  await expect(answer(page)).toContainText("shop-03 is not responding.");
   await expect(page.locator("main")).toContainText("shop-03 is not connected");
 });
 

@@ -30,7 +30,7 @@ test("finds the picture of a bottle, by mouse", async ({ page }) => {
   await expect(rows(page)).toHaveCount(1);
 
   await rows(page).first().getByRole("link").click();
-  await expect(answer(page)).toContainText(/It arrived after .+\./);
+  await expect(answer(page)).toContainText(/The flow finished in .+\./);
   const panel = page.getByRole("region", { name: "Kanban of camera" });
   const shot = panel.getByRole("img", { name: "frame.png" });
   await expect.poll(() => shot.evaluate((image: HTMLImageElement) => image.naturalWidth)).toBe(688);
@@ -76,7 +76,7 @@ test("sends a kanban and opens its flow", async ({ page }) => {
   await page.getByRole("combobox", { name: "To" }).selectOption("camera");
   const metadata = page.getByLabel("Metadata");
   await metadata.fill('{"bottle": }');
-  await expect(page.getByText("This is not JSON yet")).toBeVisible();
+  await expect(page.getByText("Invalid JSON")).toBeVisible();
   await expect(page.getByRole("button", { name: "Send" })).toBeDisabled();
   await metadata.fill('{"bottle": 12345678901234567890, "note": "<b>text</b>"}');
   // A look at another page loses nothing.
@@ -86,14 +86,14 @@ test("sends a kanban and opens its flow", async ({ page }) => {
   await metadata.press("Escape");
   await expect(metadata).toHaveValue(/<b>text/);
   await metadata.press("Control+Enter");
-  await expect(answer(page)).toContainText("It arrived after", { timeout: 40_000 });
+  await expect(answer(page)).toContainText("The flow finished in", { timeout: 40_000 });
   await expect(page.getByRole("region", { name: "Kanban of camera" })).toContainText("<b>text</b>");
   // An id is enough to come back.
   const id = /flow\/([\w-]+)/.exec(page.url())?.[1] ?? "";
   await page.goto("./#kanban");
   await page.getByLabel("Text or id").fill(id);
   await page.keyboard.press("Enter");
-  await expect(answer(page)).toContainText("It arrived after");
+  await expect(answer(page)).toContainText("The flow finished in");
 });
 
 test("leads from the pipeline to the flow", async ({ page }) => {

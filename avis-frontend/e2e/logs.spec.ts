@@ -22,7 +22,7 @@ test("leads from a microservice to its log, finds a line and what stands around 
   expect(page.url()).toMatch(/#logs\?text=NO\+SUCH&service=label-reader$/);
   await page.reload();
   await lines(page).last().getByRole("link").click();
-  await expect(answer(page)).toContainText("What label-reader wrote around");
+  await expect(answer(page)).toContainText("Log of label-reader around");
   await expect(log(page).locator("[aria-current]")).toContainText("no such file");
   await expect(lines(page).filter({ hasText: "loading" }).first()).toBeVisible();
   await page.getByRole("link", { name: "Back to the search" }).click();
@@ -40,7 +40,7 @@ test("needs no mouse", async ({ page }) => {
   await page.keyboard.press("ArrowUp");
   await expect(lines(page).last().getByRole("link")).toBeFocused();
   await page.keyboard.press("Enter");
-  await expect(answer(page)).toContainText("What label-reader wrote around");
+  await expect(answer(page)).toContainText("Log of label-reader around");
   await expect(log(page).locator("[aria-current] > a")).toBeFocused();
   await page.keyboard.press("Escape");
   await expect(answer(page)).toContainText("found");

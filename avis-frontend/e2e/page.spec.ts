@@ -52,7 +52,7 @@ test("takes the code of a sign-in out of the address", async ({ page }) => {
   await page.goto("./#code=not-a-code");
   expect((await asked).postDataJSON()).toEqual({ code: "not-a-code" });
   expect(page.url()).not.toContain("code");
-  await expect(page.getByText("no longer valid")).toBeVisible();
+  await expect(page.getByText("no longer allows changes")).toBeVisible();
 });
 
 test("works below a path of a reverse proxy, live", async ({ page }) => {
@@ -201,7 +201,7 @@ test("keeps dead kanban with their reason, and sends them again or drops them", 
   await operator.goto("./#parked");
   const theirs = operator.getByRole("region", { name: "Dead" });
   await theirs.getByRole("button", { name: "Drop", exact: true }).first().click();
-  await expect(theirs.getByText("Delete it permanently?")).toBeVisible();
+  await expect(theirs.getByText("Delete this kanban permanently?")).toBeVisible();
   await accessible(operator);
   await picture(operator, "dead");
   await theirs.getByRole("button", { name: "Drop", exact: true }).first().click();

@@ -7,16 +7,16 @@ const failing = (page: Page) => pick(page, "no such file: /models/labels.onnx");
 test("opens with the lines that matter, each with its reason, and leads to what stands around them", async ({ page }) => {
   await page.goto("./");
   await page.getByRole("link", { name: "Logs" }).click();
-  await expect(failing(page)).toContainText("The last line before it exited");
+  await expect(failing(page)).toContainText("The last line before the service exited");
   await expect(answer(page)).toContainText(/\d+ things? to read out of [\d,]+ lines? since/);
   const left = (one: Locator) => one.evaluate((element) => Math.round(element.getBoundingClientRect().left));
-  expect(await left(page.getByText("What was said"))).toBe(await left(failing(page).getByRole("heading")));
+  expect(await left(page.getByText("Message", { exact: true }))).toBe(await left(failing(page).getByRole("heading")));
   // Who only looks can open it, but change nothing.
   await failing(page).getByRole("link", { name: "label-reader" }).click();
   await expect(failing(page)).toContainText("Exit code");
   await expect(page.locator("main").getByRole("button")).toHaveCount(0);
   await failing(page).getByRole("link", { name: /\d\d:\d\d:\d\d/ }).last().click();
-  await expect(answer(page)).toContainText("What label-reader wrote around");
+  await expect(answer(page)).toContainText("Log of label-reader around");
   await page.getByRole("link", { name: "Back to the important lines" }).click();
   await expect(failing(page)).toContainText("Exit code");
   await failing(page).getByRole("link", { name: "All lines like this" }).click();
@@ -33,7 +33,7 @@ test("needs no mouse", async ({ page }) => {
   await expect(failing(page)).toContainText("Exit code");
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
-  await expect(answer(page)).toContainText("What label-reader wrote around");
+  await expect(answer(page)).toContainText("Log of label-reader around");
   await page.keyboard.press("Escape");
   await expect(failing(page).getByRole("link").first()).toBeFocused();
   await page.keyboard.press("Escape");
@@ -60,7 +60,7 @@ test("mutes, shows what is muted, and takes that back", async ({ page }) => {
   await expect(page.getByRole("link", { name: "Muted" })).toBeVisible();
   await expect(failing(page)).toHaveCount(0);
   await page.getByRole("link", { name: "Muted" }).click();
-  await expect(answer(page)).toContainText("1 thing is muted.");
+  await expect(answer(page)).toContainText("1 entry is muted.");
   await expect(failing(page)).toContainText(/Muted until \w+ \d+ \d\d:\d\d\./);
   await accessible(page);
   await failing(page).getByRole("button", { name: "Unmute" }).click();
@@ -81,12 +81,12 @@ test("checks a rule, tries it and saves it; what it picks appears at once, and g
   const rule = (key: string) => `rules:\n  - name: lens\n    pattern: ${lens}\n    ${key}: The lens needs cleaning\n`;
   await text.fill(rule("reson"));
   await page.getByRole("button", { name: "Save" }).click();
-  await expect(page.getByText("1 fault. Not saved yet.")).toBeVisible();
+  await expect(page.getByText("1 error. Not saved yet.")).toBeVisible();
   await expect(page.locator(".faulty")).toContainText("did you mean reason?");
   await accessible(page);
   await text.fill(rule("reason"));
   await page.getByRole("button", { name: "Try on yesterday's lines" }).click();
-  await expect(page.getByText(/These rules pick 1 thing out of/)).toBeVisible();
+  await expect(page.getByText(/These rules find 1 important entry in/)).toBeVisible();
   await expect(pick(page, "camera")).toContainText("The lens needs cleaning. Rule “lens”.");
   await picture(page, "rules");
   await page.getByRole("button", { name: "Save" }).click();

@@ -60,7 +60,7 @@ test("pauses, goes on, and takes back after a question", async ({ page }) => {
   await page.getByRole("button", { name: "Roll back" }).click();
   await expect(page.getByText("Return all devices to the earlier file?")).toBeVisible();
   await page.getByRole("button", { name: "Roll back" }).click();
-  await expect(answer(page)).toContainText("An operator rolled the change back. 53 devices never had it.");
+  await expect(answer(page)).toContainText("An operator rolled the change back. 53 devices never received the change.");
 });
 
 test("promotes a change that waits for kanban, after a question", async ({ page }) => {
@@ -82,7 +82,7 @@ test("promotes a change that waits for kanban, after a question", async ({ page 
 test("says why it stopped, marks only that figure, and leads to the kanban that were given up", async ({ page }) => {
   await master(page, STOPPED);
   await page.goto("./#rollout");
-  await expect(answer(page)).toContainText("The change made kanban fail, and was rolled back. 59 devices never had it.");
+  await expect(answer(page)).toContainText("The change made kanban fail, and was rolled back. 59 devices never received the change.");
   await expect(page.getByRole("row", { name: /worse/ }).getByRole("cell")).toHaveText(["10 %", "0 %", "0.01 %"]);
   const panel = page.getByRole("region", { name: "Why it stopped" });
   await expect(panel).toContainText("got 640 x 640, want 320");

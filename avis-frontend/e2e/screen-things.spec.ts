@@ -87,7 +87,7 @@ test("each alarm has its own Seen, and one that clears unseen stays", async ({ p
   await expect(thing(page, "2")).toHaveClass("thing seen");
   await expect(thing(page, "10")).toHaveClass("thing raised");
   await Promise.all([measure(2, 50), measure(10, 70)]);
-  await expect(thing(page, "10")).toContainText("Cleared, but not seen.");
+  await expect(thing(page, "10")).toContainText("Cleared, but not yet marked as seen.");
   await thing(page, "10").getByRole("button", { name: "Seen" }).click();
   await expect(headline(page)).toContainText("No alarm.");
 });
@@ -97,7 +97,7 @@ test("one button marks all alarms of a screen as seen, also one that has cleared
   await Promise.all([measure(2, 5), measure(10, 6)]);
   await expect(thing(page, "10")).toHaveClass("thing raised");
   await measure(10, 70);
-  await expect(thing(page, "10")).toContainText("Cleared, but not seen.");
+  await expect(thing(page, "10")).toContainText("Cleared, but not yet marked as seen.");
   await page.getByRole("button", { name: "Mark all 2 as seen" }).click();
   await expect(thing(page, "2")).toHaveClass("thing seen");
   await expect(page.getByRole("button", { name: "seen" })).toHaveCount(0);
@@ -199,5 +199,5 @@ test("keeps up with 200 rows that change each second, and says where its limits 
   await report(510, 0);
   await expect(page.getByText('A screen shows at most 500 values of "meter".')).toBeVisible();
   await page.goto(`${many}#0=499`);
-  await expect(page.getByText("No curve: AION keeps 200")).toBeVisible();
+  await expect(page.getByText("No chart is available. AION keeps at most 200")).toBeVisible();
 });

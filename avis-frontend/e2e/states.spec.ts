@@ -5,16 +5,16 @@ const answer = (page: Page) => page.getByRole("status").first();
 
 /** All pages that have something to say of their own, with what they say while there is nothing. */
 const PAGES = {
-  "#": "Nothing runs yet.",
+  "#": "No services are running yet.",
   "#kanban": "No kanban has been sent yet.",
   "#flow/unknown": "The log has no such flow.",
   "#send": "No service on this device accepts kanban.",
   "#parked": "None.",
   "#history": "No kanban was finished or waited",
   "#queue/recorder": "There is no recorder here any more.",
-  "#logs": "Nothing has been written yet.",
+  "#logs": "There are no log lines yet.",
   "#logs/muted": "Nothing is muted.",
-  "#logs/all": "Nothing has been written yet.",
+  "#logs/all": "There are no log lines yet.",
   "#logs/rules": "Try on yesterday's lines",
   "#fleet": "This device has no workers.",
   "#rollout": "No roll-out is under way.",
@@ -78,8 +78,8 @@ test("each page says that it asks, and then that nobody answers", async ({ page 
     await page.unrouteAll();
     await page.route("**/api/**", (route) => route.abort());
     await page.reload();
-    await expect(answer(page)).toContainText("AION does not answer.");
-    await expect(page.locator("main")).toContainText(/Nothing answers at|Send a kanban/);
+    await expect(answer(page)).toContainText("AION is not responding.");
+    await expect(page.locator("main")).toContainText(/No response from|Send a kanban/);
     await page.unrouteAll();
   }
 });
@@ -94,7 +94,7 @@ test("each page says since when there is no news", async ({ browser }) => {
         const context = await browser.newContext();
         const page = await context.newPage();
         await Promise.all([page.waitForResponse(/api\/services$/), page.waitForResponse(/api\/board/), page.goto(`./${address}`)]);
-        await expect(answer(page), address).not.toContainText(/^(Asking|Searching|Loading|Checking|AION does not answer)/);
+        await expect(answer(page), address).not.toContainText(/^(Asking|Searching|Loading|Checking|AION is not responding)/);
         await page.route("**/api/**", (route) => route.abort());
         await context.setOffline(true);
         await expect(answer(page), address).toContainText(/No (news|new lines) since \d\d:\d\d:\d\d/, { timeout: 60_000 });

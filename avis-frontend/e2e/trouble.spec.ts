@@ -59,7 +59,7 @@ test("the answer stays large, and the graph where it is, when trouble starts", a
     await expect(answer(page)).toContainText("Everything is healthy.");
     const before = await places();
     Object.assign(told, { state: "backing-off", waiting: 1_920 });
-    await expect(answer(page)).toHaveText("label-reader is down, 1,920 kanban wait. Everything else is healthy.", { timeout: 40_000 });
+    await expect(answer(page)).toHaveText("label-reader is down, 1,920 kanban waiting. Everything else is healthy.", { timeout: 40_000 });
     expect(await places()).toBe(before);
     await expect(page.getByRole("heading", { level: 1 })).toHaveCSS("font-size", "28px");
     expect(await answer(page).evaluate((text) => text.scrollWidth <= text.clientWidth)).toBe(true);
@@ -78,18 +78,18 @@ test("says that kanban are lost, and what to do", async ({ page }) => {
 test("does not call well what it does not know", async ({ page }) => {
   await tell(page, { totals: { lost: 0, dead: null, unrouted: null } });
   await page.goto("./#service/label-reader");
-  await expect(answer(page)).toHaveText("RabbitMQ does not answer. The queue lengths are unknown.");
+  await expect(answer(page)).toHaveText("RabbitMQ is not responding. The queue lengths are unknown.");
   await expect(page.getByRole("region", { name: "label-reader" })).toContainText("Waitingnot known");
 });
 
 test("names a microservice that runs and handles nothing", async ({ page }) => {
   await tell(page, { waiting: 4, stuck: true });
   await page.goto("./");
-  await expect(answer(page)).toHaveText("label-reader handles nothing, 4 kanban wait. Everything else is healthy.");
-  await expect(page.getByText("4 wait", { exact: true })).toBeVisible();
+  await expect(answer(page)).toHaveText("label-reader is stuck, 4 kanban waiting. Everything else is healthy.");
+  await expect(page.getByText("4 waiting", { exact: true })).toBeVisible();
   await answer(page).getByRole("link").click();
   await expect(page.getByRole("region", { name: "label-reader" })).toContainText("handles nothing");
-  await expect(page.getByRole("link", { name: "Show the kanban that it holds" })).toHaveAttribute("href", "#flow/k");
+  await expect(page.getByRole("link", { name: "Show the kanban being handled" })).toHaveAttribute("href", "#flow/k");
   await accessible(page);
 });
 

@@ -26,7 +26,7 @@ const KINDS = [
   ["down", "press", "press is down"],
   ["cant-judge", "limit", "limit can't evaluate its input"],
   ["crashing", "report", "report keeps exiting"],
-  ["stuck", "sleeper", "sleeper handles nothing"],
+  ["stuck", "sleeper", "sleeper is stuck"],
   ["refused-file", "", "services.yml was refused"],
   ["page", "page wall", "The page wall can't be served"],
   ["dead", "double", "have failed"],

@@ -48,11 +48,11 @@ test("explains a slow microservice, and shows what waits for it, without a mouse
   test.slow();
   await page.goto("./#service/inspector");
   const panel = page.getByRole("region", { name: "inspector" });
-  await expect(panel).toContainText(/It takes 5(\.\d)? s for a kanban, so it handles 1\d a minute\. \d+ arrive each minute\./, { timeout: 120_000 });
+  await expect(panel).toContainText(/The service takes 5(\.\d)? s per kanban, so it handles 1\d a minute\. \d+ arrive each minute\./, { timeout: 120_000 });
   await expect(panel).toContainText(/maxInstances: \d+/);
   await send("inspector", 1, { note: "sent by hand" });
-  await panel.getByRole("link", { name: "Show what waits" }).press("Enter");
-  await expect(answer(page)).toHaveText(/^\d+ kanban wait for inspector\. The first has waited \d+ s\.$/);
+  await panel.getByRole("link", { name: "Show waiting kanban" }).press("Enter");
+  await expect(answer(page)).toHaveText(/^\d+ kanban wait for inspector\. The oldest has waited \d+ s\.$/);
   const rows = page.getByRole("region", { name: "Waiting" }).getByRole("listitem");
   await expect(rows.first()).toContainText(/bottle \d+.*being handled/);
   await expect(rows.filter({ hasText: "sent by hand" })).toHaveCount(1);
@@ -92,7 +92,7 @@ test("shows a moment of the last day, without a mouse", async ({ page }) => {
   await page.route("**/api/board/history?*", (route) => route.fulfill({ json: { from, periodSeconds: 300, watched, services } }));
   await page.goto("./");
   await page.getByRole("link", { name: "Last 24 hours" }).press("Enter");
-  await page.getByRole("button", { name: "Most waited at 03:20: 5,100 for label-reader" }).press("Enter");
+  await page.getByRole("button", { name: "Longest queue at 03:20: 5,100 waiting for label-reader" }).press("Enter");
   await expect(page.getByRole("row", { name: /label-reader/ })).toContainText("0/s5,100");
   await picture(page, "history");
   await page.getByRole("slider").press("ArrowLeft");
@@ -106,7 +106,7 @@ test("sets aside what waits, drops it by its reason, and drops what waits", asyn
   test.slow();
   await signIn(page);
   await page.goto("./");
-  await box(page, "inspector").locator("..").getByRole("link", { name: /wait$/ }).click();
+  await box(page, "inspector").locator("..").getByRole("link", { name: /\d waiting$/ }).click();
   const panel = page.getByRole("region", { name: "inspector" });
   const twice = async (scope: typeof panel, name: string, question: RegExp) => {
     await scope.getByRole("button", { name, exact: true }).first().click();

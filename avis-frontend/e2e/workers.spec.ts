@@ -54,7 +54,7 @@ test("shows a real worker through its master: plan, flow, dead kanban, logs and 
     await box(page, "stamp").click();
     await expect(page.getByRole("region", { name: "Output" })).toContainText("out of ink");
     await page.getByRole("link", { name: "Workers" }).click();
-    await expect(page.locator(".worst")).toContainText("stamp fails on kanban.");
+    await expect(page.locator(".worst")).toContainText("stamp failed to handle some kanban.");
 
     // A worker's first part needs no roll-out, but a change of it does.
     await put(withWorker.replace("out of ink", "out of paper"));

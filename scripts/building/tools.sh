@@ -53,7 +53,7 @@ need_tools() {
   has_jdk || { confirm_jdk_download && fetch_jdk; } || "$project/scripts/jdk" >/dev/null || exit 1
   # Download Maven without asking, as the Maven Wrapper does.
   maven_program >/dev/null || { [ "${AION_INSTALL:-}" != no ] && fetch_maven; } ||
-    fail "Maven 3.8 or newer is needed to build AION, and there is none on the path. This gets it:" \
+    fail "Maven 3.8 or newer is needed to build AION, but it is not on the PATH. To install it:" \
       "  sudo apt-get install maven        (Ubuntu 22.04 has an older one: sdk install maven)"
   [ "${1:-}" != page ] || [ "${AION_WEB_PAGE:-}" = no ] || "$project/scripts/page" --possible ||
     fail "Node.js 18 or newer is needed to build the web page and the screens:" "  sudo apt-get install nodejs npm" \
@@ -92,7 +92,7 @@ fetch() {
 fetch_archive() { # URL HASH_PROGRAM HASH FOLDER
   local archive=$4.tar.gz
   rm -rf "$4" "$4.new" "$archive"
-  download "$1" "$archive" || { echo "It can't be fetched from $1."; return 1; }
+  download "$1" "$archive" || { echo "Could not download $1."; return 1; }
   if [ "$("$2" <"$archive" | cut -d' ' -f1)" != "$3" ]; then
     rm -f "$archive"
     echo "The download from $1 has a wrong checksum, and was deleted."

@@ -30,7 +30,7 @@ first_start() {
   fi
   "$here/k8s" apply "$mode" --namespace "$namespace" --load "$load"
   [ "$namespace" = default ] || [ ! -e "$root/var/lib/aion/default/config/services.yml" ] ||
-    say "  AION reads services.yml in /var/lib/aion/$namespace/config. The original's is in /var/lib/aion/default/config: copy it."
+    say "  AION reads services.yml in /var/lib/aion/$namespace/config. Copy the original AION's file there from /var/lib/aion/default/config."
 }
 
 # import_command [sudo]: prints the image import command for this node's container runtime, or nothing if the images were not built as tar

@@ -29,7 +29,7 @@ join_steps() {
   reach "$namespace" || return
   ask_aion "$namespace" GET /api/trust || return
   if [ "$answer" != '[]' ]; then
-    say "  $host has joined a device already; that stays as it is."
+    say "  $host has already joined another device. Nothing was changed."
     return 0
   fi
   ask_aion "$namespace" GET /api/services || return
@@ -46,8 +46,8 @@ join_steps() {
     until_true 60 has_joined >/dev/null || return # the join may have succeeded even though its response was lost
   # Wait for the connection. Until the master lists the worker, `targetNode` in services.yml would mean the Kubernetes node of that name.
   if until_true 60 reports_to_master >/dev/null; then
-    good "$host has joined the master. Its services.yml there may now say  targetNode: $host"
-    say "  If $host reboots while the master is unreachable, Kubernetes starts nothing there. A device with the package does: docs/operating/workers.md"
+    good "$host has joined the master. The master's services.yml can now use  targetNode: $host"
+    say "  If $host reboots while the master is unreachable, Kubernetes starts no pods on it. To avoid that, install AION from the package instead: docs/operating/workers.md"
   else
     say "  $host has joined the master, but is not connected to it yet: $(json_string masterFault)"
   fi
@@ -77,7 +77,7 @@ reach() {
   port_forward_pids+=($!)
   # A service may start responding only a moment after its pod is ready.
   if ! until_true 60 is_api_ready "$1" >/dev/null 2>&1; then
-    echo "AION in namespace $1 does not answer through kubectl port-forward"
+    echo "AION in namespace $1 did not respond through kubectl port-forward"
     return 1
   fi
 }

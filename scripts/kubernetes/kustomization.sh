@@ -11,7 +11,7 @@ server_side_options=(--server-side --force-conflicts)
 choose_folder() {
   into=$(realpath -m "${into:-$generated/git/$name}") pipeline=''
   [ ! -e "$into/kustomization.yaml" ] || grep -qF "$generated_header" "$into/kustomization.yaml" ||
-    fail "$into has a kustomization.yaml of your own. Nothing was written." "  Name another folder in INTO, and list it among your resources."
+    fail "$into has a kustomization.yaml of your own. Nothing was written." "  Set INTO to another folder, and add that folder to the resources of your kustomization."
   [ ! -f "$into/project.yml" ] || pipeline=$into/project.yml
   [ ! -f "$into/services.yml" ] || pipeline=$into/services.yml
   [ -z "$pipeline" ] || [[ " $with " == *" services-config-map "* ]] || with="${with:+$with }services-config-map"

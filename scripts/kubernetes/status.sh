@@ -25,11 +25,11 @@ pipeline_status() (
   port=$(free_ports 1)
   "$kubectl" -n "$1" port-forward service/aion-avis "$port:11085" </dev/null >/dev/null 2>&1 &
   trap 'kill $! 2>/dev/null || true' EXIT
-  until_true 15 http_get "$port" /api/session >/dev/null 2>&1 || { echo "  avis-backend does not answer"; exit 1; }
+  until_true 15 http_get "$port" /api/session >/dev/null 2>&1 || { echo "  avis-backend did not respond"; exit 1; }
   token=$("$kubectl" -n "$1" exec deployment/aion-avis -c aion-avis -- cat /var/lib/aion/token </dev/null 2>/dev/null) || true
   api_get() { http_ask GET "$port" "$1" "${token:+Authorization: Bearer $token}"; }
   api_get /api/facts/service-broker | format_instances || true
-  health=$(api_get '/api/health?readDead=false') || { echo "  send-anything does not answer, so the health alerts are unknown"; exit 1; }
+  health=$(api_get '/api/health?readDead=false') || { echo "  send-anything did not respond, so the health alerts are unknown"; exit 1; }
   troubles_in "$health"
 )
 

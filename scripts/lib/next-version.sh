@@ -30,8 +30,8 @@ unpack_archive() {
     [[ $(tar -xzOf "$archive" --wildcards --no-wildcards-match-slash --occurrence '*/VERSION') == "AION "*" $platform" ]] || continue
     rm -rf "$staging_folder" "${upgrades:?}/$target_id"
     { mkdir "$staging_folder" && tar -xzf "$archive" -C "$staging_folder" --strip-components=1 --no-same-owner; } || exit_with_reason "its archive can't be unpacked; is the disk full?"
-    [ -x "$staging_folder/scripts/launcher" ] || exit_with_reason "it is older than the first AION that a master can send"
-    "$staging_folder/java/bin/java" -version >&2 || exit_with_reason "its Java does not run here"
+    [ -x "$staging_folder/scripts/launcher" ] || exit_with_reason "this AION version is too old to be installed from a master"
+    "$staging_folder/java/bin/java" -version >&2 || exit_with_reason "its Java runtime does not run on this device"
     "$staging_folder/scripts/share-classes" "$staging_folder/java" >&2
     { sync -f "$staging_folder" && mv "$staging_folder" "$upgrades/$target_id"; } || exit_with_reason "it can't be written to the disk"
     return

@@ -20,7 +20,7 @@ lay_out() {
   done
   checksums "$home" "$list_file" >"$list_file.new" && mv "$list_file.new" "$list_file.sums"
   [ ${#kept_files[@]} -eq 0 ] ||
-    echo "  These files were changed in $home, so AION keeps them. To get your version, delete them there: ${kept_files[*]}" >&2
+    echo "  AION did not overwrite these files, because they were modified in $home. To use your versions instead, delete them there: ${kept_files[*]}" >&2
 }
 
 checksums() { # HOME LIST: prints the checksum and path of each regular file in LIST. Omits Python's bytecode, which changes at each start.

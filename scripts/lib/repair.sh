@@ -27,7 +27,7 @@ redis_mend_manifest() (
     { [ ! -e appendonly.aof ] || echo appendonly.aof; compgen -G 'appendonly.aof.*.base.*' | sort -V || true; } | tail -n 1
     compgen -G 'appendonly.aof.*.incr.aof' | sort -V || true
   } | awk -F. '{ print "file", $0, "seq", ($3 ? $3 : 1), "type", ($4 == "incr" ? "i" : "b") }' >appendonly.aof.manifest
-  notice repaired.redis "Redis's list of its files was empty, as after a power cut, and was made again."
+  notice repaired.redis "Redis's manifest (its list of data files) was empty, which can happen after a power cut. AION rebuilt it."
 )
 
 # start_without SERVER FOLDER CONTENT START: the last resort for a server that fails to start. Starts the server without its data, but only
@@ -51,5 +51,5 @@ start_without() {
   # start_with_empty_data moves FOLDER to a new path, stores that path in `moved_folder`, and runs START. If START fails, it moves FOLDER
   # back.
   gone "$state/run/${1,,}.pid" && start_with_empty_data "$2" "$4" stop "$state/run/${1,,}.pid" 5 || return 1
-  notice "repaired.${1,,}" "$1 could not start with its data, and has started empty. The old data is in $moved_folder, with $3."
+  notice "repaired.${1,,}" "$1 could not start with its data, and has started empty. The old data, including $3, is in $moved_folder."
 }

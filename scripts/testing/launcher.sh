@@ -70,7 +70,7 @@ test_launcher_leaves_a_proven_version_that_keeps_failing() {
   becomes running two
   becomes failed three
   touch "$home/upgrades/connected"
-  becomes failed "it ended after its start"
+  becomes failed "it exited after starting"
   becomes running two
   upgraded_to four 4.0.0
 }

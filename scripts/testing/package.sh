@@ -131,7 +131,7 @@ test_package_versions_upgrade_in_their_order() {
 
 test_package_refuses_what_it_can_not_make() {
   refused "$here/package" --platform linux/riscv64
-  has "$output" "There are linux/amd64 and linux/arm64"
+  has "$output" "Use linux/amd64 or linux/arm64"
   # From the project's folder, as users call it, also where `cd` looks in other folders too.
   (cd "$project" && export CDPATH=. && refused scripts/package --jmods "$own" && has "$output" "no java.base.jmod in '$own'")
   refused "$here/package" --jmods "$own"
@@ -157,9 +157,9 @@ test_package_takes_the_file_of_aion_run_anywhere() {
   same "$("$own/bin/aion" run --ports 12000 "my file.yml" --for 5s)" "--ports|12000|--services|my file.yml|--for|5s|"
   same "$("$own/bin/aion" run my.yml --ports 12000 -- echo --help)" "--services|my.yml|--ports|12000|--|echo|--help|"
   refused "$own/bin/aion" run --port 12000
-  has "$output" "there is no option --port"
+  has "$output" "unknown option --port"
   refused "$own/bin/aion" run a.yml b.yml
-  has "$output" "b.yml is a second one"
+  has "$output" "b.yml is a second file"
   refused "$own/bin/aion" run a.yml --ports
   has "$output" "--ports needs a value"
 }

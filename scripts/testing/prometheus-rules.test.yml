@@ -11,7 +11,7 @@ tests:
         eval_time: 3m
         exp_alerts:
           - exp_labels: {code: full, subject: cloud}
-            exp_annotations: {summary: "AION reports a trouble: full cloud. Run: aionctl get health"}
+            exp_annotations: {summary: "AION reports a health alert: full cloud. Run: aionctl get health"}
       - {alertname: AionTrouble, eval_time: 7m}
 
   - name: a stopped AION fires under any job name, and other targets do not
@@ -25,8 +25,8 @@ tests:
       - alertname: AionDown
         eval_time: 15m
         exp_alerts:
-          - {exp_labels: {job: prj/aion, instance: a}, exp_annotations: {summary: AION at a does not answer}}
-          - {exp_labels: {job: edge, instance: b}, exp_annotations: {summary: AION at b does not answer}}
+          - {exp_labels: {job: prj/aion, instance: a}, exp_annotations: {summary: AION at a is not responding}}
+          - {exp_labels: {job: edge, instance: b}, exp_annotations: {summary: AION at b is not responding}}
 
   - name: a deleted pod fires, and a replaced one does not
     interval: 1m

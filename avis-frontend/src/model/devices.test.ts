@@ -47,7 +47,7 @@ describe("other devices", () => {
 
   it("are summed up by the worst that there is", () => {
     expect(said([], [], [])).toBe("rest: No other device has joined.");
-    expect(said([traffic("a")], [trusted("a"), trusted("b", false)], [])).toBe("ok: Nothing waits for another device. 1 of 2 are connected.");
+    expect(said([traffic("a")], [trusted("a"), trusted("b", false)], [])).toBe("ok: No kanban is waiting for another device. 1 of 2 are connected.");
     const away = traffic("a", { state: "waiting", queued: 1204, why: "a is away" });
     expect(said([away], [], [])).toBe("note: 1,204 kanban wait for a.");
     expect(said([away, traffic("b")], [], [])).toBe("note: 1,204 kanban wait for a. The other devices are healthy.");

@@ -25,8 +25,8 @@ const said = (...some: Partial<DiskState>[]) => {
 
 describe("the sentence about the disk", () => {
   it("says how full it is, and how long it lasts", () => {
-    expect(said({})).toBe("ok: The disk is 40 % full. From 80 % on, AION deletes the files that its rules allow.");
-    expect(said({ hoursUntilFull: 300 })).toBe("ok: The disk is 40 % full. It lasts another 12 d at the current rate.");
+    expect(said({})).toBe("ok: The disk is 40 % full. At 80 % disk usage, AION starts deleting the files that its rules allow it to delete.");
+    expect(said({ hoursUntilFull: 300 })).toBe("ok: The disk is 40 % full. At the current rate, it will be full in 12 d.");
     expect(said({ inodes: 1_000, freeInodes: 100 })).toContain("90 % full");
     expect(said({ freeBytes: 72.8 * GB })).toContain("28 % full");
     expect(said()).toBe("rest: AION has no data yet.");
@@ -36,7 +36,7 @@ describe("the sentence about the disk", () => {
     expect(said({ hoursUntilFull: 25 })).toMatch(/^ok: /);
     expect(said({}, { hoursUntilFull: 5.2 })).toBe("note: The disk will be full in 5 h. The disk is 40 % full.");
     expect(said({ hoursUntilFull: 2, freeBytes: 9 * GB, staysFull: true })).toBe(
-      "note: The disk stays 91 % full. The rules allow too few deletions to keep it below 80 %.",
+      "note: The disk stays 91 % full. The rules allow too few deletions to keep disk usage below 80 %.",
     );
   });
 });

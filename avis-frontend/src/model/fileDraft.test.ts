@@ -29,13 +29,13 @@ describe("the sentence about the file", () => {
   const wrong = { faults: [{ severity: "ERROR" as const, line: 1, message: "", hint: "" }], changeCount: 0 };
   it.each([
     [known, "This file is in effect. AION is running it."],
-    [{ ...known, validation: wrong }, "The file on the device has errors. The last valid one stays in effect."],
+    [{ ...known, validation: wrong }, "The file on the device has errors. The last valid file stays in effect."],
     [{ ...known, isUnchanged: false, validation: wrong }, "The text has an error. It can't be applied yet."],
     [{ ...known, isUnchanged: false, validation: null }, "Checking. Not applied yet."],
     [{ ...known, isUnchanged: false, validation: { faults: [], changeCount: 2 } }, "2 changes. Not applied yet."],
     [{ ...known, isUnchanged: false }, "Only the text differs. Not applied yet."],
     [{ ...known, stored: file("\n") }, "There is no services.yml yet. Write one, or begin with the example."],
-    [{ ...known, failure: "timeout" }, "AION does not answer. The page keeps trying."],
+    [{ ...known, failure: "timeout" }, "AION is not responding. The page keeps trying."],
   ])("%#", (facts, said) => {
     const { title, detail } = fileHeadline(facts, en);
     expect(`${title} ${detail}`).toBe(said);

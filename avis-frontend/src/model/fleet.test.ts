@@ -9,7 +9,7 @@ import { timelineOf } from "./timeline";
 
 const away = (name: string) => worker(name, {}, { state: "away", ageMs: 240_000 });
 const givesUp = (name: string, of = "inspect") => worker(name, { trouble: "gives-up", service: of });
-const WELL: Headline = { tone: "ok", title: en.allHealthy, detail: "9 kanban a second, none waits.", link: null };
+const WELL: Headline = { tone: "ok", title: en.allHealthy, detail: "9 kanban a second, none waiting.", link: null };
 const DOWN: Headline = { tone: "bad", title: "recorder is down.", detail: en.restHealthy, link: { service: "recorder" } };
 const said = (own: Headline, workers: WorkerStatus[], words = en) => {
   const { tone, title, detail } = masterHeadline(own, workers, words);
@@ -74,16 +74,16 @@ describe("the sentence of a master", () => {
 
   it("names the two worst troubles, and counts the rest", () => {
     const workers = plant(givesUp("press-17"), worker("gate-04", { trouble: "disk" }), away("shop-03"), away("press-22"));
-    expect(said(WELL, workers)).toBe("bad: press-17 fails on kanban, gate-04 has a full disk. 2 are unreachable, 56 are healthy.");
+    expect(said(WELL, workers)).toBe("bad: press-17 fails to handle kanban, gate-04 has a full disk. 2 are unreachable, 56 are healthy.");
     expect(said(WELL, workers, ja)).toBe("bad: press-17 は処理に失敗、gate-04 はディスク満杯 未接続 2 台、正常 56 台");
     expect(said(WELL, [givesUp("a"), givesUp("b"), worker("c", { trouble: "down" }), worker("d", { trouble: "behind" })])).toBe(
-      "bad: a and 1 more fail on kanban, c has a service down. 1 is also unhealthy.",
+      "bad: a and 1 more fail to handle kanban, c has a service down. 1 is also unhealthy.",
     );
   });
 
   it("begins with the worse of master and workers, and names the other", () => {
     expect(said(DOWN, plant(away("shop-03")))).toBe("bad: recorder is down. shop-03 is unreachable.");
-    expect(said({ ...DOWN, tone: "warn" }, plant(givesUp("press-17")))).toBe("bad: press-17 fails on kanban. recorder is down.");
+    expect(said({ ...DOWN, tone: "warn" }, plant(givesUp("press-17")))).toBe("bad: press-17 fails to handle kanban. recorder is down.");
   });
 });
 

@@ -113,24 +113,24 @@ describe("the sentence at the top", () => {
 
   it.each([
     ["Connecting to AION.", null, {}],
-    ["Everything is healthy. 94 kanban a second, 2,165 wait.", [trouble("wear", "", { worker: "press-1" })], {}],
-    ["a and 1 more are down, 1,920 kanban wait. Everything else is healthy.", [down, trouble("down", "b")], {}],
-    ["1 of 2 a is down. b keeps exiting, 1,920 kanban wait.", [{ ...down, ...half }, trouble("crashing", "b")], {}],
+    ["Everything is healthy. 94 kanban a second, 2,165 waiting.", [trouble("wear", "", { worker: "press-1" })], {}],
+    ["a and 1 more are down, 1,920 kanban waiting. Everything else is healthy.", [down, trouble("down", "b")], {}],
+    ["1 of 2 a is down. b keeps exiting, 1,920 kanban waiting.", [{ ...down, ...half }, trouble("crashing", "b")], {}],
     ["a is down. 397 kanban have failed. 1 kanban found no next service.", [down], { dead: 397, unrouted: 1 }],
     ["1 kanban has failed. All services are healthy.", [trouble("dead", "a")], { dead: 1 }],
     ["All services are healthy. 3 kanban are lost.", [], { lost: 3 }],
     ["3 kanban are lost. See what to do.", [trouble("lost")], { lost: 3 }],
-    ["1 of 2 b handles nothing, 1,920 kanban wait. a waits for its remote system.", [trouble("stuck", "b", half), trouble("outage", "a")], {}],
-    ["a can't evaluate its input. b falls behind, 1,920 kanban wait.", [trouble("cant-judge", "a"), trouble("behind", "b")], {}],
-    ["gone was removed, 245 kanban still wait. Everything else is healthy.", [trouble("stuck", "gone")], {}],
+    ["1 of 2 b is stuck, 1,920 kanban waiting. a is waiting for its remote system.", [trouble("stuck", "b", half), trouble("outage", "a")], {}],
+    ["a can't evaluate its input. b is falling behind, 1,920 kanban waiting.", [trouble("cant-judge", "a"), trouble("behind", "b")], {}],
+    ["gone was removed, 245 kanban still waiting. Everything else is healthy.", [trouble("stuck", "gone")], {}],
     ["The log is 8 min behind. All services are healthy.", [trouble("log-behind", "", { figures: { seconds: 480 } })], {}],
     ["The disk will be full in 5 h. The flash storage is wearing out fast.", [trouble("disk-fills", "", { figures: { hours: 5.2 } }), trouble("wear")], {}],
     ["a is on time in 99.1 % of its cycles. Its goal is 99.9 %.", [trouble("cycle", "a", { figures: { onTime: 99.1, goal: 99.9 } })], {}],
     ["a is down. The page wall can't be served. Its port is taken.", [down, trouble("page", "page wall", { reason: "its port is taken" })], {}],
-    ["RabbitMQ accepts no kanban. Its disk is full.", [trouble("blocked", "", { reason: "RabbitMQ takes no kanban: its disk is full" })], {}],
-    ["data-sweeper does not answer.", [trouble("unknown", "data-sweeper")], {}],
+    ["RabbitMQ is not accepting kanban. Its disk is full.", [trouble("blocked", "", { reason: "RabbitMQ takes no kanban: its disk is full" })], {}],
+    ["data-sweeper is not responding.", [trouble("unknown", "data-sweeper")], {}],
     ["a is down. The queue lengths are unknown.", [down], uncounted(15)],
-    ["The queue lengths are unknown. RabbitMQ's management API does not answer.", [], uncounted(15)],
+    ["The queue lengths are unknown. RabbitMQ's management API is not responding.", [], uncounted(15)],
     ["Its fan stands. All services are healthy.", [trouble("of-a-newer-worker", "", { text: "its fan stands" })], {}],
   ])("%s", (sentence, troubles, totals) => expect(said(troubles, totals)).toBe(sentence));
 
@@ -143,11 +143,11 @@ describe("the sentence at the top", () => {
   });
   it("is said aloud again only where more than its numbers has changed", () => {
     const gist = (title: string, isVolatile = false) => announcementKeyOf({ tone: "ok", title, detail: "", link: null, isVolatile });
-    expect(gist("b-2 is down, 1,920 kanban wait.")).toBe(gist("b-2 is down, 7 kanban wait."));
-    expect(gist("b-2 is down, 7 kanban wait.")).not.toBe(gist("b-3 is down, 7 kanban wait."));
+    expect(gist("b-2 is down, 1,920 kanban waiting.")).toBe(gist("b-2 is down, 7 kanban waiting."));
+    expect(gist("b-2 is down, 7 kanban waiting.")).not.toBe(gist("b-3 is down, 7 kanban waiting."));
     expect(gist("The newest kanban left a at 12:00:01.", true)).toBe(gist("The newest kanban left b at 12:00:06.", true));
   });
   it("knows an AION without services", () => {
-    expect(headlineOf({ ...live([]).facts, services: [] }, en).title).toBe("Nothing runs yet.");
+    expect(headlineOf({ ...live([]).facts, services: [] }, en).title).toBe("No services are running yet.");
   });
 });

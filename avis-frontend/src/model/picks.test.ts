@@ -56,10 +56,10 @@ describe("a reason", () => {
     [en, ja].map(({ picks }) => picks.reason(reason, { count, isError, formatTime: () => "06:00", formatNumber: en.format.count }));
 
   it("is one sentence in both languages", () => {
-    expect(says({ code: "before-end", values: { times: 6, code: 1 } })[0]).toBe("The last line before it exited, each time.");
-    expect(says({ code: "before-end", values: { times: 2 } })[0]).toBe("The last line before it exited, twice.");
-    expect(says({ code: "often", values: { factor: 5.2 } })[0]).toBe("Five times as often as ever before.");
-    expect(says({ code: "often", values: { factor: 40 } }, 6, true)[0]).toBe("An error, 40 times as often as ever before.");
+    expect(says({ code: "before-end", values: { times: 6, code: 1 } })[0]).toBe("The last line before the service exited, each time.");
+    expect(says({ code: "before-end", values: { times: 2 } })[0]).toBe("The last line before the service exited, twice.");
+    expect(says({ code: "often", values: { factor: 5.2 } })[0]).toBe("Five times as often as the previous peak.");
+    expect(says({ code: "often", values: { factor: 40 } }, 6, true)[0]).toBe("An error, 40 times as often as the previous peak.");
     expect(says({ code: "silent", values: { since: "2026-12-20T06:00:00Z" } })[1]).toContain("06:00");
     expect(says({ code: "rule", values: { rule: "bearing", text: "Too hot" } })).toEqual(["Too hot. Rule “bearing”.", "Too hot ルール「bearing」"]);
     expect(says({ code: "rule", values: { rule: "bearing", text: "bearing" } })[0]).toBe("Rule “bearing”.");

@@ -11,7 +11,7 @@ const said = (of: Rollout) => {
 
 describe("a roll-out", () => {
   it("says how far it has come, and calls itself well only with evidence", () => {
-    expect(said(rollout("running", ["running"]))).toBe("rest: The change has reached 1 of 60 devices. AION waits for more evidence.");
+    expect(said(rollout("running", ["running"]))).toBe("rest: The change has reached 1 of 60 devices. AION needs more data to evaluate the change.");
     expect(said(rollout("running", ["passed", "running"], { secondsLeft: 40, evidence: [evidence("rate", 10, 10, 10)] }))).toBe(
       "ok: The change has reached 7 of 60 devices. This step takes at least 40 s more.",
     );
@@ -19,16 +19,16 @@ describe("a roll-out", () => {
 
   it("calls nothing well that kanban have not proven", () => {
     expect(said(rollout("running", ["running"], { untried: true, evidence: [evidence("restarts", 0, 0, 0)] }))).toBe(
-      "note: No kanban has tested the change. It waits at 1 of 60 devices.",
+      "note: No kanban has tested the change. The roll-out is waiting at 1 of 60 devices.",
     );
-    expect(said(rollout("done", ["skipped", "skipped", "skipped"]))).toBe("rest: An operator promoted the change to all devices. AION still stops it if the change causes failures.");
-    expect(said(rollout("done", ["passed", "passed", "passed"]))).toBe("rest: The roll-out is done. AION still stops it if the change causes failures.");
+    expect(said(rollout("done", ["skipped", "skipped", "skipped"]))).toBe("rest: An operator promoted the change to all devices. AION still stops the roll-out if the change causes failures.");
+    expect(said(rollout("done", ["passed", "passed", "passed"]))).toBe("rest: The roll-out is done. AION still stops the roll-out if the change causes failures.");
     expect(said(rollout("done", ["passed", "passed", "passed"], { endedAt: "2026-01-31T13:50:00Z" }))).toBe("ok: The roll-out is done.");
   });
 
   it("says what harm stopped it, and how many devices it spared", () => {
     const rows = [evidence("givenUp", 0, 0, 0), evidence("rate", 5, 10, 10, { worse: true })];
-    expect(said(rollout("stopped", ["stopped"], { evidence: rows }))).toBe("bad: The change lowered the rate, and was rolled back. 59 devices never had it.");
+    expect(said(rollout("stopped", ["stopped"], { evidence: rows }))).toBe("bad: The change lowered the throughput, and was rolled back. 59 devices never received the change.");
     expect(said(rollout("stopped", ["passed", "passed", "stopped"]))).toBe("bad: The roll-out stopped, and was rolled back.");
   });
 

@@ -8,9 +8,9 @@ export const alarmsInEnglish = {
   title: "Alarms",
   priority: { high: "High priority", normal: "", low: "Low priority" } satisfies Record<ShowAlarm["priority"], string>,
   alarmCount: (count: number) => (count === 1 ? "1 alarm" : `${count} alarms`),
-  cleared: (since: string) => `raised at ${since}. Cleared, but not seen.`,
+  cleared: (since: string) => `raised at ${since}. Cleared, but not yet marked as seen.`,
   shelved: (to: string, user: string, reason: string) => `Shelved until ${to}${user && ` by ${user}`}: ${reason}`,
-  emptyList: "No rule lists an alarm.",
+  emptyList: "No rule reports an alarm.",
   noneActive: "No active alarm.",
   cannotEvaluate: (service: string, reason: string) => `${service} can't evaluate its input: ${reason}`,
   coverage: (checked: string, limits: string) => `${checked} of ${limits} limits are checked`,
@@ -42,8 +42,8 @@ export const alarmsInEnglish = {
   lastValue: (duration: string) => `Last value ${duration} ago`,
   name: "Name",
   noThings: (field: string) => `No kanban with the field "${field}" has arrived yet.`,
-  thingLimitReached: (count: string, field: string) => `A screen shows at most ${count} values of "${field}". Further ones are left out.`,
-  noCurve: "No curve: AION keeps 200 for all tiles and rows together.",
+  thingLimitReached: (count: string, field: string) => `A screen shows at most ${count} values of "${field}". Further values are not shown.`,
+  noCurve: "No chart is available. AION keeps at most 200 charts for all tiles and rows together.",
 };
 
 export const alarmsInJapanese: typeof alarmsInEnglish = {

@@ -7,8 +7,8 @@ export const cycleInEnglish = {
   goal: (percent: number) => `Its goal is ${percent} %.`,
   onTimeShort: (percent: number) => `${percent} % on time`,
   /** The reason shown in the list of important log lines. */
-  pickReason: (percent: number) => `It is on time in ${percent} % of its cycles.`,
-  latePercent: (late: number, allowed: number) => `${late} % are late, ${allowed} % may be`,
+  pickReason: (percent: number) => `The service is on time in ${percent} % of its cycles.`,
+  latePercent: (late: number, allowed: number) => `${late} % late, ${allowed} % allowed`,
   notMeasured: (name: string) => `AION has not yet seen a cycle of ${name}.`,
   noCycle: (name: string) => `${name} has no cycle in services.yml.`,
   sourcePeriod: (period: string) => `one cycle every ${period}`,
@@ -18,43 +18,43 @@ export const cycleInEnglish = {
   noneLate: "No cycle was late.",
   longestDelay: (time: string) => `The longest delay: ${time}`,
   burstLabel: "then several at once",
-  causesTitle: "What late cycles waited for",
+  causesTitle: "Causes of late cycles",
   countInLast: (count: string, duration: string) => `${count} in the last ${duration}`,
   delay: "Delay of a cycle",
   lastPeriod: (duration: string) => `last ${duration}`,
   /** Labels for the median, the 99th and 99.9th percentiles, and the maximum. */
-  percentileLabels: ["half of them", "99 of 100", "999 of 1,000", "the longest"] satisfies [string, string, string, string],
+  percentileLabels: ["median", "99th percentile", "99.9th percentile", "maximum"] satisfies [string, string, string, string],
   /** Keyed by the cause code that AION reports. */
   causes: {
     queue: {
       name: "The queue",
       description: "Kanban take too long to reach the handler.",
-      remedy: "Set `fast: yes`, or `inMemory: yes` for a cycle below 5 ms. If it has that, RabbitMQ or the program waits for the processor, or kanban come in bursts.",
+      remedy: "Set `fast: yes`, or `inMemory: yes` for a cycle below 5 ms. If that is already set, either RabbitMQ or the program lacks CPU time, or kanban arrive in bursts.",
     },
-    handler: { name: "Its own work", description: "The handler takes too long.", remedy: "Do less work in the handler, or configure a longer `cycle`." },
+    handler: { name: "Slow handler", description: "The handler takes too long.", remedy: "Do less work in the handler, or configure a longer `cycle`." },
     program: {
       name: "Sent late",
       description: "The program itself sends late.",
       remedy: "Sleep until a fixed deadline instead of for the length of a cycle, do less work in each cycle, or configure a longer `cycle`.",
     },
     standstill: {
-      name: "Stood still",
-      description: "It sent or handled nothing for more than a second.",
+      name: "Stalled",
+      description: "The service sent or handled nothing for more than a second.",
       remedy: "Check its logs for an exit or a hang, and check whether the queue of a next microservice was full.",
     },
     core: {
       name: "No free core",
-      description: "It is ready to run, but other programs are using the processor.",
+      description: "The service is ready to run, but other programs are using the processor.",
       remedy: "Give it a core of its own, or run the other program on another device.",
     },
     collector: {
-      name: "A collector's pause",
+      name: "Garbage collection",
       description: "The garbage collector stops the program.",
       remedy: "Allocate less in each cycle, or choose a collector with shorter pauses, such as `-XX:+UseZGC`.",
     },
   } as Record<string, { name: string; description: string; remedy: string } | undefined>,
   busiestOtherProgram: (name: string) => `The busiest other program was ${name}.`,
-  processNotVisible: "AION can't observe its process, so it can't detect garbage collection pauses or a lack of CPU time.",
+  processNotVisible: "The service's process is not visible to AION, so AION can't detect garbage collection pauses or a lack of CPU time.",
   clockJumped: (time: string) => `A clock jumped at ${time}. The cycles of those seconds are not counted.`,
   inTerminal: "In a terminal",
 };

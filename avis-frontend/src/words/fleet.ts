@@ -2,7 +2,7 @@ import type { WorkerTrouble } from "../model/kinds";
 
 /** The singular and plural phrase for each problem. */
 const PHRASES: Record<WorkerTrouble, readonly [string, string]> = {
-  "gives-up": ["fails on kanban", "fail on kanban"],
+  "gives-up": ["fails to handle kanban", "fail to handle kanban"],
   lost: ["loses kanban", "lose kanban"],
   blocked: ["accepts no kanban", "accept no kanban"],
   full: ["has a full queue", "have a full queue"],
@@ -22,7 +22,7 @@ const PHRASES: Record<WorkerTrouble, readonly [string, string]> = {
   removed: ["was removed", "were removed"],
 };
 const countPhrase = (count: number, state: string) => (count > 0 ? [`${count} ${count === 1 ? "is" : "are"} ${state}`] : []);
-const subjectOf = (service: string) => service || "It";
+const subjectOf = (service: string) => service || "A service";
 
 /** UI text for the page that lists a master's workers. */
 export const fleetInEnglish = {
@@ -32,7 +32,7 @@ export const fleetInEnglish = {
   joinClauses: (clauses: readonly string[]) => `${clauses.join(", ")}.`,
   remainingWorkers: (troubledCount: number, away: number, healthy: number) => [...countPhrase(troubledCount, "also unhealthy"), ...countPhrase(away, "unreachable"), ...countPhrase(healthy, "healthy")].join(", ").replace(/.$/, "$&."),
   allConnected: (count: number) => (count === 1 ? "The worker is connected." : `All ${count} workers are connected.`),
-  noAnswerFrom: (name: string) => `${name} does not answer.`,
+  noAnswerFrom: (name: string) => `${name} is not responding.`,
 
   noWorkers: "This device has no workers. A device becomes one with `aionctl device join CODE --manage`.",
   ageLegend: "If a number is older than 10 s, its age is shown below it.",
@@ -42,27 +42,27 @@ export const fleetInEnglish = {
   stateSince: (state: string, time: string) => `${state} since ${time}`,
   /** Shown next to a worker's box. */
   troubleDescriptions: {
-    "gives-up": (service) => `${subjectOf(service)} fails on kanban.`,
-    lost: () => "Kanban left a microservice, and are in no queue.",
-    blocked: () => "Its RabbitMQ accepts no kanban.",
+    "gives-up": (service) => `${subjectOf(service)} failed to handle some kanban.`,
+    lost: () => "Kanban were lost: a microservice sent them, but they are in no queue.",
+    blocked: () => "The worker's RabbitMQ is not accepting kanban.",
     full: (service) => `${subjectOf(service)} has a full queue, so its senders wait.`,
     down: (service) => `${subjectOf(service)} is down.`,
-    "read-only": () => "Its disk is read-only.",
+    "read-only": () => "The worker's disk is read-only.",
     "cant-judge": (service) => `${subjectOf(service)} can't evaluate its input.`,
     crashing: (service) => `${subjectOf(service)} keeps exiting.`,
-    stuck: (service) => `${subjectOf(service)} runs, but handles nothing.`,
-    outage: (service) => `${subjectOf(service)} waits for its remote system.`,
-    disk: () => "Its disk stays full.",
-    "no-routes": (service) => `${subjectOf(service)} waits for its new routes.`,
-    behind: (service) => `${subjectOf(service)} falls behind.`,
-    unknown: () => "It is connected, but has not reported its health.",
-    away: () => "It has not reported since the master started.",
-    refused: () => "It refused its new configuration, and runs its previous one.",
-    held: () => "The master sends it no configuration, so it keeps its current one.",
-    removed: () => "It was removed, but services.yml still needs it.",
+    stuck: (service) => `${subjectOf(service)} is running, but is not handling any kanban.`,
+    outage: (service) => `${subjectOf(service)} is waiting for its remote system.`,
+    disk: () => "The worker's disk is still full.",
+    "no-routes": (service) => `${subjectOf(service)} is waiting for its new routes.`,
+    behind: (service) => `${subjectOf(service)} is falling behind.`,
+    unknown: () => "The worker is connected, but has not reported its health.",
+    away: () => "The worker has not reported since the master started.",
+    refused: () => "The worker rejected its new configuration, and still runs the previous one.",
+    held: () => "The master is not sending updates to this worker, so the worker keeps its current configuration.",
+    removed: () => "The worker was removed, but services.yml still needs it.",
   } satisfies Record<WorkerTrouble, (service: string) => string>,
   noReportFor: (duration: string) => `No report for ${duration}.`,
-  unreachableHint: "Check its power and network. Kanban for it are queued until it reconnects.",
+  unreachableHint: "Check the worker's power and network. Its kanban are queued until it reconnects.",
   givenUp: (count: string) => `${count} failed`,
   lost: (count: string) => `${count} lost`,
   ago: (duration: string) => `${duration} ago`,

@@ -2,11 +2,11 @@
 export const healthInEnglish = {
   title: "Health",
   troubles: "Health alerts",
-  noTrouble: "There are none.",
+  noTrouble: "No health alerts.",
   /** Headlines for the health alerts whose text contains no counts, keyed by alert code. */
   headlines: {
     "read-only": () => "The disk is read-only.",
-    unknown: (subject) => (subject ? `${subject} does not answer.` : "AION's health is not known."),
+    unknown: (subject) => (subject ? `${subject} is not responding.` : "AION's health is not known."),
     "refused-file": () => "services.yml was refused.",
     "backup-failed": () => "The last backup has failed.",
     wear: () => "The flash storage is wearing out fast.",
@@ -20,8 +20,8 @@ export const healthInEnglish = {
   cantJudge: (rule: string) => `${rule} can't evaluate its input.`,
   writes: "Disk writes",
   writesPerDay: (gigabytes: string, disk: string, isFlashCard: boolean) => `${gigabytes} GB a day to ${disk}${isFlashCard ? " (SD card or eMMC)" : ""}, at the rate of the last hour.`,
-  writesNotYetKnown: "They are available one minute after AION starts.",
-  writesUnknown: "They are unknown, because Linux reports no disk device for AION's folder.",
+  writesNotYetKnown: "Disk write figures are available one minute after AION starts.",
+  writesUnknown: "Disk writes are unknown, because Linux reports no disk device for AION's folder.",
   pods: "AION's pods",
   standby: "standby",
   /** Keyed by Spring Boot Actuator status. */

@@ -11,8 +11,8 @@ export const historyInEnglish = {
   noTraffic: "No kanban was finished or waited in the last 24 hours.",
   now: "now",
   timeLabel: "Time",
-  notRunning: "AION did not run.",
-  longestQueue: (count: string, service: string, time: string) => `Most waited at ${time}: ${count} for ${service}`,
+  notRunning: "AION was not running.",
+  longestQueue: (count: string, service: string, time: string) => `Longest queue at ${time}: ${count} waiting for ${service}`,
   /** The peak values of a chart. */
   peaks: (rate: string, waiting: string) => `peaks: ${rate}, ${waiting} waiting`,
   perMinute: (count: string) => `${count}/min`,

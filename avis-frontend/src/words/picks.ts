@@ -29,7 +29,7 @@ function reasonInEnglish({ code, values }: PickReason, { count, isError, formatT
   const times = values.times ?? 1;
   switch (code) {
     case "before-end": {
-      const prefix = "The last line before it exited";
+      const prefix = "The last line before the service exited";
       return times === 1 ? `${prefix}.` : times >= count ? `${prefix}, each time.` : `${prefix}, ${timesInWords(times, formatNumber)}.`;
     }
     case "error":
@@ -37,19 +37,19 @@ function reasonInEnglish({ code, values }: PickReason, { count, isError, formatT
     case "new":
       return withSeverity("never seen before.");
     case "often":
-      return withSeverity(`${timesInWords(values.factor ?? 2, formatNumber)} as often as ever before.`);
+      return withSeverity(`${timesInWords(values.factor ?? 2, formatNumber)} as often as the previous peak.`);
     case "silent":
-      return `It has written nothing since ${since}.`;
+      return `The service has logged nothing since ${since}.`;
     case "loud":
-      return withSeverity(`${timesInWords(values.factor ?? 2, formatNumber)} as many lines as ever before.`);
+      return withSeverity(`${timesInWords(values.factor ?? 2, formatNumber)} as many lines as the previous peak.`);
     case "cycle":
       return missedCyclesText(values, cycleInEnglish);
     case "rollout":
       return values.text ?? "";
     case "outage":
-      return `It waited for its remote system: ${values.text ?? ""}`;
+      return `The service waited for its remote system: ${values.text ?? ""}`;
     case "stuck":
-      return "It ran, but handled none of the kanban that waited.";
+      return "The service was running, but handled none of the waiting kanban.";
     case "rule":
       // A rule without a reason uses its name as the text. Don't show the name twice.
       return `${values.text === values.rule ? "" : withFullStop(values.text ?? "")}Rule “${values.rule}”.`;
@@ -97,13 +97,13 @@ function reasonInJapanese({ code, values }: PickReason, { count, isError, format
 export const picksInEnglish = {
   pickCount: (count: number, countText: string) => (count === 1 ? "1 thing to read" : `${countText} things to read`),
   noPicks: "Nothing to read",
-  mutedCount: (count: number, countText: string) => (count === 1 ? "1 thing is muted." : `${countText} things are muted.`),
+  mutedCount: (count: number, countText: string) => (count === 1 ? "1 entry is muted." : `${countText} entries are muted.`),
   noneMuted: "Nothing is muted.",
   /** Continues one of the phrases above. */
   outOf: (lines: string, since: string) => `out of ${lines} ${lines === "1" ? "line" : "lines"} since ${since}.`,
 
   countColumn: "Times",
-  messageColumn: "What was said",
+  messageColumn: "Message",
   reasonColumn: "Why it is here",
   timeRange: (first: string, last: string) => (first === last ? first : `From ${first} to ${last}`),
   serviceInstance: (service: string, number: number) => `${service}, number ${number}`,
@@ -113,12 +113,12 @@ export const picksInEnglish = {
   unpickedLines: (count: string, isSingle: boolean, areAllLines: boolean) =>
     isSingle ? `1 ${areAllLines ? "" : "other "}line is routine.` : `${count} ${areAllLines ? "" : "other "}lines are routine.`,
   showAll: "Show all",
-  noLongerListed: "This one is no longer in the list.",
+  noLongerListed: "This entry is no longer in the list.",
   back: "Back to the important lines",
 
   first: "First",
   last: "Last",
-  instancesLabel: "Said by",
+  instancesLabel: "Logged by",
   exitCode: "Exit code",
   pattern: "Pattern",
   showSimilar: "All lines like this",
@@ -148,18 +148,18 @@ export const picksInEnglish = {
 
   rules: "Rules",
   rulesTitle: "Your own rules",
-  rulesHelp: "They select further important lines, in addition to those that AION finds by itself.",
+  rulesHelp: "Your rules mark log lines as important, in addition to the lines that AION finds automatically.",
   example: "Begin with an example",
   fault: (line: string, message: string) => `Line ${line}: ${message}`,
-  faults: (count: number) => (count === 1 ? "1 fault." : `${count} faults.`),
+  faults: (count: number) => (count === 1 ? "1 error." : `${count} errors.`),
   tryRules: "Try on yesterday's lines",
   trying: "Reading yesterday's lines",
   wouldPick: (count: number, countText: string, lines: string) =>
-    count === 0 ? `These rules pick nothing out of ${lines} lines.` : `These rules pick ${count === 1 ? "1 thing" : `${countText} things`} out of ${lines} lines.`,
+    count === 0 ? `These rules match none of ${lines} lines.` : `These rules find ${count === 1 ? "1 important entry" : `${countText} important entries`} in ${lines} lines.`,
   save: "Save",
   saved: "Saved. The rules apply from now on.",
   unsaved: "Not saved yet.",
-  changedMeanwhile: "Somebody else has changed the rules meanwhile. Saving again replaces theirs.",
+  changedMeanwhile: "Somebody else has changed the rules meanwhile. Saving again overwrites their changes.",
   takeTheirs: "Show theirs",
 };
 

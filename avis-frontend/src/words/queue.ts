@@ -1,8 +1,8 @@
 /** UI text for a microservice's queue and for the `dead` and `unrouted` queues. Backticks mark keys of services.yml. */
 export const queueInEnglish = {
-  showQueue: "Show what waits",
+  showQueue: "Show waiting kanban",
   kanbanWaitFor: (count: string, service: string) => `${count} kanban ${count === "1" ? "waits" : "wait"} for ${service}.`,
-  longestWait: (duration: string) => `The first has waited ${duration}.`,
+  longestWait: (duration: string) => `The oldest has waited ${duration}.`,
   empty: (service: string) => `No kanban waits for ${service}.`,
   inOrder: "In order, the first at the top",
   inOrderWithoutHead: "In order, but the first ones may be missing",
@@ -11,20 +11,20 @@ export const queueInEnglish = {
   missing: (count: string) => `${count} more ${count === "1" ? "was" : "were"} not found in the log, so they can't be shown.`,
 
   /** Explains why a running microservice can't keep up. */
-  capacity: (time: string, copies: number, perMinute: string) => `It takes ${time} for a kanban, so ${copies === 1 ? "it handles" : `${copies} instances handle`} ${perMinute} a minute.`,
+  capacity: (time: string, copies: number, perMinute: string) => `The service takes ${time} per kanban, so ${copies === 1 ? "it handles" : `${copies} instances handle`} ${perMinute} a minute.`,
   arrivals: (count: string) => `${count} arrive each minute.`,
   moreCopies: (copies: number) =>
-    `Let it do less for each kanban, send it fewer, or run ${copies} copies with \`multiple: yes\` and \`maxInstances: ${copies}\`. With copies, kanban lose their order.`,
-  lessWork: "Let it do less for each kanban, or send it fewer.",
-  catchesUp: (duration: string) => `At this rate the queue is empty in ${duration}.`,
+    `Reduce the work per kanban, send fewer kanban, or run ${copies} copies with \`multiple: yes\` and \`maxInstances: ${copies}\`. With several copies, kanban may be handled out of order.`,
+  lessWork: "Reduce the work per kanban, or send fewer kanban.",
+  catchesUp: (duration: string) => `At this rate the queue will be empty in ${duration}.`,
   changeFile: "Open services.yml",
 
-  bulkActionsTitle: (count: string) => `With all ${count}`,
+  bulkActionsTitle: (count: string) => `Actions for all ${count}`,
   setAside: "Set aside",
-  setAsideHelp: "They move to the dead-letter queue, from which you can resend them.",
+  setAsideHelp: "Moves the kanban to the dead-letter queue, from which you can resend them.",
   confirmSetAside: (count: string) => `Set ${count} kanban aside?`,
   wereSetAside: (count: string) => `${count} kanban set aside.`,
-  dropHelp: "They are deleted permanently.",
+  dropHelp: "Deletes the kanban permanently.",
   restartWarning: "Both actions restart the running instances, so that their unfinished kanban return to the queue.",
   emptying: "Waiting for the instances to stop.",
 
@@ -34,7 +34,7 @@ export const queueInEnglish = {
   dropProgress: (count: string, total: string) => `${count} of ${total} dropped.`,
   byReason: "By reason",
   anyReason: "All reasons",
-  onlyOldest: (count: string) => `The list and its groups have the oldest ${count}.`,
+  onlyOldest: (count: string) => `The list and its groups include only the oldest ${count} kanban.`,
 };
 
 export const queueInJapanese: typeof queueInEnglish = {

@@ -28,7 +28,7 @@ export const screenInEnglish = {
   limit: (value: string) => `limit ${value}`,
   lowLimit: (value: string) => `limit ${value}`,
   gap: (duration: string) => `no values for ${duration}`,
-  noValues: "No values in this time.",
+  noValues: "No values in this time range.",
   between: (min: string, max: string) => `between ${min} and ${max}`,
   range: (min: string, max: string) => `${min} to ${max}`,
   curveOf: (name: string) => `Curve of ${name}`,
@@ -39,7 +39,7 @@ export const screenInEnglish = {
   sending: "Sending…",
   written: (time: string) => `Written at ${time}`,
   refused: (time: string, reason: string) => `Refused at ${time}: ${reason}`,
-  unconfirmed: "Not confirmed. Check whether it has arrived.",
+  unconfirmed: "Not confirmed. Check whether the value was written.",
   unreachable: (service: string) => `${service} is unreachable.`,
 
   yes: "yes",
@@ -47,7 +47,7 @@ export const screenInEnglish = {
   find: "Find",
   searching: "Searching…",
   /** `searchText` may be empty. */
-  resultCount: (rows: number, hasMore: boolean, searchText: string) => `${hasMore ? "The first " : ""}${rows === 0 ? "Nothing found" : rows === 1 ? "1 row" : `${rows} rows`}${searchText && ` for ${searchText}`}.${hasMore ? " The download has all." : ""}`,
+  resultCount: (rows: number, hasMore: boolean, searchText: string) => `${hasMore ? "The first " : ""}${rows === 0 ? "Nothing found" : rows === 1 ? "1 row" : `${rows} rows`}${searchText && ` for ${searchText}`}.${hasMore ? " Download the CSV file for all rows." : ""}`,
   queryFailed: (reason: string) => `The query failed: ${reason}`,
   download: "Download CSV",
   noPicture: "No picture yet.",

@@ -5,16 +5,16 @@ export const signInInEnglish = {
   name: "Name",
   password: "Password",
   wrongCredentials: "Name or password is wrong.",
-  onlyScreens: "Your role is only for screens. Open the address of your screen.",
+  onlyScreens: "Your role can only view screens (dashboards). Open your screen's URL.",
   tooManyAttempts: "Too many wrong passwords. Try again in 15 minutes.",
-  noAnswer: "AION does not answer. Try again.",
+  noAnswer: "AION did not respond. Try again.",
   /** Shown when a sign-in code is no longer valid or a sign-in through an identity provider is refused. */
   refused: "Sign-in failed. A link from `aionctl web` works only once, and an external account needs a role in AION.",
   /** Instructions shown when no user exists yet or the connection is not encrypted. */
   noUsers: "Nobody can sign in yet. On the device, run `aionctl web user add NAME --role operator`.",
   plainText: "This connection is not encrypted, so others could read your password. You can:",
   secureOptions: [
-    "open the page with https, through a reverse proxy that sends `X-Forwarded-Proto`. If the proxy is on another machine, name it in `aion.avis-backend.sign-in.proxies`",
+    "open the page with https, through a reverse proxy that sends `X-Forwarded-Proto`. If the proxy is on another machine, add it to `aion.avis-backend.sign-in.proxies`",
     "use an SSH tunnel: `ssh -L 11080:localhost:11080 DEVICE`, then `http://localhost:11080`",
   ],
   signedIn: (name: string) => (name ? `Signed in as ${name}.` : "Signed in with a code."),
