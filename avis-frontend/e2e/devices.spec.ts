@@ -19,7 +19,7 @@ test("says why a code is wrong, without a mouse", async ({ page }) => {
   await page.getByLabel("Code").focus();
   await page.keyboard.type("7K3M");
   await page.keyboard.press("Enter");
-  await expect(page.getByRole("alert")).toContainText("a code looks like");
+  await expect(page.getByRole("alert")).toContainText("a join code must look like");
 });
 
 test("invites a device, says what it may do, and removes it", async ({ page }) => {

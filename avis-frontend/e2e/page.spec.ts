@@ -17,7 +17,7 @@ test("says why a service does not run, and what to do", async ({ page }) => {
   await box(page, "label-reader").click();
   const panel = page.getByRole("region", { name: "label-reader" });
   await expect(panel).toContainText("Exited 1");
-  await expect(panel).toContainText("Fix the error in its last lines.");
+  await expect(panel).toContainText("Fix the error in the program's last output lines.");
   await expect(panel.getByRole("region", { name: "Output" })).toContainText("no such file: /models/labels.onnx");
   await expect(panel.getByRole("region", { name: "services.yml" })).toContainText("MODEL: /models/labels.onnx");
 });

@@ -76,7 +76,7 @@ a_ready_made_gets_its_secret() {
   soon says orders "of the Secret aion-secrets"
   no_forwards
   k create secret generic aion-secrets --from-literal="orders=$(random 16)" >/dev/null
-  soon printed prj orders "listens on"
+  soon printed prj orders "listening on"
 }
 
 freeze() {
@@ -86,7 +86,7 @@ freeze() {
 
 apply_warns_of_a_pod_on_the_worker() {
   quietly ctl apply --dry-run -f - <<<'{deviceName: master, microservices: {far: {targetNode: worker, env: {DB: localhost}}}}'
-  has "$(cat "$work/said")" "'far' names localhost"
+  has "$(cat "$work/said")" "'far' uses localhost"
 }
 
 # The worker has joined. Only the limits of the master's file let it raise an alarm.

@@ -40,7 +40,7 @@ pods_that_fail_or_hang_are_reported() {
   no-room: {startup: yes, always: yes, resources: {requests: {cpu: "500"}}}
   crashes: {startup: yes, always: yes, fromFolder: yes, command: [sh, -c, exit 1]}
   source: {readyMade: {webhook: {listen: 8101}}, nextService: {default: []}}'
-  soon printed prj source "listens on"
+  soon printed prj source "listening on"
   freeze source
   is_reported "no-image is down"
   is_reported "no-room is down"

@@ -64,9 +64,9 @@ class CheckCommandTest extends CommandTest {
                     .containsExactly(
                             "plcs.csv:5: error: the host '10.0.0.256' is not a host name, or an IP address without a port and leading zeros",
                             "plcs.csv:5: error: the port '0' is not a whole number from 1 to 65535",
-                            "plcs.csv:6: error: line 3 has that name already",
-                            "plcs.csv:7: error: line 3 has that address already",
-                            "plcs.csv:8: warning: this row has no host, so it is left out",
+                            "plcs.csv:6: error: line 3 has the same name",
+                            "plcs.csv:7: error: line 3 has the same address",
+                            "plcs.csv:8: warning: this row has no host, so AION ignores it",
                             "plcs.csv: warning: AION ignores these columns: 'Note'",
                             "aionctl: plcs.csv has errors");
         }

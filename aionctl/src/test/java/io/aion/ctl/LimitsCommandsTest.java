@@ -37,8 +37,8 @@ class LimitsCommandsTest extends CommandTest {
             assertThat(result.err().lines())
                     .containsExactly(
                             "limits.csv:5: error: the high 'hot' is not a plain number, as in 80 or -0.5",
-                            "limits.csv:4: warning: no sender of this alarm reads 'p2' (check its spelling)",
-                            "limits.csv:4: warning: no sender of this alarm reads 'Heat' (check its spelling)",
+                            "limits.csv:4: warning: no microservice that sends to this alarm reads 'p2' (check its spelling)",
+                            "limits.csv:4: warning: no microservice that sends to this alarm reads 'Heat' (check its spelling)",
                             "aionctl: limits.csv has errors");
         }
         assertThat(aion.calls()).allMatch(call -> call.startsWith("GET /api/file/invalid-rows"));
@@ -89,7 +89,7 @@ class LimitsCommandsTest extends CommandTest {
                         .lines())
                 .containsExactlyInAnyOrder(
                         "the lines with square root scaling: 3",
-                        "the lines with the name of an earlier row: 4",
+                        "the lines with the same name as an earlier row: 4",
                         "the lines with no name or no address: 5",
                         "the lines with no limit: 3-5",
                         "these columns: 'Clamp Low', 'Max'");

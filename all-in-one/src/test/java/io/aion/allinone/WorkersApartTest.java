@@ -208,7 +208,7 @@ class WorkersApartTest {
         Files.write(store.resolve(stored.getFileName() + ".part"), Arrays.copyOf(model, 100_000));
         Path obstacle = Files.createFile(store.resolveSibling("manifests"));
         call(master, "PUT", "/api/file", file);
-        await(() -> call(master, "GET", "/api/workers", ""), "it can't fetch the folder ./tool");
+        await(() -> call(master, "GET", "/api/workers", ""), "could not fetch the folder ./tool");
 
         // Only a fetch that resumes gets past the model.
         damage(stored);

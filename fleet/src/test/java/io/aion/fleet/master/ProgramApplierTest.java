@@ -168,8 +168,8 @@ class ProgramApplierTest {
                 .contains(
                         ":3:1: error: the folder ./press of 'press'",
                         "out leads out",
-                        "in a circle",
-                        "lost leads nowhere");
+                        "forms a loop",
+                        "lost points to a file that does not exist");
         assertThat(file.isLoaded()).isFalse();
 
         restartWith(FILE);

@@ -66,7 +66,7 @@ class UpgradeRolloutTest {
         try (SimulatedFleet fleet = upgrading()) {
             fleet.upgradeFault = "its Java does not run here";
             assertThat(fleet.runToEnd()).isLessThan(10);
-            assertThat(fleet.rollout().summary()).contains("press-01 can't run the AION in next: its Java");
+            assertThat(fleet.rollout().summary()).contains("press-01 can't run the AION version from next: its Java");
             assertThat(fleet.running("good")).hasSize(3);
         }
     }

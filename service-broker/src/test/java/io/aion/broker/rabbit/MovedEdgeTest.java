@@ -58,7 +58,7 @@ class MovedEdgeTest extends OwnedTopology {
             file.apply(CHAIN);
             await().atMost(SOON).until(() -> owner.status().inPlace());
             sendUntil(() -> sent == 50);
-            assertThat(file.apply(DIRECT).faults().toString()).contains("moves an edge");
+            assertThat(file.apply(DIRECT).faults().toString()).contains("reroutes kanban");
             sendUntil(() -> new HoldPlan(observe()).isHoldingAll(Set.of("a")));
             owner.close();
         }

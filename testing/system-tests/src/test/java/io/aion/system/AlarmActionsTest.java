@@ -68,7 +68,7 @@ class AlarmActionsTest {
             send(ctl, 2, "temp", 9);
             awaitTold("raised 1", "raised 2");
 
-            assertThat(ctl.run("alarm", "seen", "warm").err()).contains("give the value of that field");
+            assertThat(ctl.run("alarm", "seen", "warm").err()).contains("specify the value");
             assertThat(ctl.run("alarm", "seen", "warm", "3").err()).contains("no such alarm");
             assertThat(ctl.run("alarm", "shelve", "warm", "1", "--for", "31d", "--reason", "Repair")
                             .err())

@@ -203,7 +203,7 @@ class CommandLineTest {
                     .contains("error: the file is empty");
         }
         Files.delete(empty);
-        assertThat(aionctl.run("get", "services", "nobody").exits(5).err()).contains("there is no 'nobody'");
+        assertThat(aionctl.run("get", "services", "nobody").exits(5).err()).contains("'nobody' was not found");
     }
 
     /** Not now and not at the next resyncs (2 s), and kanban flow on. */

@@ -30,7 +30,7 @@ class FullTest {
     /** The queue is full after three seconds. */
     private static final int PER_SECOND = 50;
 
-    private static final String REASON = "RabbitMQ takes no kanban: its disk has";
+    private static final String REASON = "RabbitMQ accepts no kanban: its disk has";
 
     private Device device;
     private Chain chain;

@@ -116,7 +116,7 @@ class TrialTest {
         assertThat(program.err()).contains("will run with AION_TRIAL=true", "checker");
         assertThat(program.out())
                 .contains(
-                        "finished 59, and would produce the same outputs", "1 more are left out", "ms for each kanban");
+                        "finished 59, and would produce the same outputs", "1 more kanban were skipped", "ms for each kanban");
         assertThat(logged("too-high")).isEmpty();
         assertThat(logged("checker")).hasSize(STEPS);
         recordingsHaveEveryKanban();
@@ -169,7 +169,7 @@ class TrialTest {
         assertThat(aionctl.run("get", "kanban", "--service", "press", "--save", day.toString(), "--files")
                         .exits(0)
                         .err())
-                .contains("saved 59 kanban", "1 more are left out");
+                .contains("saved 59 kanban", "1 more kanban were skipped");
         aionctl.run("get", "kanban", "--service", "press", "--from", "2d", "--save", table.toString())
                 .exits(0);
 

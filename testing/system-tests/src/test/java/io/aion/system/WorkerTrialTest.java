@@ -66,7 +66,7 @@ class WorkerTrialTest {
             assertThat(press.text("/api/file")).contains("raw != null");
 
             master.apply(lower);
-            assertThat(awaitRollout(master, "the outputs differ")).contains("it waits for kanban", "1 more raised");
+            assertThat(awaitRollout(master, "the outputs differ")).contains("waiting for kanban", "1 more raised");
 
             master.apply(FILE.replace("180", "190"));
             assertThat(awaitRollout(master, "is done")).contains("keeps evaluating");

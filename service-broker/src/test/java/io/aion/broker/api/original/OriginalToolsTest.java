@@ -254,9 +254,9 @@ class OriginalToolsTest {
                 .extracting(fault -> fault.line() + " " + fault.severity() + " " + fault.message())
                 .contains(
                         "2 WARNING 'edge' runs the original AION, which ignores 'gpu'",
-                        "3 ERROR 'edge' runs the original AION, which has no secrets",
+                        "3 ERROR 'edge' runs the original AION, which does not support secrets",
                         "4 ERROR 'edge' runs the original AION, which needs the receiver's address",
-                        "5 WARNING 'edge' runs the original AION and has no address, so kanban for it wait",
+                        "5 WARNING 'edge' runs the original AION and has no address, so kanban for it stay queued",
                         "6 WARNING no worker matches '*' yet");
     }
 
@@ -288,7 +288,7 @@ class OriginalToolsTest {
         assertThat(client.join("master", "10.0.0.3").whyEnded()).contains("is the master");
         // As after a restart that the master has not noticed.
         client.join("edge", "10.0.0.2").next();
-        assertThat(first.whyEnded()).contains("has connected again");
+        assertThat(first.whyEnded()).contains("has opened a new connection");
         assertThat(states()).containsExactly("edge unused");
     }
 
