@@ -36,7 +36,7 @@ public final class LeaseLeadership implements Leadership {
     private final Candidate settings;
     private final KubernetesClient client;
     private final Clock clock;
-    private final BrokerLease leaseLock;
+    private final MonotonicLeaseLock leaseLock;
     private final LeaderLabel leaderLabel;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private volatile Runnable onChange = () -> {};
@@ -66,7 +66,7 @@ public final class LeaseLeadership implements Leadership {
         this.client = access.client(settings.requestTimeout());
         this.leaderLabel = new LeaderLabel(client, access.namespace(), settings.name(), settings.label());
         this.heldLease = HeldLease.initial(now());
-        this.leaseLock = new BrokerLease(
+        this.leaseLock = new MonotonicLeaseLock(
                 access.namespace(), settings.lease(), settings.name(), this::onRenewed, this::onFailure, this::now);
     }
 
@@ -222,7 +222,9 @@ public final class LeaseLeadership implements Leadership {
                 }
                 String reason = KubernetesErrors.describe(e);
                 if (!reason.equals(lastLoggedReason)) {
-                    LOG.warn("could not label this pod as the leader, so the Kubernetes Service does not route to it yet: {}; retrying", reason);
+                    LOG.warn(
+                            "could not label this pod as the leader, so the Kubernetes Service does not route to it yet: {}; retrying",
+                            reason);
                 }
                 lastLoggedReason = reason;
             }

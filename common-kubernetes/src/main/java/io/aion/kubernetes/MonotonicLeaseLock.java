@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  * local wall clock. This class instead measures the age on the monotonic clock, from the moment the renewal was first
  * observed.
  */
-final class BrokerLease extends LeaseLock {
+final class MonotonicLeaseLock extends LeaseLock {
 
     private final Consumer<ClockReading> onRenewed;
     private final Consumer<RuntimeException> onFailure;
@@ -36,7 +36,7 @@ final class BrokerLease extends LeaseLock {
      *     sent
      * @param onFailure called when a request fails
      */
-    BrokerLease(
+    MonotonicLeaseLock(
             String namespace,
             String name,
             String identity,
