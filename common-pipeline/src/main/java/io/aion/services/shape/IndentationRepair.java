@@ -54,7 +54,7 @@ public final class IndentationRepair {
         try {
             return YamlReader.read(content);
         } catch (InvalidYamlException e) {
-            throw e.hint().contains("indentation") ? explain(e, YamlText.decode(content), schema) : e;
+            throw e.mayBeIndentation() ? explain(e, YamlText.decode(content), schema) : e;
         }
     }
 
@@ -84,7 +84,9 @@ public final class IndentationRepair {
                 new FilePosition(shift.from() + 1, indentOf(shift.from()) + 1),
                 IndentationCheck.MESSAGE_PREFIX + "this line begins with " + indentOf(shift.from()) + " spaces",
                 "the expected indentation is " + shift.indent()
-                        + (shift.to() > shift.from() + 1 ? "; also shift the following lines, through line " + shift.to() : "")));
+                        + (shift.to() > shift.from() + 1
+                                ? "; also shift the following lines, through line " + shift.to()
+                                : "")));
     }
 
     /**

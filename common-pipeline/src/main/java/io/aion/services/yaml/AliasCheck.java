@@ -54,7 +54,8 @@ final class AliasCheck {
             throw new InvalidYamlException(
                     NodeInfo.positionOf(node),
                     "this value contains an alias that refers to the value itself",
-                    "replace the alias with a value, or check the indentation");
+                    "replace the alias with a value, or check the indentation",
+                    true);
         }
         if (depth > MAX_DEPTH) {
             throw new InvalidYamlException(

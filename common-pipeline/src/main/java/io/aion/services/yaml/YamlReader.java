@@ -4,6 +4,7 @@ import io.aion.services.FilePosition;
 import io.aion.services.OrderedMaps;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.composer.Composer;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
@@ -36,6 +37,10 @@ public final class YamlReader {
             "expected <block end>", "the indentation differs from that of the lines around it",
             "expected '<document start>', but found '<block", "the indentation of the first key is too deep",
             "expected ',' or", "a bracket or brace is not closed");
+
+    /** Matches the SnakeYAML messages that a wrongly indented line can cause. */
+    private static final Pattern INDENTATION_PROBLEM =
+            Pattern.compile("mapping values are not allowed|expected <block end>|<document start>', but found '<block");
 
     private YamlReader() {}
 
@@ -103,7 +108,8 @@ public final class YamlReader {
                                 .replaceAll("(undefined alias) .*", "$1")
                                 .replaceAll("\\s+", " ")
                                 .strip(),
-                hint(context + " " + problem));
+                hint(context + " " + problem),
+                INDENTATION_PROBLEM.matcher(problem).find());
     }
 
     private static String hint(String problem) {
