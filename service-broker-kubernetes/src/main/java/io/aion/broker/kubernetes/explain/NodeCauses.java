@@ -43,7 +43,8 @@ final class NodeCauses {
                         cause.code(),
                         cause.problem()
                                 + "; can't read nodes for more details, because AION lacks the permission to list them",
-                        cause.advice() + " To let AION read nodes, build its manifests with WITH=nodes (docs/reference/explain.md).");
+                        cause.advice()
+                                + " To let AION read nodes, build its manifests with WITH=nodes (docs/reference/explain.md).");
             default -> cause;
         };
     }
@@ -56,7 +57,8 @@ final class NodeCauses {
                 .orElse("");
         return new Cause(
                 CauseCode.NODE_OFFLINE,
-                instanceName + ": its node " + nodeName + " has not responded" + since,
+                instanceName + (nodeName.isEmpty() ? ": a node" : ": its node " + nodeName) + " has not responded"
+                        + since,
                 "Check the node's power, network and kubelet. Its pods may still be running. AION resumes automatically when"
                         + " the node is back.");
     }

@@ -21,41 +21,47 @@ final class ReferenceCauses {
     static Optional<Cause> diagnose(String instanceName, String message) {
         Matcher missingObject = MISSING_OBJECT.matcher(message);
         if (missingObject.find()) {
-            boolean isSecret = missingObject.group(1).equals("secret");
-            return Optional.of(cause(
-                    isSecret,
-                    instanceName + ": there is no " + (isSecret ? "Secret " : "ConfigMap ") + missingObject.group(2),
-                    missingObject.group(2)));
+            String kind = kindOf(missingObject.group(1));
+            String name = missingObject.group(2);
+            return cause(
+                    kind,
+                    instanceName + ": there is no " + kind + " " + name,
+                    name,
+                    "Create " + kind + " " + name + ", or remove the pod's reference to it.");
         }
         Matcher missingEnvKey = MISSING_ENV_KEY.matcher(message);
         if (missingEnvKey.find()) {
-            boolean isSecret = missingEnvKey.group(2).equals("Secret");
-            return Optional.of(cause(
-                    isSecret,
-                    instanceName + ": " + missingEnvKey.group(2) + " " + missingEnvKey.group(3) + " has no key "
-                            + missingEnvKey.group(1),
-                    missingEnvKey.group(3)));
+            String kind = missingEnvKey.group(2);
+            String name = missingEnvKey.group(3);
+            return cause(
+                    kind,
+                    instanceName + ": " + kind + " " + name + " has no key " + missingEnvKey.group(1),
+                    name,
+                    addKey(kind));
         }
         Matcher missingVolumeKey = MISSING_VOLUME_KEY.matcher(message);
-        return missingVolumeKey.find()
-                ? Optional.of(cause(
-                        missingVolumeKey.group(1).equals("secret"),
-                        instanceName + ": " + KubernetesMessages.oneLine(message),
-                        "that has this key"))
-                : Optional.empty();
+        if (missingVolumeKey.find()) {
+            String kind = kindOf(missingVolumeKey.group(1));
+            return cause(kind, instanceName + ": " + KubernetesMessages.oneLine(message), "", addKey(kind));
+        }
+        return Optional.empty();
     }
 
-    private static Cause cause(boolean isSecret, String problem, String objectName) {
-        return isSecret
-                ? new Cause(
-                        CauseCode.SECRET_MISSING,
-                        problem,
-                        objectName.endsWith("aion-microservices")
-                                ? "AION recreates this Secret within seconds. If the Secret stays missing, check AION's log for the reason."
-                                : "Create Secret " + objectName + ", or remove the pod's reference to it.")
-                : new Cause(
-                        CauseCode.CONFIG_MAP_MISSING,
-                        problem,
-                        "Create ConfigMap " + objectName + ", or remove the pod's reference to it.");
+    private static String kindOf(String word) {
+        return word.equals("secret") ? "Secret" : "ConfigMap";
+    }
+
+    private static String addKey(String kind) {
+        return "Add the key to the " + kind + ", or remove the pod's reference to the key.";
+    }
+
+    private static Optional<Cause> cause(String kind, String problem, String objectName, String advice) {
+        boolean isSecret = kind.equals("Secret");
+        return Optional.of(new Cause(
+                isSecret ? CauseCode.SECRET_MISSING : CauseCode.CONFIG_MAP_MISSING,
+                problem,
+                isSecret && objectName.endsWith("aion-microservices")
+                        ? "AION recreates this Secret within seconds. If the Secret stays missing, check AION's log for the reason."
+                        : advice));
     }
 }

@@ -114,7 +114,7 @@ final class SchedulingCauses {
 
     private Cause diagnoseTaint(String taint, String nodeDescription) {
         if (taint.matches(OFFLINE_TAINT + ".*")) {
-            return NodeCauses.offlineCause(instanceName, targetName.isEmpty() ? "(any)" : targetName, Optional.empty());
+            return NodeCauses.offlineCause(instanceName, targetName, Optional.empty());
         }
         if (taint.matches(PRESSURE_TAINT + ".*")) {
             return new Cause(
@@ -126,7 +126,8 @@ final class SchedulingCauses {
             return new Cause(
                     CauseCode.NO_NODE_TAINT,
                     instanceName + ": " + nodeDescription + " is cordoned and accepts no new pods",
-                    "Make the node schedulable again: kubectl uncordon " + (targetName.isEmpty() ? "NODE" : targetName));
+                    "Make the node schedulable again: kubectl uncordon "
+                            + (targetName.isEmpty() ? "NODE" : targetName));
         }
         return new Cause(
                 CauseCode.NO_NODE_TAINT,
